@@ -199,8 +199,13 @@ void refreshLoginOptions(PropertyTree &stored, const PropertyTree &configured,
 {
     for (const PropertySpec &spec : specs) {
         const bool isOption = spec.kind == PropertyKind::Flag || spec.kind == PropertyKind::Choice;
-        if (spec.group == PropertyGroup::Authentication && isOption && configured.find(spec.key))
-            stored.set(spec.key, configured.value(spec.key));
+        if (spec.group != PropertyGroup::Authentication)
+            continue;
+        const bool isConfigured = configured.find(spec.key), isStored = stored.find(spec.key);
+        if (isOption && (isConfigured || isStored))
+            stored.set(spec.key, configured.value(spec.key, spec.defaultValue));
+        else if (spec.kind == PropertyKind::Password && isConfigured && !isStored)
+            stored.set(spec.key, {}); // A secret that is new is bound to its server too.
     }
 }
 

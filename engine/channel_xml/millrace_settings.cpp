@@ -94,12 +94,16 @@ std::map<QString, QString> readSmtpSettings(const PropertyTree &serverSettings)
 {
     std::map<QString, QString> values;
     for (const WorkspaceSetting &setting : workspaceSettingList()) {
-        if (setting.isSmtp())
+        if (setting.isSmtp()
+            && (!setting.isSmtpOAuth() || serverSettings.find(setting.name.toUtf8())))
             values[setting.name] = serverSettings.string(setting.name.toUtf8(), setting.text({}));
     }
     QString &secure = values[u"smtpSecure"_s];
     // A new OIE server has "0".
     secure = secure.isEmpty() || secure == "0"_L1 ? u"none"_s : secure.toLower();
+    // BridgeLink also has NONE and BASIC here, which override smtpAuth.
+    if (QString &type = values[u"smtpAuthType"_s]; type == "NONE"_L1 || type == "BASIC"_L1)
+        values[u"smtpAuth"_s] = std::exchange(type, {}) == "BASIC"_L1 ? u"true"_s : u"false"_s;
     return values;
 }
 

@@ -80,6 +80,12 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
              u"OIE has no %1, and cannot open this channel."_s.arg(type.transportName));
         return problems;
     }
+    if (type.transportName == u"SMTP Sender"
+        && properties.trimmed("authType", u"NONE"_s) != u"NONE") {
+        warn("authType",
+             u"OIE has neither this setting nor OAuth for mail. Choose Default, and log in with "
+             "a password."_s);
+    }
     if (properties.flag(streamingKey, false))
         warn(streamingKey, u"OIE has no streamed attachments. Turn this setting off."_s);
     for (const TlsPlugin &plugin : tlsPlugins()) {

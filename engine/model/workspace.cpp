@@ -106,6 +106,8 @@ Result<void> checkSmtpSettings(const WorkspaceSettings &settings)
         return invalid(u"The SMTP timeout must be a number of milliseconds"_s);
     if (!QStringList{u"none"_s, u"tls"_s, u"ssl"_s}.contains(settings.smtpSecure))
         return invalid(u"smtpSecure is none, tls or ssl, not \"%1\""_s.arg(settings.smtpSecure));
+    if (!settings.smtpAuthType.isEmpty() && !settings.usesSmtpOAuth())
+        return invalid(u"smtpAuthType is OAUTH or empty. For a password, set smtpAuth."_s);
     return {};
 }
 
@@ -140,6 +142,13 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"smtpAuth"_s, u"smtp.auth"_s, &WorkspaceSettings::smtpAuth},
         {u"smtpUsername"_s, u"smtp.username"_s, &WorkspaceSettings::smtpUsername},
         {u"smtpPassword"_s, u"smtp.password"_s, &WorkspaceSettings::smtpPassword},
+        {u"smtpAuthType"_s, u"smtp.auth.type"_s, &WorkspaceSettings::smtpAuthType},
+        {u"smtpOAuthTokenEndpointUrl"_s, u"smtp.oauth.token.endpoint.url"_s,
+         &WorkspaceSettings::smtpOAuthTokenEndpointUrl},
+        {u"smtpOAuthClientId"_s, u"smtp.oauth.client.id"_s, &WorkspaceSettings::smtpOAuthClientId},
+        {u"smtpOAuthClientSecret"_s, u"smtp.oauth.client.secret"_s,
+         &WorkspaceSettings::smtpOAuthClientSecret},
+        {u"smtpOAuthScope"_s, u"smtp.oauth.scope"_s, &WorkspaceSettings::smtpOAuthScope},
         {u"environmentName"_s, u"environment.name"_s, &WorkspaceSettings::environmentName},
         {u"environmentColor"_s, u"environment.color"_s, &WorkspaceSettings::environmentColor},
         {u"pathMappings"_s, u"path.mappings"_s, &WorkspaceSettings::pathMappings},

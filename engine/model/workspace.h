@@ -114,10 +114,17 @@ struct WorkspaceSettings
     bool smtpAuth = false;
     QString smtpUsername = {};
     QString smtpPassword = {};
+    /// "OAUTH" to log in with a token, regardless of `smtpAuth`. Otherwise empty.
+    QString smtpAuthType = {};
+    QString smtpOAuthTokenEndpointUrl = {};
+    QString smtpOAuthClientId = {};
+    QString smtpOAuthClientSecret = {};
+    QString smtpOAuthScope = {};
     QString environmentName = {}; ///< Tells workspaces apart in the window, such as "Test".
     QString environmentColor = {}; ///< "#rrggbb", or empty for none.
     QString pathMappings = {}; ///< Local folders for Windows paths; see PathMap::parse().
 
+    bool usesSmtpOAuth() const { return smtpAuthType == u"OAUTH"_s; }
     bool operator==(const WorkspaceSettings &) const = default;
 };
 
@@ -138,6 +145,11 @@ struct WorkspaceSetting
     bool isNumber() const { return std::holds_alternative<Number>(value); }
     /// Returns whether this describes the mail server. `name` is then also OIE's element name.
     bool isSmtp() const { return name.startsWith(u"smtp"_s); }
+    /// Returns whether this is one of the mail server's settings that only BridgeLink has.
+    bool isSmtpOAuth() const
+    {
+        return name == u"smtpAuthType"_s || name.startsWith(u"smtpOAuth"_s);
+    }
     QString text(const WorkspaceSettings &settings) const;
     /// Like text(), but masks a password.
     QString shownText(const WorkspaceSettings &settings) const;

@@ -25,6 +25,7 @@ millrace_add_module(millrace_net
         key_store.cpp
         mail.cpp
         mime.cpp
+        oauth_tokens.cpp
         openssl_objects.cpp
         smtp.cpp
         socket.cpp

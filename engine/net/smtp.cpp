@@ -26,11 +26,18 @@ QByteArray smtpUrl(const SmtpServer &server)
     return url.host().isEmpty() ? QByteArray() : url.toEncoded();
 }
 
+// The SASL mechanisms that one connection may use, and the token if it needs one.
+struct SmtpLogin
+{
+    QByteArrayList mechanisms = {};
+    QByteArray token = {};
+};
+
 // One connection to a server, from its greeting to QUIT.
 class SmtpDialog
 {
 public:
-    explicit SmtpDialog(const SmtpServer &server)
+    SmtpDialog(const SmtpServer &server, const SmtpLogin &login)
         : m_transfer(m_session, smtpUrl(server), "smtp,smtps")
     {
         if (server.security != SmtpServer::Security::None) {
@@ -39,10 +46,12 @@ public:
         }
         if (!server.user.isEmpty()) {
             m_transfer.setText(CURLOPT_USERNAME, server.user.toUtf8());
-            m_transfer.setText(CURLOPT_PASSWORD, server.password.toUtf8());
-            // libcurl would prefer Kerberos, which does not use the password.
+            if (login.token.isEmpty())
+                m_transfer.setText(CURLOPT_PASSWORD, server.password.toUtf8());
+            else
+                m_transfer.setText(CURLOPT_XOAUTH2_BEARER, login.token);
             m_transfer.setText(CURLOPT_LOGIN_OPTIONS,
-                               "AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM");
+                               "AUTH=" + login.mechanisms.join(QByteArray(";AUTH=")));
             m_transfer.set(CURLOPT_PREREQFUNCTION, &requireLogin);
             m_transfer.set(CURLOPT_PREREQDATA, this);
         }
@@ -79,6 +88,10 @@ public:
     // Returns how far a send() has come that has failed.
     SendResult failure() const { return m_failure; }
 
+    // Returns whether the server has refused the login, or offers none of its mechanisms.
+    bool isLoginDenied() const { return m_transfer.code() == CURLE_LOGIN_DENIED; }
+    const QByteArrayList &offeredMechanisms() const { return m_offeredMechanisms; }
+
     Result<void> check(const Cancellation &cancellation)
     {
         m_transfer.setText(CURLOPT_CUSTOMREQUEST, "NOOP");
@@ -102,6 +115,11 @@ private:
             return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
         if (m_isLoginMissing)
             return Error{ErrorCode::Io, u"the server offers no login; it may require STARTTLS"_s};
+        if (isLoginDenied() && m_refusal.isEmpty()) {
+            return Error{ErrorCode::Io,
+                         u"the server offers no suitable login mechanism, only: "_s
+                             + QString::fromLatin1(m_offeredMechanisms.join(' ').left(200))};
+        }
         if (done || m_refusal.isEmpty())
             return done;
         return Error{done.error().code,
@@ -135,6 +153,8 @@ private:
             dialog.m_transfer.noteActivity();
             dialog.m_hasLoggedIn |= QByteArrayView(line, qsizetype(size)).startsWith("235");
             const QByteArrayView reply(line, qsizetype(size));
+            if (reply.startsWith("250") && reply.size() > 9 && reply.sliced(4).startsWith("AUTH "))
+                dialog.m_offeredMechanisms = reply.sliced(9).toByteArray().simplified().split(' ');
             const bool isRefusal = reply.startsWith('4') || reply.startsWith('5');
             // Once the content is under way, only the reply to it can say that it was refused.
             if (reply.startsWith("354"))
@@ -164,6 +184,7 @@ private:
     std::vector<FileDescriptor> m_sockets;
     QByteArrayView m_unsent;
     QString m_refusal;
+    QByteArrayList m_offeredMechanisms;
     bool m_hasLoggedIn = false;
     bool m_isLoginMissing = false;
     bool m_awaitsVerdict = false; // The next reply answers the content.
@@ -172,6 +193,63 @@ private:
     CurlSession m_session;
     CurlTransfer m_transfer;
 };
+
+// What is to be done on a connection. It is repeated only if the login fails.
+using SmtpWork = std::function<Result<void>(SmtpDialog &)>;
+
+// libcurl tries only one mechanism on a connection: of those that it may use and the server offers,
+// the first in the order DIGEST-MD5, CRAM-MD5, NTLM, PLAIN, LOGIN. Many servers offer mechanisms
+// that an account cannot use, so the first connection allows only the likeliest. Without TLS, those
+// include the ones that do not reveal the password.
+Result<void> runWithPassword(const SmtpServer &server, const SmtpWork &work)
+{
+    QByteArrayList allowed{"PLAIN", "LOGIN"};
+    if (server.security == SmtpServer::Security::None)
+        allowed = QByteArrayList{"DIGEST-MD5", "CRAM-MD5"} + allowed;
+    QByteArrayList untried = allowed;
+    for (const QByteArray other : {"DIGEST-MD5", "CRAM-MD5", "NTLM"}) {
+        if (!untried.contains(other))
+            untried << other;
+    }
+    for (;;) {
+        SmtpDialog dialog(server, {allowed});
+        const Result<void> done = work(dialog);
+        if (!dialog.isLoginDenied())
+            return done;
+        untried.removeIf(
+            [&](const QByteArray &each) { return !dialog.offeredMechanisms().contains(each); });
+        if (!untried.isEmpty() && allowed.contains(untried.first()))
+            untried.removeFirst();
+        if (untried.isEmpty())
+            return done;
+        allowed = QByteArrayList{untried.first()};
+    }
+}
+
+// A token can be revoked before it expires, so a refused one is replaced once.
+Result<void> runWithToken(const SmtpServer &server, const Cancellation &cancellation,
+                          const SmtpWork &work)
+{
+    OAuthTokens ownTokens;
+    OAuthTokens &tokens = server.tokens ? *server.tokens : ownTokens;
+    for (int attempt = 1;; ++attempt) {
+        ASSIGN_OR_RETURN(const QByteArray token,
+                         tokens.get(*server.oAuth, server.tls, server.timeout, cancellation));
+        SmtpDialog dialog(server, {{"XOAUTH2"}, token});
+        const Result<void> done = work(dialog);
+        if (!dialog.isLoginDenied() || !dialog.offeredMechanisms().contains("XOAUTH2"))
+            return done;
+        tokens.discard(token);
+        if (attempt == 2)
+            return done;
+    }
+}
+
+Result<void> runLoggedIn(const SmtpServer &server, const Cancellation &cancellation,
+                         const SmtpWork &work)
+{
+    return server.oAuth ? runWithToken(server, cancellation, work) : runWithPassword(server, work);
+}
 
 } // namespace
 
@@ -200,7 +278,12 @@ Result<SmtpServer> SmtpServer::from(const Settings &settings)
     if (!isNumber)
         return Error{ErrorCode::Invalid, u"the SMTP timeout must be a number of milliseconds"_s};
 
-    if (settings.authenticates) {
+    if (const std::optional<OAuthClient> &client = settings.oAuth;
+        client && (client->tokenUrl.isEmpty() || client->id.isEmpty() || client->secret.isEmpty()))
+        return Error{ErrorCode::Invalid,
+                     u"OAuth requires a token endpoint, a client ID and a client secret"_s};
+    server.oAuth = settings.oAuth;
+    if (settings.authenticates || settings.oAuth) {
         if (settings.user.isEmpty())
             return Error{ErrorCode::Invalid, u"SMTP authentication requires a user name"_s};
         server.user = settings.user;
@@ -215,17 +298,19 @@ Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
     if (failure)
         *failure = SendResult::NotSent;
     ASSIGN_OR_RETURN(const ComposedMail composed, composeMail(mail, QDateTime::currentDateTime()));
-    SmtpDialog dialog(server);
-    const Result<void> sent = dialog.send(composed, cancellation);
-    if (failure)
-        *failure = dialog.failure();
-    RETURN_IF_ERROR(sent);
+    RETURN_IF_ERROR(runLoggedIn(server, cancellation, [&](SmtpDialog &dialog) {
+        const Result<void> sent = dialog.send(composed, cancellation);
+        if (failure)
+            *failure = dialog.failure();
+        return sent;
+    }));
     return composed.messageId;
 }
 
 Result<void> checkSmtpServer(const SmtpServer &server, const Cancellation &cancellation)
 {
-    return SmtpDialog(server).check(cancellation);
+    return runLoggedIn(server, cancellation,
+                       [&](SmtpDialog &dialog) { return dialog.check(cancellation); });
 }
 
 Mail testMail(const QString &from, const QString &to)

@@ -5,10 +5,12 @@
 #include "engine/model/send_result.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/mail.h"
+#include "engine/net/oauth_tokens.h"
 #include "engine/net/socket.h"
 #include "engine/net/tls.h"
 
 #include <chrono>
+#include <optional>
 
 namespace millrace {
 
@@ -27,6 +29,7 @@ struct SmtpServer
         bool authenticates = false;
         QString user;
         QString password;
+        std::optional<OAuthClient> oAuth = {}; ///< If set, `user` logs in with a token.
     };
     /// Fails with Invalid, naming the setting.
     static Result<SmtpServer> from(const Settings &settings);
@@ -37,14 +40,17 @@ struct SmtpServer
     SharedTls tls; ///< If null, the system's certificate authorities are trusted.
     QString user; ///< Empty to send without logging in.
     QString password;
+    std::optional<OAuthClient> oAuth; ///< If set, a token (XOAUTH2) replaces the password.
+    OAuthTokens *tokens = nullptr; ///< If null, each mail gets a token of its own.
     /// For connecting and logging in, and then for each reply. Zero means none.
     std::chrono::milliseconds timeout{60000};
 };
 
 /// Sends `mail`, waits for the server to accept it, and returns its Message-ID. If the server
-/// refuses one recipient, nobody gets the mail. Fails with Invalid (see composeMail()), Io, Timeout
-/// or Stopped, and then says in `failure` whether the server may have the mail. Can be called from
-/// any thread.
+/// refuses one recipient, nobody gets the mail. A refused password is tried with the server's other
+/// mechanisms, and a refused token is renewed once. Fails with Invalid (see composeMail()), Io,
+/// Timeout or Stopped, and then says in `failure` whether the server may have the mail. Can be
+/// called from any thread.
 Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
                             const Cancellation &cancellation, SendResult *failure = nullptr);
 

@@ -439,7 +439,8 @@ STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWa
        warningsAsErrors, scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms,
        scriptSeconds, scriptMegabytes, messageSeconds, messageMegabytes, inFlightMegabytes,
        newChannelColumns, smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth,
-       smtpUsername, smtpPassword, environmentName, environmentColor, pathMappings);
+       smtpUsername, smtpPassword, smtpAuthType, smtpOAuthTokenEndpointUrl, smtpOAuthClientId,
+       smtpOAuthClientSecret, smtpOAuthScope, environmentName, environmentColor, pathMappings);
 STRUCT(HistorySubject, kind, id);
 STRUCT(HistoryEntry, subject, name, isDeleted);
 STRUCT(RevisionCause, kind, revertedTo);

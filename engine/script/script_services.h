@@ -181,6 +181,8 @@ public:
     virtual Result<QByteArray> encryptionKey() = 0;
 };
 
+class OAuthTokens;
+
 /// Supplies the workspace's mail server, for SMTPConnectionFactory.
 class ScriptMail
 {
@@ -190,6 +192,8 @@ public:
     /// Returns a setting such as "smtpHost" with its variables resolved, or an empty string.
     /// Fails if its template does, or if a credential stays unresolved.
     virtual Result<QString> smtpSetting(const QString &name) const = 0;
+    /// Returns where the token for that server is kept.
+    virtual OAuthTokens &tokens() const = 0;
 };
 
 /// Publishes documents, for the `publisher` object.

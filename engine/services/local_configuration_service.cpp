@@ -228,6 +228,8 @@ QFuture<Result<void>> LocalConfigurationService::saveWorkspaceSettings(
         std::map<QString, QString> values = valuesByName(settings);
         if (settings.smtpPassword != old.smtpPassword) // Their masks are equal.
             values[u"smtpPassword"_s] = u"(changed)"_s;
+        if (settings.smtpOAuthClientSecret != old.smtpOAuthClientSecret)
+            values[u"smtpOAuthClientSecret"_s] = u"(changed)"_s;
         return describeChanges(valuesByName(old), values, ChangedValues::Quoted);
     };
     return m_runner.change(

@@ -197,7 +197,7 @@ bool isOptionalSetting(const ConnectorTypeInfo &type, const PropertySpec &spec)
 {
     return spec.kind == PropertyKind::ElementChoice
         || std::ranges::any_of(type.optionalElements, [&](const OptionalElement &element) {
-               return spec.key.startsWith(element.path + '/');
+               return spec.key == element.path || spec.key.startsWith(element.path + '/');
            });
 }
 

@@ -413,7 +413,8 @@ Result<QByteArray> WorkspaceFiles::exportWorkspace() const
     file.clearGlobalMap = settings.clearGlobalMapAtRedeploy;
     file.newChannelColumns = settings.newChannelColumns;
     for (const WorkspaceSetting &setting : workspaceSettingList()) {
-        if (setting.isSmtp() && !settings.smtpHost.isEmpty())
+        if (setting.isSmtp() && !settings.smtpHost.isEmpty()
+            && (!setting.isSmtpOAuth() || settings.usesSmtpOAuth()))
             file.smtpSettings[setting.name] = setting.text(settings);
     }
     file.settings = MillraceSettings{settings, prunerSettings};

@@ -3,16 +3,20 @@
 # packages: openssl python3-aiosmtpd
 """Tests the SMTP Sender, alerts by email and mail from scripts against aiosmtpd."""
 import asyncio
+import base64
 import email
 import email.policy
+import http.server
 import json
 import logging
 import pathlib
 import sys
 import threading
 import types
+import urllib.parse
 import warnings
 import xml.etree.ElementTree as ET
+from xml.sax.saxutils import escape
 
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
@@ -24,6 +28,7 @@ from driver import reserve_port
 from harness import QUEUED, check, expect, main, until
 
 PASSWORD = "marked-s3cret"
+SECRET = "marked-a+b&c= ü"
 LOGIN = {"authentication": True, "username": "ann", "password": PASSWORD}
 
 
@@ -61,6 +66,63 @@ class Server:
         mail.recipients, mail.peer = envelope.rcpt_tos, session.peer[0]
         self.mails.append(mail)
         return "250 OK"
+
+
+class TokenEndpoint(http.server.BaseHTTPRequestHandler):
+    """Issues marked-token-1, marked-token-2 and so on to the client "app"."""
+
+    def do_POST(self):
+        form = urllib.parse.parse_qs(self.rfile.read(int(self.headers["Content-Length"])).decode())
+        wanted = {"grant_type": "client_credentials", "client_id": "app", "client_secret": SECRET}
+        is_known = form == {key: [value] for key, value in (wanted | {"scope": "a b"}).items()}
+        self.server.issued += is_known
+        token = {"access_token": f"marked-token-{self.server.issued}"} | self.server.extra
+        refusal = {"error": "invalid_client", "error_description": form["client_secret"][0]}
+        self.send_response(200 if is_known else 401)
+        self.end_headers()
+        self.wfile.write(json.dumps(token if is_known else refusal).encode())
+
+    def log_message(self, *arguments):
+        pass
+
+
+class OAuthServer(Server):
+    """Also offers XOAUTH2, for all tokens from number `oldest` on, and runs a token endpoint."""
+
+    oldest = 1
+
+    def __init__(self, box, port=None, https=None):
+        super().__init__(box, port)
+        self.endpoint = http.server.HTTPServer(("127.0.0.1", 0), TokenEndpoint)
+        self.endpoint.issued, self.endpoint.extra = 0, {"expires_in": "3600"}
+        if https:
+            self.endpoint.socket = https.wrap_socket(self.endpoint.socket, server_side=True)
+        threading.Thread(target=self.endpoint.serve_forever, args=[0.01], daemon=True).start()
+        box.callback(self.endpoint.shutdown)
+        scheme = "https" if https else "http"
+        self.oauth = {
+            "oAuthTokenEndpointUrl": f"{scheme}://127.0.0.1:{self.endpoint.server_port}/token",
+            "oAuthClientId": "app",
+            "oAuthClientSecret": SECRET,
+            "oAuthScope": "a b",
+        }
+
+    async def auth_XOAUTH2(self, server, arguments):
+        answer = (
+            base64.b64decode(arguments[1]) if arguments[1:] else await server.challenge_auth("")
+        )
+        prefix, number = answer.decode().rstrip("\1").rsplit("-", 1)
+        expect(prefix, "user=ann\1auth=Bearer marked-token")
+        self.logins.append(int(number))
+        return AuthResult(success=int(number) >= self.oldest, handled=False)
+
+    def settings(self, **changes):
+        return {"username": "ann"} | elements({"authType": "OAUTH"} | self.oauth | changes)
+
+
+def elements(texts):
+    """Returns settings that are added to the defaults of OIE."""
+    return {key: ET.fromstring(f"<{key}>{escape(text)}</{key}>") for key, text in texts.items()}
 
 
 def sender(box, name, server, step="1;", **settings):
@@ -238,6 +300,119 @@ def connection_test_requires_the_login(box):
         except RuntimeError as error:
             outcome = str(error)
         assert reason in outcome, outcome
+
+
+@check
+def a_refused_mechanism_is_followed_by_the_next(box):
+    class Picky(Server):
+        works = "LOGIN"
+
+        def login(self, server, session, envelope, mechanism, data):
+            self.logins.append(mechanism)
+            return AuthResult(success=mechanism == self.works, handled=False)
+
+        async def auth_NTLM(self, server, arguments):
+            return self.login(server, None, None, "NTLM", None)
+
+        async def auth_GSSAPI(self, server, arguments):
+            return self.login(server, None, None, "GSSAPI", None)
+
+    server = Picky(box)
+    box.serve(sender(box, "out", server, **LOGIN))
+    for server.works, tried in [
+        ("PLAIN", ["PLAIN"]),
+        ("LOGIN", ["PLAIN", "LOGIN"]),
+        ("none", ["PLAIN", "LOGIN", "NTLM"]),
+    ]:
+        server.logins.clear()
+        box.send("out", b"text")
+        expect(server.logins, tried)
+    box.wait_for("out", sent=2, error=1)
+    expect(len(server.mails), 2)
+
+
+@check
+def tokens_are_kept_and_renewed(box):
+    server = OAuthServer(box)
+    box.serve(sender(box, "out", server, **server.settings()))
+    box.send_all("out", ["a", "b"])
+    expect(server.logins, [1, 1])
+    server.oldest, server.endpoint.extra = 2, {"expires_in": 0}
+    box.send_all("out", ["revoked", "expired"])
+    expect(server.logins[2:], [1, 2, 3])
+    server.oldest = 100
+    box.send("out", b"refused")
+    expect(server.logins[5:], [4, 5])
+    box.wait_for("out", sent=4, error=1)
+    shown = json.dumps(box.engine.messages("out")) + box.output("events")
+    assert "535" in shown and "marked" not in shown + (box.data / "serve.log").read_text(), shown
+    assert "OAuth" in box.run("export", "--channel", "out", text=True).stderr
+
+
+@check
+def token_endpoints_are_verified_and_their_refusals_queued(box):
+    ca = Authority(box.folder)
+    ca.install(box.options.millrace, box.data)
+    server = OAuthServer(box, https=ca.issue("good").server_context())
+    trusted = {"pluginProperties": trusting(), "queueEnabled": True, "sendFirst": True}
+    cases = {
+        "invalid_client": server.settings(oAuthClientSecret="marked-wrong") | trusted,
+        "certificate": server.settings() | {"queueEnabled": True, "sendFirst": True},
+    }
+    box.serve(*(sender(box, reason, server, **settings) for reason, settings in cases.items()))
+    for reason in cases:
+        box.send(reason, b"text")
+        result = box.engine.messages(reason)[0]["connectorMessages"][1]
+        expect(result["status"], "QUEUED")
+        assert reason in result["content"]["response"]["statusMessage"], result
+        assert "marked" not in json.dumps(result), result
+    expect((server.endpoint.issued, server.logins), (0, []))
+
+
+@check
+def bridgelink_settings_without_oauth(box):
+    server = OAuthServer(box)
+    unused = {"oAuthScope": "https://mail.example.test/.default", "oAuthClientId": ""}
+    basic = LOGIN | {"authentication": False} | elements(unused | {"authType": "BASIC"})
+    box.serve(
+        sender(box, "none", server, **elements(unused | {"authType": "NONE"})),
+        sender(box, "basic", server, **basic),
+    )
+    for channel in "none", "basic":
+        box.send(channel, b"text")
+    expect((len(server.mails), server.logins), (2, [PASSWORD]))
+
+
+@check
+def queued_mail_uses_oauth_that_was_added_later(box):
+    server = OAuthServer(box)
+    box.serve(sender(box, "out", server, **QUEUED, **LOGIN | {"password": "disabled"}))
+    box.send("out", b"text")
+    box.serve(sender(box, "out", server, **QUEUED, **server.settings()))
+    box.wait_for("out", sent=1)
+    expect(server.logins[-1], 1)
+
+
+@check
+def the_workspace_server_uses_oauth(box):
+    server, backup = OAuthServer(box), box.folder / "backup.xml"
+    settings = {"Host": "127.0.0.1", "Port": str(server.port), "From": "engine@a.test"}
+    settings |= {"Timeout": "60000", "Username": "ann", "AuthType": "OAUTH"}
+    settings |= {"O" + key[1:]: value for key, value in server.oauth.items()}
+    texts = "".join(f"<smtp{key}>{escape(text)}</smtp{key}>" for key, text in settings.items())
+    backup.write_text(
+        f'<serverConfiguration version="4.5.2"><channels>{box.channel("other").read_text()}'
+        f"</channels><serverSettings>{texts}</serverSettings></serverConfiguration>"
+    )
+    step = "SMTPConnectionFactory.createSMTPConnection().send('b@a.test', '', 'Script', 'x');"
+    box.serve(box.channel("lab", step=step))
+    box.output("import", str(backup), "--replace", "--accept", "all")
+    box.output("settings", "--send-test-email")
+    box.send_all("lab", ["a", "b"])
+    expect((len(server.mails), server.logins[1]), (3, server.logins[2]))
+    box.output("settings", "--set", "smtpOAuthClientSecret=marked-new")
+    until(lambda: "smtpOAuthClientSecret" in box.output("events"), "the event")
+    assert "marked" not in box.output("settings") + box.output("events")
 
 
 @check

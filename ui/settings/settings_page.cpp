@@ -474,10 +474,29 @@ void SettingsPage::makeEmailSection(QVBoxLayout *page)
     QLineEdit *user = add(u"smtpUsername"_s, tr("Username"), &WorkspaceSettings::smtpUsername);
     QLineEdit *password = add(u"smtpPassword"_s, tr("Password"), &WorkspaceSettings::smtpPassword);
     password->setEchoMode(QLineEdit::Password);
-    for (QLineEdit *line : {user, password}) {
-        line->setEnabled(false);
-        connect(m_smtpAuth, &QCheckBox::toggled, line, &QWidget::setEnabled);
-    }
+
+    m_smtpOAuth = addCheck(layout, u"smtpOAuth"_s,
+                           tr("Log in with OAuth 2.0 instead of a password"));
+    form = addForm(layout);
+    QLineEdit *url = add(u"smtpOAuthTokenEndpointUrl"_s, tr("Token endpoint URL"),
+                         &WorkspaceSettings::smtpOAuthTokenEndpointUrl);
+    QLineEdit *id = add(u"smtpOAuthClientId"_s, tr("Client ID"),
+                        &WorkspaceSettings::smtpOAuthClientId);
+    QLineEdit *secret = add(u"smtpOAuthClientSecret"_s, tr("Client secret"),
+                            &WorkspaceSettings::smtpOAuthClientSecret);
+    secret->setEchoMode(QLineEdit::Password);
+    QLineEdit *scope = add(u"smtpOAuthScope"_s, tr("OAuth scope"),
+                           &WorkspaceSettings::smtpOAuthScope);
+    const auto enableLogin = [this, user, password, url, id, secret, scope] {
+        const bool usesOAuth = m_smtpOAuth->isChecked();
+        user->setEnabled(m_smtpAuth->isChecked() || usesOAuth);
+        password->setEnabled(m_smtpAuth->isChecked() && !usesOAuth);
+        for (QLineEdit *line : {url, id, secret, scope})
+            line->setEnabled(usesOAuth);
+    };
+    enableLogin();
+    for (QCheckBox *box : {m_smtpAuth, m_smtpOAuth})
+        connect(box, &QCheckBox::toggled, this, enableLogin);
 
     m_testEmail = new QPushButton(tr("Send Test Email"), this);
     m_testEmail->setObjectName(u"sendTestEmail"_s);
@@ -584,6 +603,7 @@ SettingsPage::State SettingsPage::formState() const
         workspace.*text = line->text();
     workspace.smtpSecure = m_smtpSecure->currentData().toString();
     workspace.smtpAuth = m_smtpAuth->isChecked();
+    workspace.smtpAuthType = m_smtpOAuth->isChecked() ? u"OAUTH"_s : QString();
     workspace.environmentColor = m_color->currentData().toString();
     PrunerSettings &pruner = state.pruner;
     pruner.enabled = m_prunes->isChecked();
@@ -619,6 +639,7 @@ void SettingsPage::showState(const State &state)
     }
     m_smtpSecure->setCurrentIndex(m_smtpSecure->findData(state.workspace.smtpSecure));
     m_smtpAuth->setChecked(state.workspace.smtpAuth);
+    m_smtpOAuth->setChecked(state.workspace.usesSmtpOAuth());
     const QString &color = state.workspace.environmentColor;
     if (m_color->findData(color) < 0) // The command line accepts any color.
         addColor(m_color, color, color);

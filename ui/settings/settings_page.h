@@ -145,6 +145,7 @@ private:
     std::vector<std::pair<QLineEdit *, WorkspaceSetting::Text>> m_lines;
     QComboBox *m_smtpSecure = nullptr;
     QCheckBox *m_smtpAuth = nullptr;
+    QCheckBox *m_smtpOAuth = nullptr;
     QPushButton *m_testEmail = nullptr;
     QCheckBox *m_prunes = nullptr;
     QLineEdit *m_schedule = nullptr;

@@ -14,6 +14,12 @@ namespace millrace {
 
 namespace {
 
+PropertySpec withoutCondition(PropertySpec spec)
+{
+    spec.shownWhenValues.clear();
+    return spec;
+}
+
 std::vector<PropertySpec> mailServerSpecs()
 {
     return {
@@ -75,9 +81,105 @@ std::vector<PropertySpec> mailServerSpecs()
          .label = SpecText::tr("Use authentication"),
          .help = SpecText::tr("Logs in to the mail server."),
          .group = PropertyGroup::Authentication},
-        usernameSpec("authentication"),
-        passwordSpec("authentication"),
+        {.key = "authType",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "NONE",
+         .label = SpecText::tr("Authentication type"),
+         .help = SpecText::tr("With Default, Use authentication decides, as in OIE. The other "
+                              "choices always log in, as in BridgeLink."),
+         .choices = {{"NONE", SpecText::tr("Default")},
+                     {"BASIC", SpecText::tr("Password")},
+                     {"OAUTH", SpecText::tr("OAuth 2.0")}},
+         .group = PropertyGroup::Authentication},
+        withoutCondition(usernameSpec({})),
+        withoutCondition(passwordSpec({})),
     };
+}
+
+// These have the names that BridgeLink gives them.
+std::vector<PropertySpec> mailOAuthSpecs()
+{
+    std::vector<PropertySpec> specs{
+        {.key = "oAuthTokenEndpointUrl",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Token endpoint URL"),
+         .help = SpecText::tr("Where the client ID and secret are exchanged for a token.")},
+        {.key = "oAuthClientId",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Client ID"),
+         .help = SpecText::tr("The ID of the application at the identity provider.")},
+        {.key = "oAuthClientSecret",
+         .kind = PropertyKind::Password,
+         .defaultValue = "",
+         .label = SpecText::tr("Client secret"),
+         .help = SpecText::tr("The secret of that application.")},
+        {.key = "oAuthScope",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("OAuth scope"),
+         .help = SpecText::tr(
+             "For Microsoft 365, enter https://outlook.office365.com/.default here.")},
+    };
+    for (PropertySpec &spec : specs) {
+        spec.shownWhenKey = "authType";
+        spec.shownWhenValues = {"OAUTH"};
+        spec.group = PropertyGroup::Authentication;
+    }
+    return specs;
+}
+
+enum class MailLogin { None, Password, OAuth };
+
+MailLogin mailLoginOf(const PropertyTree &properties)
+{
+    const QString type = properties.trimmed("authType");
+    if (type == "OAUTH"_L1)
+        return MailLogin::OAuth;
+    return type == "BASIC"_L1 || properties.flag("authentication", false) ? MailLogin::Password
+                                                                          : MailLogin::None;
+}
+
+std::optional<OAuthClient> oAuthClientOf(const PropertyTree &properties)
+{
+    if (mailLoginOf(properties) != MailLogin::OAuth)
+        return std::nullopt;
+    return OAuthClient{properties.trimmed("oAuthTokenEndpointUrl"),
+                       properties.trimmed("oAuthClientId"), properties.string("oAuthClientSecret"),
+                       properties.trimmed("oAuthScope")};
+}
+
+// OIE does not know the elements for OAuth, so a connector has them only while it uses them.
+void addMailLoginConditions(ConnectorType &type)
+{
+    type.optionalElements.push_back({"authType", "authType", {"BASIC", "OAUTH"}});
+    for (const PropertySpec &spec : mailOAuthSpecs())
+        type.optionalElements.push_back({spec.key, "authType", {"OAUTH"}});
+    type.showWhile({"authentication"}, [](const PropertyTree &properties) {
+        return properties.trimmed("authType", u"NONE"_s) == "NONE"_L1;
+    });
+    type.showWhile({"username"}, [](const PropertyTree &properties) {
+        return mailLoginOf(properties) != MailLogin::None;
+    });
+    type.showWhile({"password"}, [](const PropertyTree &properties) {
+        return mailLoginOf(properties) == MailLogin::Password;
+    });
+}
+
+std::vector<SettingProblem> mailSettingWarnings(const PropertyTree &properties)
+{
+    const std::optional<OAuthClient> client = oAuthClientOf(properties);
+    if (!client)
+        return blankSettingWarnings(properties, {"smtpHost"});
+    std::vector<SettingProblem> problems = blankSettingWarnings(
+        properties,
+        {"smtpHost", "username", "oAuthTokenEndpointUrl", "oAuthClientId", "oAuthClientSecret"});
+    if (client->tokenUrl.startsWith("http:"_L1, Qt::CaseInsensitive)) {
+        problems.push_back({ProblemSeverity::Warning, "oAuthTokenEndpointUrl",
+                            u"the client secret is sent without encryption. Use https://."_s});
+    }
+    return problems;
 }
 
 std::vector<PropertySpec> mailHeaderSpecs()
@@ -243,9 +345,10 @@ Result<SmtpServer> smtpServerOf(const PropertyTree &rendered, const PropertyTree
          .port = rendered.string("smtpPort"),
          .timeout = rendered.string("timeout"),
          .security = security,
-         .authenticates = rendered.flag("authentication", false),
+         .authenticates = mailLoginOf(configured) != MailLogin::None,
          .user = rendered.string("username"),
-         .password = rendered.string("password")});
+         .password = rendered.string("password"),
+         .oAuth = oAuthClientOf(configured)});
     if (!server)
         return server;
     server->tls = tls;
@@ -299,8 +402,8 @@ ConnectorType SmtpSender::descriptor()
     type.transportName = u"SMTP Sender"_s;
     type.mode = ConnectorMode::Destination;
     type.propertiesClass = "com.mirth.connect.connectors.smtp.SmtpDispatcherProperties";
-    type.properties = joinSpecs(
-        {destinationConnectorSpecs(), mailServerSpecs(), mailHeaderSpecs(), mailContentSpecs()});
+    type.properties = joinSpecs({destinationConnectorSpecs(), mailServerSpecs(), mailOAuthSpecs(),
+                                 mailHeaderSpecs(), mailContentSpecs()});
     type.elementClasses.emplace("headers", "linked-hash-map");
     type.iconName = u"send"_s;
     type.summary = smtpAddress;
@@ -317,9 +420,8 @@ ConnectorType SmtpSender::descriptor()
             return charset.error();
         return std::unique_ptr<DestinationConnector>(std::make_unique<SmtpSender>(context));
     };
-    type.overriddenSettings = [](const PropertyTree &properties) {
-        return blankSettingWarnings(properties, {"smtpHost"});
-    };
+    type.overriddenSettings = mailSettingWarnings;
+    addMailLoginConditions(type);
     type.addAction(testConnectionAction("smtpPort"), testSmtpConnection);
     type.addAction({.id = "send-test-email",
                     .label = SpecText::tr("Send Test Email"),
@@ -344,9 +446,10 @@ QString SmtpSender::endpoint() const
 
 Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
-    const Result<SmtpServer> server = smtpServerOf(*message.properties, properties(), m_tls);
+    Result<SmtpServer> server = smtpServerOf(*message.properties, properties(), m_tls);
     if (!server)
         return failure(MessageStatus::Queued, SendResult::NotSent, server.error());
+    server->tokens = &m_tokens;
     const Result<Mail> mail = mailOf(message);
     context().connectionChanged(ConnectionState::Sending, endpoint());
     SendResult result = SendResult::NotSent;

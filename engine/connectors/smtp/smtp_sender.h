@@ -29,6 +29,7 @@ private:
     Response failure(MessageStatus status, SendResult result, const Error &error);
 
     SharedTls m_tls; ///< Constant while started.
+    OAuthTokens m_tokens;
 };
 
 } // namespace millrace

@@ -38,8 +38,10 @@ Result<QString> WorkspaceMailer::smtpSetting(const QString &name) const
         if (!setting.isSmtp() || setting.name != name)
             continue;
         const WorkspaceSettings settings = m_workspace.settings();
-        const bool isCredential = settings.smtpAuth
-            && (name == "smtpUsername"_L1 || name == "smtpPassword"_L1);
+        const QString secret = settings.usesSmtpOAuth() ? u"smtpOAuthClientSecret"_s
+                                                        : u"smtpPassword"_s;
+        const bool isCredential = (settings.smtpAuth || settings.usesSmtpOAuth())
+            && (name == "smtpUsername"_L1 || name == secret);
         TemplateSeries templates = newTemplates();
         const QString value = isCredential ? templates.expandCredential(setting.text(settings))
                                            : templates.expand(setting.text(settings));
@@ -61,20 +63,30 @@ TemplateSeries WorkspaceMailer::newTemplates() const
 Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, TemplateSeries &templates,
                                       const Mail &mail) const
 {
-    const Result<SmtpServer> server = SmtpServer::from(
+    std::optional<OAuthClient> client;
+    if (settings.usesSmtpOAuth()) {
+        client = OAuthClient{templates.expand(settings.smtpOAuthTokenEndpointUrl).trimmed(),
+                             templates.expand(settings.smtpOAuthClientId).trimmed(),
+                             templates.expandCredential(settings.smtpOAuthClientSecret),
+                             templates.expand(settings.smtpOAuthScope).trimmed()};
+    }
+    const bool usesPassword = settings.smtpAuth && !client;
+    Result<SmtpServer> server = SmtpServer::from(
         {.host = templates.expand(settings.smtpHost),
          .port = templates.expand(settings.smtpPort),
          .timeout = templates.expand(settings.smtpTimeout),
          .security = settings.smtpSecure,
-         .authenticates = settings.smtpAuth,
-         .user = settings.smtpAuth ? templates.expandCredential(settings.smtpUsername) : QString(),
-         .password = settings.smtpAuth ? templates.expandCredential(settings.smtpPassword)
-                                       : QString()});
+         .authenticates = usesPassword,
+         .user = usesPassword || client ? templates.expandCredential(settings.smtpUsername)
+                                        : QString(),
+         .password = usesPassword ? templates.expandCredential(settings.smtpPassword) : QString(),
+         .oAuth = client});
     if (templates.error())
         return Error{ErrorCode::Invalid,
                      u"The email was not sent: "_s + templates.error()->message};
     if (!server)
         return Error{ErrorCode::Invalid, u"In the workspace settings, "_s + server.error().message};
+    server->tokens = &m_tokens;
     const Cancellation cancellation{.poll = [this] { return Clock::now() > m_deadline.load(); }};
     if (cancellation.isRequested())
         return Error{ErrorCode::Stopped, u"The engine shut down before the email was sent"_s};

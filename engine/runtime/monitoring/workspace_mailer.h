@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/model/workspace.h"
+#include "engine/net/oauth_tokens.h"
 #include "engine/script/script_context.h"
 
 #include <atomic>
@@ -32,6 +33,7 @@ public:
     void close();
 
     Result<QString> smtpSetting(const QString &name) const override;
+    OAuthTokens &tokens() const override { return m_tokens; }
 
 private:
     using Clock = std::chrono::steady_clock;
@@ -44,6 +46,7 @@ private:
     const WorkspaceRepository &m_workspace;
     SharedMap &m_globalMap;
     const ConnectorMessage m_noMessage = {};
+    mutable OAuthTokens m_tokens;
     std::atomic<Clock::time_point> m_deadline{Clock::time_point::max()};
 };
 

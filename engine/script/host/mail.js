@@ -63,7 +63,7 @@ class SMTPConnection {
         native.sendMail(
             [
                 this.host, this.port, this.socketTimeout, this.secure, this.useAuthentication,
-                this.username, this.password
+                this.username, this.password, ...(this.useAuthentication && this.oAuth || [])
             ],
             [
                 plain(from), addresses(to), addresses(cc), plain(subject), plain(body),
@@ -85,9 +85,16 @@ const SMTPConnectionFactory = Object.freeze({
         if (setting('Host') === '')
             throw javaException('java.lang.Exception',
                                 'The workspace settings name no mail server (smtpHost)');
-        return new SMTPConnection(setting('Host'), setting('Port'), setting('Auth') === 'true',
-                                  setting('Secure'), setting('Username'), setting('Password'),
-                                  setting('From'), setting('Timeout') || 60000);
+        const usesOAuth = setting('AuthType') === 'OAUTH';
+        const connection = new SMTPConnection(
+            setting('Host'), setting('Port'), usesOAuth || setting('Auth') === 'true',
+            setting('Secure'), setting('Username'), setting('Password'), setting('From'),
+            setting('Timeout') || 60000);
+        if (usesOAuth) {
+            connection.oAuth = ['TokenEndpointUrl', 'ClientId', 'ClientSecret', 'Scope'].map(
+                (name) => setting('OAuth' + name));
+        }
+        return connection;
     },
 });
 return {

@@ -38,6 +38,7 @@ JSValue throwMailFailure(JSContext *context, const QString &reason)
 
 // sendMail([host, port, timeout, secure, authenticates, user, password],
 //          [from, to, cc, subject, body, charset])
+// For OAuth, the first array goes on with the members of OAuthClient.
 JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
     const std::optional<QStringList> settings = texts(context, argv[0]);
@@ -54,16 +55,24 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
     }
     if (!checkAccess(context, AccessKind::Network, settings->value(0)))
         return JS_EXCEPTION;
-    const Result<SmtpServer> server = SmtpServer::from(
-        {.host = settings->value(0),
-         .port = settings->value(1),
-         .timeout = settings->value(2),
-         .security = settings->value(3),
-         .authenticates = settings->value(4) == "true"_L1,
-         .user = settings->value(5),
-         .password = settings->value(6)});
+    std::optional<OAuthClient> client;
+    if (settings->size() > 7) {
+        client = OAuthClient{settings->value(7).trimmed(), settings->value(8).trimmed(),
+                             settings->value(9), settings->value(10).trimmed()};
+    }
+    Result<SmtpServer> server = SmtpServer::from({.host = settings->value(0),
+                                                  .port = settings->value(1),
+                                                  .timeout = settings->value(2),
+                                                  .security = settings->value(3),
+                                                  .authenticates = settings->value(4) == "true"_L1,
+                                                  .user = settings->value(5),
+                                                  .password = settings->value(6),
+                                                  .oAuth = client});
     if (!server)
         return throwMailFailure(context, server.error().message);
+    if (const ScriptContext *run = client ? runContext(context) : nullptr;
+        run && run->services.mail)
+        server->tokens = &run->services.mail->tokens();
     const std::optional<Charset> charset = Charset::find(fields->value(5));
     if (!charset)
         return throwMailFailure(context, u"unknown character set %1"_s.arg(fields->value(5)));

@@ -282,12 +282,18 @@ void tst_SettingsPages::mailServerIsSavedAndTested()
     find<QCheckBox>(page, "smtpAuth")->click();
     QTest::keyClicks(find<QLineEdit>(page, "smtpPassword"), u"secret"_s);
     find<QComboBox>(page, "smtpSecure")->setCurrentIndex(1);
+    QVERIFY(!find<QLineEdit>(page, "smtpOAuthClientSecret")->isEnabled());
+    find<QCheckBox>(page, "smtpOAuth")->click();
+    QVERIFY(!find<QLineEdit>(page, "smtpPassword")->isEnabled());
+    QTest::keyClicks(find<QLineEdit>(page, "smtpOAuthClientSecret"), u"other"_s);
     page.save();
     QVERIFY(waitForIdle());
     const WorkspaceSettings saved = engine.configuration().workspaceSettings();
     QVERIFY(saved.smtpAuth);
     QCOMPARE(saved.smtpPassword, u"secret"_s);
     QCOMPARE(saved.smtpSecure, u"tls"_s);
+    QVERIFY(saved.usesSmtpOAuth());
+    QCOMPARE(saved.smtpOAuthClientSecret, u"other"_s);
 }
 
 void tst_SettingsPages::searchIndexesAreSwitchedAtOnce()

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/net/cancellation.h"
+#include "engine/net/tls.h"
+
+#include <chrono>
+#include <mutex>
+
+namespace millrace {
+
+/// An application that gets tokens with the client credentials grant (RFC 6749, section 4.4).
+struct OAuthClient
+{
+    QString tokenUrl;
+    QString id;
+    QString secret;
+    QString scope; ///< Optional.
+
+    bool operator==(const OAuthClient &) const = default;
+};
+
+/// Obtains access tokens, and keeps the latest one in memory until shortly before it expires.
+/// Thread-safe.
+class OAuthTokens
+{
+public:
+    /// Returns a token for `client`. An HTTPS endpoint must have a certificate from the system's
+    /// authorities or from those that `tls` trusts, which may be null. Fails with Io, Timeout or
+    /// Stopped; the error contains neither the secret nor a token.
+    Result<QByteArray> get(const OAuthClient &client, const SharedTls &tls,
+                           std::chrono::milliseconds timeout, const Cancellation &cancellation);
+    /// Forgets `token`, which a server has refused, unless it has been replaced already.
+    void discard(const QByteArray &token);
+
+private:
+    std::mutex m_mutex; ///< Guards the members below. It is not held during a request.
+    OAuthClient m_client;
+    QByteArray m_token;
+    /// By the wall clock, which unlike the steady one goes on while the machine sleeps.
+    std::chrono::system_clock::time_point m_renewAt;
+};
+
+} // namespace millrace
