@@ -32,6 +32,7 @@ CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const ch
     set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_QUICK_EXIT, 1L); // An interrupted transfer does not wait for its name lookup.
     set(CURLOPT_PROXY, "");
+    set(CURLOPT_NOPROXY, ""); // Otherwise no_proxy could bypass a proxy that is set later.
     set(CURLOPT_PREREQFUNCTION, &onConnected);
     set(CURLOPT_PREREQDATA, this);
     set(CURLOPT_XFERINFOFUNCTION, &onProgress);

@@ -96,6 +96,24 @@ Result<void> decodeResponseBody(HttpResponse &response, qint64 maxBytes)
     return {};
 }
 
+// libcurl has to answer, because only it sees the response to the CONNECT of an HTTPS request.
+void setProxyLogin(CurlTransfer &transfer, const HttpRequest &request)
+{
+    const HttpAuthentication kind = request.proxyAuthentication;
+    if (request.proxy.isEmpty() || kind == HttpAuthentication::None
+        || hasHeader(request.headers, "Proxy-Authorization"))
+        return;
+    unsigned long schemes = CURLAUTH_ONLY; // Waits for the challenge.
+    if (kind != HttpAuthentication::Digest)
+        schemes |= CURLAUTH_BASIC;
+    if (kind == HttpAuthentication::Digest || kind == HttpAuthentication::DigestOrBasic)
+        schemes |= CURLAUTH_DIGEST;
+    transfer.set(CURLOPT_PROXYAUTH, schemes);
+    // libcurl decodes these two like parts of a URL.
+    transfer.setText(CURLOPT_PROXYUSERNAME, request.credentials.userName.toPercentEncoding());
+    transfer.setText(CURLOPT_PROXYPASSWORD, request.credentials.password.toPercentEncoding());
+}
+
 void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
 {
     constexpr long oneDay = 24L * 3600 * 1000; // To libcurl, 0 means five minutes.
@@ -105,6 +123,7 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
     transfer.set(CURLOPT_HTTP_VERSION, long(CURL_HTTP_VERSION_1_1));
     transfer.set(CURLOPT_PATH_AS_IS, 1L);
     transfer.setText(CURLOPT_PROXY, request.proxy);
+    setProxyLogin(transfer, request);
     transfer.set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
     if (!request.bodySink)
         transfer.set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");

@@ -69,6 +69,8 @@ struct HttpRequest
     /// limit. Its error fails the request.
     std::function<Result<void>(QByteArrayView)> bodySink = {};
     std::optional<Blob> streamedBody = {}; ///< Sent instead of `body`. Its error fails the request.
+    /// The challenges of `proxy` that are answered with `credentials`. None are sent unasked.
+    HttpAuthentication proxyAuthentication = HttpAuthentication::None;
 };
 
 /// A complete response of any status.

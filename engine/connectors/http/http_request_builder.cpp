@@ -161,7 +161,7 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders
     request.idleTimeout = request.connectTimeout;
     request.redirects = HttpRedirects::Safe;
     request.keepsCookies = true;
-    request.authentication = authenticationOf(properties);
+    request.authentication = request.proxyAuthentication = authenticationOf(properties);
     request.credentials = {properties.value("username"), properties.value("password")};
     if (properties.flag("useProxyServer", false))
         request.proxy = properties.trimmed("proxyAddress").toUtf8() + ':'
