@@ -16,11 +16,22 @@ import asyncio, asyncssh, os, sys
 class Server(asyncssh.SSHServer):
     def password_auth_supported(self): return True
     def validate_password(self, user, password): return (user, password) == ("me", sys.argv[2])
+def fault(offset):
+    if offset == 65536 and os.path.exists("grow"):
+        os.remove("grow")
+        with open("root/in/a", "ab") as file: file.write(b"more" * 20000)
+    if offset == 65536 and os.path.exists("fault"): raise asyncssh.SFTPFailure("refused")
 class Files(asyncssh.SFTPServer):
     def open(self, *arguments):
         self.is_denied = os.path.exists("denied")
         if self.is_denied: raise PermissionError(13, "denied")
         return super().open(*arguments)
+    def read(self, file, offset, size):
+        fault(offset)
+        return super().read(file, offset, min(size, 5000) if os.path.exists("short") else size)
+    def write(self, file, offset, data):
+        fault(offset)
+        return super().write(file, offset, data)
     def remove(self, path):
         if getattr(self, "is_denied", False):
             os.remove("denied")
@@ -75,6 +86,41 @@ def reads_a_file_after_a_passing_denial(box, server):
     expect(files.received(box), ["a"])
 
 
+LONG = "".join(f"{number:07}," for number in range(50000))
+
+
+def reads_whole_files_despite_faults(box, server):
+    for name in "short", "grow", "fault":
+        (box.folder / name).touch()
+    server.put("in/a", [LONG.encode()])
+    server.start()
+    box.serve(server.reader(errorReadingAction="NONE"))
+    until(lambda: not (box.folder / "grow").exists(), "the first attempt")
+    (box.folder / "grow").touch()
+    until(lambda: not (box.folder / "grow").exists(), "the second attempt")
+    expect(files.received(box), [])
+    (box.folder / "fault").unlink()
+    until(lambda: not server.names(), "the file to be deleted")
+    expect(files.received(box), [LONG + "more" * 40000])
+
+
+def a_refused_part_leaves_no_gap(box, server):
+    (box.folder / "fault").touch()
+    server.start()
+    box.serve(server.writer(), server.writer("appending", outputAppend=True))
+    content = b"a=" + LONG.encode()
+    box.send("writer", content)
+    files.stays_queued(box, "SFTP status 4")
+    box.output("stop", "--channel", "writer")
+    expect(server.get("out/a"), content[:65536])
+    (box.folder / "fault").unlink()
+    box.output("start", "--channel", "writer")
+    box.wait_for("writer", sent=1)
+    box.send("appending", content)
+    box.wait_for("appending", sent=1)
+    expect(server.get("out/a"), content * 2)
+
+
 def a_restored_workspace_knows_the_host_key(box, server):
     def millrace(command, data):
         return subprocess.run(
@@ -112,6 +158,8 @@ files.check_server(
         reads_a_file_after_a_passing_denial,
         files.reads_names_that_are_not_utf8,
         a_restored_workspace_knows_the_host_key,
+        reads_whole_files_despite_faults,
+        a_refused_part_leaves_no_gap,
     ],
 )
 if __name__ == "__main__":

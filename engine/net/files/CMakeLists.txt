@@ -16,6 +16,7 @@ millrace_add_module(millrace_net_files
         remote_file_system.cpp
         s3_file_system.cpp
         sftp_file_system.cpp
+        sftp_pipeline.cpp
         smb_file_system.cpp
         ssh_session.cpp
         webdav_file_system.cpp

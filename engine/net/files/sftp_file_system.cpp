@@ -2,6 +2,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/side_thread.h"
 #include "engine/net/files/remote_file_system.h"
+#include "engine/net/files/sftp_pipeline.h"
 #include "engine/net/files/ssh_session.h"
 #include "engine/net/socket.h"
 
@@ -53,7 +54,6 @@ private:
     using Clock = std::chrono::steady_clock;
     using Attributes = std::unique_ptr<sftp_attributes_struct, void (*)(sftp_attributes)>;
     using Handle = std::unique_ptr<sftp_file_struct, int (*)(sftp_file)>;
-    static constexpr qint64 packetBytes = 32 << 10; // The most that every server must accept.
     // With some servers, a session of libssh 0.10 fails after about 1 GiB, when new keys are due. A
     // larger batch file would then be interrupted at the same place in every poll.
     static constexpr qint64 maxSessionBytes = 512 << 20;
@@ -96,20 +96,12 @@ private:
         m_downloadedBytes += range.length;
         return run<QByteArray>([&]() -> Result<QByteArray> {
             const Handle file(sftp_open(m_sftp, path.constData(), O_RDONLY, 0), sftp_close);
-            if (!file || sftp_seek64(file.get(), uint64_t(range.offset)) != 0)
+            if (!file)
                 return lastError();
             QByteArray bytes(range.length + (range.reachesEnd ? 1 : 0), Qt::Uninitialized);
-            for (qint64 done = 0; done < bytes.size();) {
-                beginRequest();
-                const ssize_t count = sftp_read(
-                    file.get(), bytes.data() + done,
-                    size_t(std::min<qint64>(packetBytes, bytes.size() - done)));
-                if (count < 0)
-                    return lastError();
-                if (count == 0)
-                    bytes.truncate(done);
-                done += count;
-            }
+            ASSIGN_OR_RETURN(const qint64 count,
+                             bytesOf(pipelineFor(file).read(range.offset, bytes)));
+            bytes.truncate(count);
             return bytes;
         });
     }
@@ -121,14 +113,14 @@ private:
                           sftp_close);
             if (!handle)
                 return lastError();
-            for (qint64 done = 0; done < file.content.size();) {
-                beginRequest();
-                const ssize_t count = sftp_write(
-                    handle.get(), file.content.constData() + done,
-                    size_t(std::min<qint64>(packetBytes, file.content.size() - done)));
-                if (count <= 0)
-                    return lastError();
-                done += count;
+            const auto start = qint64(sftp_tell64(handle.get())); // The end, when appending.
+            const auto written = pipelineFor(handle).write(start, file.content);
+            if (const Result<qint64> count = bytesOf(written); !count) {
+                // Later parts may have been accepted, and the file must not look complete. But what
+                // follows in an existing file may be another writer's.
+                if (written && !(openFlags(file.mode) & O_APPEND))
+                    cutOff(path, written->bytes);
+                return count.error();
             }
             beginRequest();
             const bool syncs = file.durability == Durability::Durable
@@ -167,6 +159,30 @@ private:
         if (!found)
             return lastError();
         return entryFrom(*found);
+    }
+
+    SftpPipeline pipelineFor(const Handle &file)
+    {
+        beginRequest();
+        return {file.get(), [this] { beginRequest(); }};
+    }
+
+    Result<qint64> bytesOf(const Result<SftpPipeline::Outcome> &transfer)
+    {
+        if (!transfer) { // Closing the file must not wait behind the replies that are still due.
+            ::shutdown(m_socket->descriptor(), SHUT_RDWR);
+            return transfer.error();
+        }
+        m_sftp->errnum = transfer->status;
+        return transfer->status == SSH_FX_OK ? Result<qint64>(transfer->bytes) : lastError();
+    }
+
+    void cutOff(const QByteArray &path, qint64 size)
+    {
+        sftp_attributes_struct attributes = {};
+        attributes.flags = SSH_FILEXFER_ATTR_SIZE;
+        attributes.size = uint64_t(size);
+        sftp_setstat(m_sftp, path.constData(), &attributes);
     }
 
     void beginRequest()

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/net/files/sftp_pipeline.h"
+
+#include "engine/base/literals.h"
+#include "engine/net/files/ssh_encoding.h"
+
+#include <libssh/sftp.h>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+constexpr qint64 sftpPacketBytes = 32 << 10; // The most that every server must accept.
+constexpr size_t maxSftpRequests = 64; // As in OpenSSH.
+
+Error brokenSftpConnection()
+{
+    return {ErrorCode::Io, u"the server closed the connection"_s};
+}
+
+Error malformedSftpReply()
+{
+    return {ErrorCode::Io, u"the server sent a malformed SFTP reply"_s};
+}
+
+} // namespace
+
+Result<SftpPipeline::Outcome> SftpPipeline::read(qint64 offset, QByteArray &buffer)
+{
+    // The first end of file or refusal decides. What lies behind it is dropped, because a file that
+    // is growing can have data there, and some servers refuse to read far past the end.
+    Outcome outcome{buffer.size()};
+    for (qint64 next = 0; next < outcome.bytes || !m_pending.empty();) {
+        if (next < outcome.bytes && m_pending.size() < maxSftpRequests) {
+            const Part part{next, std::min(sftpPacketBytes, outcome.bytes - next)};
+            RETURN_IF_ERROR(request(SSH_FXP_READ, offset, part));
+            next += part.size;
+            continue;
+        }
+        ASSIGN_OR_RETURN(const Reply reply, nextReply());
+        const auto [start, size] = reply.part;
+        const qint64 count = reply.data.size();
+        if (count > size)
+            return malformedSftpReply();
+        if (start >= outcome.bytes)
+            continue;
+        if (count == 0) {
+            outcome = {start, reply.status == SSH_FX_EOF ? SSH_FX_OK : reply.status};
+            continue;
+        }
+        std::ranges::copy(reply.data, buffer.data() + start);
+        if (count < size) // A server may send less than it was asked for.
+            RETURN_IF_ERROR(request(SSH_FXP_READ, offset, {start + count, size - count}));
+    }
+    return outcome;
+}
+
+Result<SftpPipeline::Outcome> SftpPipeline::write(qint64 offset, QByteArrayView content)
+{
+    Outcome outcome{content.size()};
+    for (qint64 next = 0; next < outcome.bytes || !m_pending.empty();) {
+        if (next < outcome.bytes && m_pending.size() < maxSftpRequests) {
+            const Part part{next, std::min(sftpPacketBytes, outcome.bytes - next)};
+            RETURN_IF_ERROR(request(SSH_FXP_WRITE, offset, part, content.sliced(next, part.size)));
+            next += part.size;
+            continue;
+        }
+        ASSIGN_OR_RETURN(const Reply reply, nextReply());
+        if (!reply.data.isEmpty())
+            return malformedSftpReply();
+        if (reply.status != SSH_FX_OK && reply.part.start < outcome.bytes)
+            outcome = {reply.part.start, reply.status};
+    }
+    return outcome;
+}
+
+// The IDs cannot be confused with libssh's, because it has no request in flight meanwhile.
+Result<void> SftpPipeline::request(char type, qint64 offset, Part part, QByteArrayView data)
+{
+    const QByteArrayView handle(static_cast<const char *>(ssh_string_data(m_file->handle)),
+                                qsizetype(ssh_string_len(m_file->handle)));
+    QByteArray body = type + sshNumber(++m_lastId) + sshString(handle)
+        + sshNumber(quint64(offset + part.start)) + sshNumber(quint32(part.size));
+    const QByteArray packet = sshString(body.append(data));
+    if (ssh_channel_write(m_file->sftp->channel, packet.constData(), uint32_t(packet.size()))
+        != packet.size())
+        return brokenSftpConnection();
+    m_pending.emplace(m_lastId, part);
+    return {};
+}
+
+// Both kinds of reply have a type, an ID and a number: the status, or the size of the data.
+Result<SftpPipeline::Reply> SftpPipeline::nextReply()
+{
+    constexpr qsizetype headBytes = 9;
+    ASSIGN_OR_RETURN(const QByteArray length, receive(4));
+    const qsizetype size = qFromBigEndian<quint32>(length.constData());
+    if (size < headBytes || size > 2 * sftpPacketBytes)
+        return malformedSftpReply();
+    ASSIGN_OR_RETURN(const QByteArray packet, receive(size));
+    m_onReply();
+    const auto pending = m_pending.extract(qFromBigEndian<quint32>(packet.constData() + 1));
+    const auto number = qFromBigEndian<quint32>(packet.constData() + 5);
+    if (pending && packet[0] == SSH_FXP_STATUS)
+        return Reply{pending.mapped(), int(number)};
+    if (pending && packet[0] == SSH_FXP_DATA && number <= size - headBytes)
+        return Reply{pending.mapped(), SSH_FX_OK, packet.sliced(headBytes, number)};
+    return malformedSftpReply();
+}
+
+Result<QByteArray> SftpPipeline::receive(qsizetype size)
+{
+    QByteArray bytes(size, Qt::Uninitialized);
+    for (qsizetype done = 0; done < size;) {
+        const int count = ssh_channel_read(m_file->sftp->channel, bytes.data() + done,
+                                           uint32_t(size - done), 0);
+        if (count <= 0)
+            return brokenSftpConnection();
+        done += count;
+    }
+    return bytes;
+}
+
+} // namespace millrace

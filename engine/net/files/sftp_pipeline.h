@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+
+#include <QByteArray>
+
+#include <functional>
+#include <map>
+
+struct sftp_file_struct;
+
+namespace millrace {
+
+/// Reads or writes an open SFTP file with many requests in flight, so that the speed does not
+/// depend on the latency. libssh 0.10 cannot do that for writing, and its asynchronous reading
+/// mishandles short reads. So this class writes the packets itself (draft-ietf-secsh-filexfer-02).
+///
+/// The methods block, and have received all replies when they return an Outcome. They fail with Io
+/// if the connection breaks or the server violates the protocol; the session is then unusable.
+class SftpPipeline
+{
+public:
+    /// How far a transfer has come.
+    struct Outcome
+    {
+        qint64 bytes = 0; ///< Transferred without a gap.
+        int status = 0; ///< The SFTP status with which the server refused the next byte, or 0.
+    };
+
+    /// `onReply` is called for each reply.
+    SftpPipeline(sftp_file_struct *file, std::function<void()> onReply)
+        : m_file(file), m_onReply(std::move(onReply))
+    {}
+
+    /// Fills `buffer` from `offset` on, or as much of it as the file has.
+    Result<Outcome> read(qint64 offset, QByteArray &buffer);
+    /// Writes `content` at `offset`. After a refusal, later parts may have been written anyway.
+    Result<Outcome> write(qint64 offset, QByteArrayView content);
+
+private:
+    /// A range of the buffer or content.
+    struct Part
+    {
+        qint64 start = 0;
+        qint64 size = 0;
+    };
+    struct Reply
+    {
+        Part part;
+        int status = 0;
+        QByteArray data = {};
+    };
+
+    Result<void> request(char type, qint64 offset, Part part, QByteArrayView data = {});
+    Result<Reply> nextReply();
+    Result<QByteArray> receive(qsizetype size);
+
+    sftp_file_struct *const m_file;
+    const std::function<void()> m_onReply;
+    std::map<quint32, Part> m_pending; ///< By request ID.
+    quint32 m_lastId = 0;
+};
+
+} // namespace millrace
