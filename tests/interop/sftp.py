@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-asyncssh openssh-client
+# packages: python3-asyncssh openssh-client putty-tools
 """Tests the file connectors against AsyncSSH, with a password."""
+import itertools
 import pathlib
 import subprocess
 import sys
@@ -14,6 +15,9 @@ from harness import expect, main, until
 SERVER = """
 import asyncio, asyncssh, os, sys
 class Server(asyncssh.SSHServer):
+    def public_key_auth_supported(self): return True
+    def validate_public_key(self, user, key):
+        return key.export_public_key().split()[1] in open("authorized", "rb").read()
     def password_auth_supported(self): return True
     def validate_password(self, user, password): return (user, password) == ("me", sys.argv[2])
 def fault(offset):
@@ -121,6 +125,38 @@ def a_refused_part_leaves_no_gap(box, server):
     expect(server.get("out/a"), content * 2)
 
 
+def logs_in_with_putty_keys(box, server):
+    (box.folder / "phrase").write_text(files.PASSWORD)
+    cases = {}
+    with open(box.folder / "authorized", "w") as authorized:
+        for kind, bits in ("rsa", 2048), ("ecdsa", 256), ("ecdsa", 521), ("ed25519", 256):
+            key = box.folder / f"{kind}{bits}"
+            subprocess.run(
+                ["ssh-keygen", "-qN", "", "-t", kind, f"-b{bits}", "-f", key], check=True
+            )
+            authorized.write(key.with_suffix(".pub").read_text())
+            for version, phrase in itertools.product((2, 3), ("/dev/null", "phrase")):
+                name = f"{key.name}-{version}-{len(phrase)}"
+                options = ["--ppk-param", f"version={version},passes=2", "--new-passphrase", phrase]
+                subprocess.run(
+                    ["puttygen", key, "-P", *options, "-o", name], cwd=box.folder, check=True
+                )
+                assert ("aes256" in (box.folder / name).read_text()) == (phrase == "phrase")
+                cases[name] = {"keyFile": box.folder / name, "passPhrase": files.PASSWORD}
+    last = box.folder / name
+    last.write_bytes(last.read_bytes().replace(b"\n", b"\r\n"))
+    cases["wrong"] = cases[name] | {"passPhrase": "wrong"}
+    server.start()
+    login = {"passwordAuth": "false", "keyAuth": "true"}
+    box.serve(
+        *(server.writer(name, **server.options(**login | key)) for name, key in cases.items())
+    )
+    for name in cases:
+        box.send(name, name.encode() + b"=")
+    files.stays_queued(box, "the passphrase is wrong", "wrong")
+    until(lambda: len(server.names()) == len(cases) - 1, "the files")
+
+
 def a_restored_workspace_knows_the_host_key(box, server):
     def millrace(command, data):
         return subprocess.run(
@@ -160,6 +196,7 @@ files.check_server(
         a_restored_workspace_knows_the_host_key,
         reads_whole_files_despite_faults,
         a_refused_part_leaves_no_gap,
+        logs_in_with_putty_keys,
     ],
 )
 if __name__ == "__main__":

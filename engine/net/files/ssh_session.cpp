@@ -3,6 +3,8 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/base/regular_file.h"
+#include "engine/net/files/putty_key.h"
 
 #include <QFile>
 #include <QScopeGuard>
@@ -49,6 +51,23 @@ bool isEntryOnlyFor(const QByteArray &host, const QByteArray &line)
     const int status = ssh_known_hosts_parse_line(host.constData(), line.constData(), &hashed);
     ssh_knownhosts_entry_free(hashed);
     return status == SSH_OK;
+}
+
+// Sets `key`, which the caller must free.
+Result<void> importPrivateKey(const SftpOptions &options, ssh_key &key)
+{
+    const QString path = QFile::decodeName(options.keyFile);
+    Result<QByteArray> file = readRegularFile(path, 1 << 20);
+    if (file && isPuttyKey(*file))
+        file = puttyKeyToOpenSsh(*file, options.passphrase);
+    // With a null passphrase, OpenSSL would ask for one on the terminal.
+    if (file
+        && ssh_pki_import_privkey_base64(file->constData(), options.passphrase.constData(), nullptr,
+                                         nullptr, &key)
+            == SSH_OK)
+        return {};
+    const QString reason = file ? u"check the file and its passphrase"_s : file.error().message;
+    return Error{ErrorCode::Io, u"cannot read the private key %1; %2"_s.arg(path, reason)};
 }
 
 } // namespace
@@ -187,15 +206,8 @@ Result<void> SshSession::authenticate()
 {
     ssh_key key = nullptr;
     const auto release = qScopeGuard([&key] { ssh_key_free(key); });
-    // With a null passphrase, OpenSSL would ask for one on the terminal.
-    if (!m_options.keyFile.isEmpty()
-        && ssh_pki_import_privkey_file(m_options.keyFile.constData(),
-                                       m_options.passphrase.constData(), nullptr, nullptr, &key)
-            != SSH_OK) {
-        return Error{ErrorCode::Io,
-                     u"cannot read the private key %1; check the file and its passphrase"_s.arg(
-                         QFile::decodeName(m_options.keyFile))};
-    }
+    if (!m_options.keyFile.isEmpty())
+        RETURN_IF_ERROR(importPrivateKey(m_options, key));
     QByteArrayList methods = {"publickey", "password", "keyboard-interactive"};
     if (m_options.configuration.contains(methodsSetting))
         methods = m_options.configuration.at(methodsSetting).split(',');
