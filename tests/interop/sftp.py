@@ -3,6 +3,7 @@
 # packages: python3-asyncssh openssh-client putty-tools
 """Tests the file connectors against AsyncSSH, with a password."""
 import itertools
+import json
 import pathlib
 import subprocess
 import sys
@@ -13,7 +14,7 @@ import file_servers as files
 from harness import expect, main, until
 
 SERVER = """
-import asyncio, asyncssh, os, sys
+import asyncio, asyncssh, json, os, sys
 class Server(asyncssh.SSHServer):
     def public_key_auth_supported(self): return True
     def validate_public_key(self, user, key):
@@ -43,16 +44,25 @@ class Files(asyncssh.SFTPServer):
         return super().remove(path)
 async def serve():
     await asyncssh.listen("127.0.0.1", int(sys.argv[1]), reuse_address=True, server_factory=Server,
-                          server_host_keys=["host"], sftp_factory=Files)
+                          server_host_keys=["host"], sftp_factory=Files, **json.loads(sys.argv[3]))
     await asyncio.Future()
 asyncio.run(serve())
 """
 
 
 class AsyncSsh(files.SshServer):
-    def start(self):
+    def start(self, **algorithms):
         return self.box.peer(
-            [sys.executable, "-Wignore", "-c", SERVER, self.port, files.PASSWORD], self.port
+            [
+                sys.executable,
+                "-Wignore",
+                "-c",
+                SERVER,
+                self.port,
+                files.PASSWORD,
+                json.dumps(algorithms),
+            ],
+            self.port,
         )
 
 
@@ -157,6 +167,26 @@ def logs_in_with_putty_keys(box, server):
     until(lambda: len(server.names()) == len(cases) - 1, "the files")
 
 
+def old_algorithms_and_other_options(box, server):
+    def writer(name, options):
+        entries = "".join(
+            f"<entry><string>{key}</string><string>{value}</string></entry>"
+            for key, value in options.items()
+        )
+        return server.writer(name, **server.options(configurationSettings=entries))
+
+    server.start(mac_algs=["hmac-sha1"], encryption_algs=["aes128-cbc"])
+    ciphers = {"cipher.c2s": "aes128-cbc", "cipher.s2c": "aes128-cbc"}
+    box.serve(server.writer())
+    box.send("writer", b"a=1")
+    files.stays_queued(box, "set cipher.c2s and cipher.s2c")
+    box.output("import", "--replace", writer("writer", ciphers | {"MaxAuthTries": 3}))
+    assert b'"MaxAuthTries" has no effect' in box.run("deploy", "--channel", "writer").stderr
+    box.wait_for("writer", sent=1)
+    box.output("import", writer("strict", {"require_strict_kex": "yes"}))
+    assert b"require_strict_kex" in box.run("deploy", "--channel", "strict", code=1).stderr
+
+
 def a_restored_workspace_knows_the_host_key(box, server):
     def millrace(command, data):
         return subprocess.run(
@@ -197,6 +227,7 @@ files.check_server(
         reads_whole_files_despite_faults,
         a_refused_part_leaves_no_gap,
         logs_in_with_putty_keys,
+        old_algorithms_and_other_options,
     ],
 )
 if __name__ == "__main__":

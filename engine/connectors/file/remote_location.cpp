@@ -41,6 +41,14 @@ std::map<QByteArray, QByteArray> sshConfiguration(const PropertyTree &properties
     return settings;
 }
 
+// Returns whether an option that we lack makes OIE refuse weak servers. The others that we lack
+// only tune its library, which ignores unknown names too.
+bool demandsSshSecurity(const QByteArray &name, const QByteArray &value)
+{
+    return (name == "require_strict_kex" && value != "no")
+        || (name == "dhgex_min" && value.toInt() > 2048);
+}
+
 QByteArray hostKeyChecking(const PropertyTree &properties)
 {
     const auto settings = sshConfiguration(properties);
@@ -70,7 +78,7 @@ Result<FileProtocol> readSftpOptions(const PropertyTree &configured, const Prope
     options.configuration = sshConfiguration(configured);
     options.configuration.erase(strictCheckingSetting);
     for (const auto &setting : options.configuration) {
-        if (!isSshSetting(setting.first))
+        if (demandsSshSecurity(setting.first, setting.second))
             return invalidRemoteSetting(
                 u"schemeProperties/configurationSettings has the unsupported option \"%1\""_s.arg(
                     QString::fromUtf8(setting.first)));
@@ -240,6 +248,13 @@ std::vector<SettingProblem> remoteSettingWarnings(const PropertyTree &properties
     const QByteArray scheme = schemeOf(properties);
     if (scheme == "SFTP" && hostKeyChecking(properties) == "no")
         warn("schemeProperties/hostKeyChecking", u"the server's identity is not verified."_s);
+    for (const auto &[name, value] : sshConfiguration(properties)) {
+        if (scheme == "SFTP" && !isSshSetting(name) && name != strictCheckingSetting
+            && !demandsSshSecurity(name, value)) {
+            warn("schemeProperties/configurationSettings",
+                 u"the option \"%1\" has no effect."_s.arg(QString::fromUtf8(name)));
+        }
+    }
     const QString user = properties.trimmed("username");
     if (properties.flag("anonymous", true) && !user.isEmpty() && user != "anonymous"_L1) {
         if (scheme == "S3")

@@ -42,6 +42,25 @@ std::optional<ssh_options_e> algorithmOption(const QByteArray &name)
     return std::nullopt;
 }
 
+// If libssh's `error` says that there is no common algorithm, names the option that adds one.
+QString algorithmAdvice(const QString &error)
+{
+    static constexpr std::pair<const char *, const char *> options[] = {
+        {"kex", "kex"},
+        {"server host key", "server_host_key"},
+        {"encryption", "cipher.c2s and cipher.s2c"},
+        {"mac", "mac.c2s and mac.s2c"},
+        {"compression", "compression.c2s and compression.s2c"},
+    };
+    for (const auto &[method, names] : options) {
+        if (error.contains(u"no match for method "_s + QLatin1String(method))) {
+            return u". To use one of the server's algorithms, set %1 in the configuration options"_s
+                .arg(QLatin1String(names));
+        }
+    }
+    return {};
+}
+
 // Returns whether a line of a known hosts file is about `host` and no other.
 bool isEntryOnlyFor(const QByteArray &host, const QByteArray &line)
 {
@@ -89,8 +108,8 @@ SshSession::~SshSession()
 
 Error SshSession::lastError() const
 {
-    return {ErrorCode::Io,
-            u"the SSH connection failed: "_s + QString::fromUtf8(ssh_get_error(m_session))};
+    const QString reason = QString::fromUtf8(ssh_get_error(m_session));
+    return {ErrorCode::Io, u"the SSH connection failed: "_s + reason + algorithmAdvice(reason)};
 }
 
 Result<void> SshSession::logIn(int socket)
@@ -117,11 +136,16 @@ Result<void> SshSession::configure()
     const int port = m_server.port;
     const long oneDay = 24L * 3600; // To libssh, 0 means ten seconds.
     const char *const noFile = "/dev/null";
+    // libssh's defaults, followed by the SHA-1 variants that OIE and OpenSSH offer too. Unlike a
+    // signature, an HMAC is not weakened by the collisions of SHA-1.
+    const char *const macs = "hmac-sha2-256-etm@openssh.com,hmac-sha2-512-etm@openssh.com,"
+                             "hmac-sha2-256,hmac-sha2-512,hmac-sha1-etm@openssh.com,hmac-sha1";
     const QByteArray knownHosts = QByteArray(m_options.knownHostsFile).replace("%", "%%");
     if (!set(SSH_OPTIONS_PROCESS_CONFIG, &readsUserConfig)
         || !set(SSH_OPTIONS_HOST, m_server.host.constData()) || !set(SSH_OPTIONS_PORT, &port)
         || !set(SSH_OPTIONS_USER, m_server.userName.constData())
         || !set(SSH_OPTIONS_TIMEOUT, &oneDay) || !set(SSH_OPTIONS_SSH_DIR, "/nonexistent")
+        || !set(SSH_OPTIONS_HMAC_C_S, macs) || !set(SSH_OPTIONS_HMAC_S_C, macs)
         || !set(SSH_OPTIONS_GLOBAL_KNOWNHOSTS, noFile)
         || !set(SSH_OPTIONS_KNOWNHOSTS, knownHosts.isEmpty() ? noFile : knownHosts.constData()))
         return lastError();

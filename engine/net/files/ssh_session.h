@@ -7,7 +7,7 @@ struct ssh_session_struct;
 
 namespace millrace {
 
-/// Returns whether `name`, an option of OIE's SSH library JSch, may be used in
+/// Returns whether `name`, an option of OIE's SSH library JSch, has an effect in
 /// SftpOptions::configuration. Thread-safe.
 bool isSshSetting(const QByteArray &name);
 
