@@ -86,6 +86,13 @@ std::vector<PropertySpec> sslManagerSpecs()
     };
 }
 
+ClientAuthentication clientAuthenticationNamed(const QString &name)
+{
+    if (name == u"REQUIRED")
+        return ClientAuthentication::Required;
+    return name == u"REQUESTED" ? ClientAuthentication::Requested : ClientAuthentication::None;
+}
+
 TlsRequest readSslManager(const PropertyTree &element, TlsRole role)
 {
     TlsRequest request;
@@ -95,11 +102,8 @@ TlsRequest readSslManager(const PropertyTree &element, TlsRole role)
     config.verifiesPeer = !element.flag("trustAllCertificates", false);
     config.verifiesHostName = element.flag("hostnameVerificationEnabled", true);
     config.allowsExpired = element.flag("allowExpiredCertificates", false);
-    const QString clients = element.trimmed("clientAuthentication");
-    if (clients == u"REQUIRED")
-        config.clientAuthentication = ClientAuthentication::Required;
-    else if (clients == u"REQUESTED")
-        config.clientAuthentication = ClientAuthentication::Requested;
+    config.clientAuthentication = clientAuthenticationNamed(
+        element.trimmed("clientAuthentication"));
     request.identity = {"localCertificateAlias", element.trimmed("localCertificateAlias")};
     const QByteArray listKey = "trustedCertificates/trustedCertificateAliases";
     if (const PropertyTree *aliases = element.find(listKey)) {
@@ -258,6 +262,206 @@ TlsRequest readSslSettings(const PropertyTree &element, TlsRole role)
     return request;
 }
 
+std::vector<PropertySpec> tlsManagerSpecs()
+{
+    const std::vector<PropertyChoice> revocationModes{{"DISABLED", SpecText::tr("Disabled")},
+                                                      {"SOFT_FAIL", SpecText::tr("Soft fail")},
+                                                      {"HARD_FAIL", SpecText::tr("Hard fail")}};
+    return {
+        {.key = "isTlsManagerEnabled",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Use TLS with TLS Manager"),
+         .help = SpecText::tr("Encrypts every connection with the settings of OIE's TLS Manager "
+                              "plugin that this channel was imported with.")},
+        {.key = "serverCertificateAlias",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Server certificate"),
+         .help = SpecText::tr(
+             "When listening, the alias of an entry with a private key on the Certificates page."),
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"}},
+        {.key = "clientAuthMode",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "NONE",
+         .label = SpecText::tr("Client certificate"),
+         .help = SpecText::tr(
+             "When listening, whether clients must present a trusted certificate."),
+         .choices = {{"NONE", SpecText::tr("Not requested")},
+                     {"REQUESTED", SpecText::tr("Requested")},
+                     {"REQUIRED", SpecText::tr("Required")}},
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"}},
+        {.key = "clientCertificateAlias",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Local certificate"),
+         .help = SpecText::tr("The alias of an entry with a private key on the Certificates page. "
+                              "A client needs one only for mutual TLS."),
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"}},
+        {.key = "trustedServerCertificates",
+         .kind = PropertyKind::TextList,
+         .defaultValue = "",
+         .label = SpecText::tr("Trusted certificates"),
+         .help = SpecText::tr("The aliases of authorities or peers on the Certificates page."),
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"}},
+        {.key = "trustSystemTruststore",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Trust system authorities"),
+         .help = SpecText::tr(
+             "Also accepts certificates from the authorities that the operating system trusts."),
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"}},
+        {.key = "isHostnameVerificationEnabled",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Verify host name"),
+         .help = SpecText::tr(
+             "When connecting, requires that the server's certificate names the host."),
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare},
+        {.key = "crlMode",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "HARD_FAIL",
+         .label = SpecText::tr("CRL check"),
+         .help = SpecText::tr("Looks for the peer's certificate in its authority's revocation "
+                              "list. Soft fail accepts the peer if that list is unavailable."),
+         .choices = revocationModes,
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"}},
+        {.key = "ocspMode",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "HARD_FAIL",
+         .label = SpecText::tr("OCSP check"),
+         .help = SpecText::tr("Asks the authority's responder about the peer's certificate. Soft "
+                              "fail accepts the peer if there is no answer."),
+         .choices = revocationModes,
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"}},
+        {.key = "subjectDnValidationMode",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "NONE",
+         .label = SpecText::tr("Subject check"),
+         .help = SpecText::tr("Accepts only certificates whose subject equals a name, or has all "
+                              "of its attributes."),
+         .choices = {{"NONE", SpecText::tr("None")},
+                     {"PARTIAL", SpecText::tr("Partial")},
+                     {"EXACT", SpecText::tr("Exact")}},
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare},
+        {.key = "subjectDnValidationFilter",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Required subject"),
+         .help = SpecText::tr("A distinguished name, such as CN=lab,O=Clinic."),
+         .shownWhenKey = "subjectDnValidationMode",
+         .shownWhenValues = {"PARTIAL", "EXACT"},
+         .rank = PropertyRank::Rare},
+        {.key = "isUseServerDefaultProtocols",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Default protocols"),
+         .help = SpecText::tr("Offers TLS 1.2 and 1.3."),
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare},
+        {.key = "usedProtocols",
+         .kind = PropertyKind::TextList,
+         .defaultValue = "",
+         .label = SpecText::tr("Protocols"),
+         .help = SpecText::tr("TLSv1.2, TLSv1.3 or both."),
+         .shownWhenKey = "isUseServerDefaultProtocols",
+         .shownWhenValues = {"false"},
+         .rank = PropertyRank::Rare},
+        {.key = "isUseServerDefaultCiphers",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Default cipher suites"),
+         .help = SpecText::tr("Offers the default cipher suites of OpenSSL."),
+         .shownWhenKey = "isTlsManagerEnabled",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare},
+        {.key = "usedCiphers",
+         .kind = PropertyKind::TextList,
+         .defaultValue = "",
+         .label = SpecText::tr("Cipher suites"),
+         .help = SpecText::tr("Their standard names, such as TLS_AES_256_GCM_SHA384."),
+         .shownWhenKey = "isUseServerDefaultCiphers",
+         .shownWhenValues = {"false"},
+         .rank = PropertyRank::Rare},
+    };
+}
+
+QStringList tlsManagerList(const PropertyTree &element, QByteArrayView key)
+{
+    QStringList items;
+    if (const PropertyTree *list = element.find(key)) {
+        for (const PropertyTree &item : list->children)
+            items << QString::fromUtf8(item.text).trimmed();
+    }
+    return items;
+}
+
+RevocationMode tlsManagerRevocation(const PropertyTree &element, QByteArrayView key)
+{
+    const QString mode = element.trimmed(key);
+    if (mode == u"DISABLED")
+        return RevocationMode::Disabled;
+    return mode == u"SOFT_FAIL" ? RevocationMode::SoftFail : RevocationMode::HardFail;
+}
+
+void readTlsManagerProtocols(const PropertyTree &element, TlsRequest &request)
+{
+    TlsConfig &config = request.config;
+    if (!element.flag("isUseServerDefaultProtocols", true)) {
+        const QStringList protocols = tlsManagerList(element, "usedProtocols");
+        if (!protocols.contains(u"TLSv1.2"))
+            config.minimumVersion = TlsVersion::V1_3;
+        if (!protocols.contains(u"TLSv1.3"))
+            config.maximumVersion = TlsVersion::V1_2;
+        if (config.minimumVersion > config.maximumVersion)
+            request.problems.push_back(
+                {ProblemSeverity::Error, "usedProtocols", u"TLS 1.2 or 1.3 must be enabled."_s});
+    }
+    if (!element.flag("isUseServerDefaultCiphers", true)) {
+        config.cipherSuites = tlsManagerList(element, "usedCiphers");
+        if (config.cipherSuites.isEmpty())
+            request.problems.push_back(
+                {ProblemSeverity::Error, "usedCiphers", u"at least one must be chosen."_s});
+    }
+}
+
+TlsRequest readTlsManager(const PropertyTree &element, TlsRole role)
+{
+    TlsRequest request;
+    const QByteArray aliasKey = role == TlsRole::Server ? "serverCertificateAlias"
+                                                        : "clientCertificateAlias";
+    request.identity = {aliasKey, element.trimmed(aliasKey)};
+    for (const QString &alias : tlsManagerList(element, "trustedServerCertificates"))
+        request.trusted.push_back({"trustedServerCertificates", alias});
+
+    TlsConfig &config = request.config;
+    config.trustsSystemAuthorities = element.flag("trustSystemTruststore", true);
+    config.verifiesHostName = element.flag("isHostnameVerificationEnabled", true);
+    config.clientAuthentication = clientAuthenticationNamed(element.trimmed("clientAuthMode"));
+    config.crl = tlsManagerRevocation(element, "crlMode");
+    config.ocsp = tlsManagerRevocation(element, "ocspMode");
+    const QString subjectMode = element.trimmed("subjectDnValidationMode");
+    if (subjectMode == u"EXACT" || subjectMode == u"PARTIAL")
+        config.subjectMatch = subjectMode == u"EXACT" ? SubjectMatch::Exact : SubjectMatch::Partial;
+    if (role == TlsRole::Server && config.clientAuthentication == ClientAuthentication::None)
+        config.subjectMatch = SubjectMatch::Any; // The filter is not in use, and may be empty.
+    config.subject = element.trimmed("subjectDnValidationFilter");
+    readTlsManagerProtocols(element, request);
+    return request;
+}
+
 } // namespace
 
 const std::vector<TlsPlugin> &tlsPlugins()
@@ -284,6 +488,14 @@ const std::vector<TlsPlugin> &tlsPlugins()
                               .choice("validationMode", {"pkix"}, Qt::CaseInsensitive),
          .unsupported = {"revocationMode", "pinnedLeafPins", "subjectSanFilterPatterns"},
          .read = &readSslSettings},
+        {.path = "pluginProperties/"
+                 "org.openintegrationengine.tlsmanager.shared.properties.TLSConnectorProperties",
+         .switchKey = "isTlsManagerEnabled",
+         .specs = tlsManagerSpecs(),
+         // The plugin verifies servers whatever this says.
+         .otherSettings = SettingSchema().flags({"isServerCertificateValidationEnabled"}),
+         .unsupported = {},
+         .read = &readTlsManager},
     };
     return plugins;
 }

@@ -124,13 +124,23 @@ Result<CertificateBundle> loadCertificateSource(const CertificateSource &source,
     return limits.findCertificate(source.alias);
 }
 
+// These and the keys in addTlsConditions() are those of all plugins.
+QByteArrayList tlsKeysOnlyFor(TlsRole role)
+{
+    if (role == TlsRole::Server)
+        return {"clientAuthentication", "mutualTlsEnabled", "clientAuthMode",
+                "serverCertificateAlias"};
+    return {"hostnameVerificationEnabled", "verifyHostname", "isHostnameVerificationEnabled",
+            "clientCertificateAlias"};
+}
+
 bool tlsSettingApplies(const QByteArray &key, const ConnectorType &type,
                        const std::set<TlsRole> &roles)
 {
-    if (key == "clientAuthentication" || key == "mutualTlsEnabled")
-        return roles.contains(TlsRole::Server);
-    if (key == "hostnameVerificationEnabled" || key == "verifyHostname")
-        return roles.contains(TlsRole::Client);
+    for (const TlsRole role : {TlsRole::Client, TlsRole::Server}) {
+        if (tlsKeysOnlyFor(role).contains(key))
+            return roles.contains(role);
+    }
     return key != "implicitFTPS" || type.propertiesClass.contains(".file.");
 }
 
@@ -138,17 +148,24 @@ bool tlsSettingApplies(const QByteArray &key, const ConnectorType &type,
 void addTlsConditions(ConnectorType &type, const QByteArray &prefix,
                       const SettingCondition &isServer)
 {
-    type.showWhile({prefix + "clientAuthentication", prefix + "mutualTlsEnabled"}, isServer);
-    type.showWhile({prefix + "hostnameVerificationEnabled", prefix + "verifyHostname"},
-                   std::not_fn(isServer));
-    type.showWhile(
-        {prefix + "trustedCertificates/trustedCertificateAliases",
-         prefix + "trustedCertificates/trustCACerts", prefix + "trustAllCertificates",
-         prefix + "allowExpiredCertificates"},
-        [=](const PropertyTree &properties) {
-            const QString clients = properties.trimmed(QByteArray(prefix + "clientAuthentication"));
-            return !isServer(properties) || clients == u"REQUESTED" || clients == u"REQUIRED";
-        });
+    for (const QByteArray &key : tlsKeysOnlyFor(TlsRole::Server))
+        type.showWhile({prefix + key}, isServer);
+    for (const QByteArray &key : tlsKeysOnlyFor(TlsRole::Client))
+        type.showWhile({prefix + key}, std::not_fn(isServer));
+    const auto checksPeers = [=](const PropertyTree &properties) {
+        const auto asksClients = [&](const char *key) {
+            const QString clients = properties.trimmed(QByteArray(prefix + key));
+            return clients == u"REQUESTED" || clients == u"REQUIRED";
+        };
+        return !isServer(properties) || asksClients("clientAuthentication")
+            || asksClients("clientAuthMode");
+    };
+    for (const char *key :
+         {"trustedCertificates/trustedCertificateAliases", "trustedCertificates/trustCACerts",
+          "trustAllCertificates", "allowExpiredCertificates", "trustedServerCertificates",
+          "trustSystemTruststore", "crlMode", "ocspMode", "subjectDnValidationMode",
+          "subjectDnValidationFilter"})
+        type.showWhile({prefix + key}, checksPeers);
 }
 
 } // namespace
@@ -162,6 +179,11 @@ void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
     for (const TlsPlugin &plugin : tlsPlugins()) {
         const QByteArray prefix = plugin.path + '/';
         addTlsConditions(type, prefix, isServer);
+        if (&plugin != &tlsPlugins().front()) { // The others are for imported channels.
+            type.showWhile({prefix + plugin.switchKey}, [&plugin](const PropertyTree &properties) {
+                return properties.find(plugin.path) != nullptr;
+            });
+        }
         for (PropertySpec spec : plugin.specs) {
             if (!tlsSettingApplies(spec.key, type, roles))
                 spec.kind = PropertyKind::Hidden;

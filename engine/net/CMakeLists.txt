@@ -27,8 +27,10 @@ millrace_add_module(millrace_net
         mime.cpp
         oauth_tokens.cpp
         openssl_objects.cpp
+        revocation.cpp
         smtp.cpp
         socket.cpp
+        subject_filter.cpp
         tcp_connection.cpp
         tcp_server.cpp
         tls.cpp

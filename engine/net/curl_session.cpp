@@ -84,6 +84,8 @@ void CurlTransfer::setTls(const SharedTls &tls)
     set(CURLOPT_SSL_CTX_FUNCTION, &onTlsContext);
     set(CURLOPT_SSL_CTX_DATA, tls.get());
     set(CURLOPT_SSL_VERIFYHOST, tls->config().verifiesHostName ? 2L : 0L);
+    if (tls->config().checksRevocation()) // A resumed session would skip the check.
+        set(CURLOPT_SSL_SESSIONID_CACHE, 0L);
     set(CURLOPT_CAINFO, static_cast<const char *>(nullptr));
     // libcurl reuses a connection if its options match, regardless of the callback. A path that
     // cannot exist keeps the connections of different contexts apart.

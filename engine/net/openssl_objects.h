@@ -8,6 +8,7 @@
 
 #include <QByteArray>
 
+#include <openssl/ocsp.h>
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
 #include <openssl/ssl.h>
@@ -21,9 +22,14 @@ namespace millrace::openssl {
 /// Releases an OpenSSL object with the function for its type.
 struct Deleter
 {
+    void operator()(AUTHORITY_INFO_ACCESS *list) const { AUTHORITY_INFO_ACCESS_free(list); }
     void operator()(BIO *object) const { BIO_free(object); }
+    void operator()(CRL_DIST_POINTS *list) const { CRL_DIST_POINTS_free(list); }
     void operator()(EVP_PKEY *object) const { EVP_PKEY_free(object); }
     void operator()(GENERAL_NAMES *object) const { GENERAL_NAMES_free(object); }
+    void operator()(OCSP_BASICRESP *object) const { OCSP_BASICRESP_free(object); }
+    void operator()(OCSP_REQUEST *object) const { OCSP_REQUEST_free(object); }
+    void operator()(OCSP_RESPONSE *object) const { OCSP_RESPONSE_free(object); }
     void operator()(OSSL_LIB_CTX *object) const { OSSL_LIB_CTX_free(object); }
     void operator()(OSSL_PROVIDER *object) const { OSSL_PROVIDER_unload(object); }
     void operator()(PKCS12 *object) const { PKCS12_free(object); }
@@ -35,9 +41,11 @@ struct Deleter
         sk_PKCS12_SAFEBAG_pop_free(list, PKCS12_SAFEBAG_free);
     }
     void operator()(X509 *object) const { X509_free(object); }
+    void operator()(X509_CRL *object) const { X509_CRL_free(object); }
     void operator()(X509_EXTENSION *object) const { X509_EXTENSION_free(object); }
     void operator()(X509_SIG *object) const { X509_SIG_free(object); }
     void operator()(X509_STORE *object) const { X509_STORE_free(object); }
+    void operator()(X509_STORE_CTX *object) const { X509_STORE_CTX_free(object); }
 };
 
 template<typename T>

@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/net/openssl_objects.h"
+#include "engine/net/revocation.h"
+#include "engine/net/subject_filter.h"
 
 #include <openssl/err.h>
 
@@ -69,12 +71,40 @@ Result<openssl::Owned<X509_STORE>> createTrustStore(const TlsConfig &config)
     return store;
 }
 
+// OpenSSL has one list for each version, and skips the names that it lacks.
+bool restrictCipherSuites(SSL_CTX *context, const TlsConfig &config)
+{
+    QByteArrayList version12, version13;
+    for (const QString &suite : config.cipherSuites) {
+        const QByteArray name = OPENSSL_cipher_name(qPrintable(suite));
+        if (name != "(NONE)" && !name.endsWith("_SCSV")) // Java lists signals as suites.
+            (name.startsWith("TLS_") ? version13 : version12) << name;
+    }
+    const bool offers12 = config.minimumVersion == TlsVersion::V1_2 && !version12.isEmpty()
+        && SSL_CTX_set_cipher_list(context,
+                                   version12.join(':').append(":!aNULL:!eNULL").constData());
+    const bool offers13 = config.maximumVersion == TlsVersion::V1_3 && !version13.isEmpty()
+        && SSL_CTX_set_ciphersuites(context, version13.join(':').constData());
+    return (offers12 || offers13)
+        && SSL_CTX_set_min_proto_version(context, offers12 ? TLS1_2_VERSION : TLS1_3_VERSION)
+        && SSL_CTX_set_max_proto_version(context, offers13 ? TLS1_3_VERSION : TLS1_2_VERSION);
+}
+
 QString describeRejectedPeer(long error, const QString &host)
 {
     if (isHostMismatch(error))
         return u"the peer's certificate is not valid for the host name %1"_s.arg(host);
     if (error == X509_V_ERR_CERT_HAS_EXPIRED)
         return u"the peer's certificate has expired"_s;
+    if (error == X509_V_ERR_CERT_REVOKED)
+        return u"the peer's certificate, or that of its issuer, is revoked"_s;
+    if (error == X509_V_ERR_CERT_REJECTED)
+        return u"the peer's certificate does not have the required subject"_s;
+    if (error == X509_V_ERR_UNABLE_TO_GET_CRL || error == X509_V_ERR_OCSP_VERIFY_FAILED) {
+        return u"the %1 check of the peer's certificate gave no result, and its mode is Hard "
+               "fail; the log has the reason"_s.arg(
+                   error == X509_V_ERR_UNABLE_TO_GET_CRL ? u"CRL"_s : u"OCSP"_s);
+    }
     return u"the peer's certificate is not trusted (%1)"_s.arg(
         QString::fromUtf8(X509_verify_cert_error_string(error)));
 }
@@ -89,6 +119,7 @@ QString describeTlsFailure(int reason)
         return u"the peer requires a client certificate or other cipher suites"_s;
     case SSL_R_SSLV3_ALERT_BAD_CERTIFICATE:
     case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
+    case SSL_R_SSLV3_ALERT_CERTIFICATE_REVOKED:
     case SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN:
     case SSL_R_TLSV1_ALERT_UNKNOWN_CA: return u"the peer rejected the local certificate"_s;
     case SSL_R_HTTP_REQUEST:
@@ -108,6 +139,26 @@ struct TlsContext::Data
     openssl::Owned<EVP_PKEY> key;
     openssl::Owned<X509_STORE> trusted; // Null if peers are not verified.
     openssl::Owned<SSL_CTX> native;
+    SubjectFilter subjects;
+    RevocationChecker revocation;
+
+    // Replaces OpenSSL's verification. The addresses in a certificate are used only once it has
+    // turned out to come from a trusted authority.
+    static int verify(X509_STORE_CTX *store, void *data)
+    {
+        if (X509_verify_cert(store) != 1)
+            return 0;
+        Data &self = *static_cast<Data *>(data);
+        int error = X509_V_ERR_CERT_REJECTED;
+        try {
+            if (self.subjects.accepts(X509_get_subject_name(X509_STORE_CTX_get0_cert(store))))
+                error = self.revocation.check(X509_STORE_CTX_get0_chain(store), self.config);
+        } catch (const std::bad_alloc &) { // It must not pass through OpenSSL.
+            error = X509_V_ERR_OUT_OF_MEM;
+        }
+        X509_STORE_CTX_set_error(store, error);
+        return error == X509_V_OK;
+    }
 };
 
 TlsContext::TlsContext() : d(std::make_unique<Data>()) {}
@@ -144,6 +195,8 @@ Result<SharedTls> TlsContext::create(const TlsConfig &config, TlsRole role)
         ASSIGN_OR_RETURN(auto trusted, createTrustStore(config));
         data.trusted = std::move(trusted);
     }
+    ASSIGN_OR_RETURN(auto subjects, SubjectFilter::create(config.subjectMatch, config.subject));
+    data.subjects = std::move(subjects);
     data.native.reset(SSL_CTX_new(TLS_method()));
     if (!data.native)
         return openssl::takeError(u"TLS is not available"_s);
@@ -176,6 +229,10 @@ Result<void> TlsContext::applyTo(ssl_ctx_st *context, const QString &peerHost) c
         || !SSL_CTX_set_max_proto_version(context, nativeTlsVersion(d->config.maximumVersion))
         || (checksHost && !expectPeerHost(parameters, peerHost.toUtf8())))
         return openssl::takeError(u"the TLS settings cannot be applied"_s);
+    if (!d->config.cipherSuites.isEmpty() && !restrictCipherSuites(context, d->config))
+        return openssl::takeError(u"none of the chosen cipher suites can be used"_s);
+    if (d->config.checksRevocation() || d->config.subjectMatch != SubjectMatch::Any)
+        SSL_CTX_set_cert_verify_callback(context, &Data::verify, d.get());
 
     if (d->role == TlsRole::Server) {
         // Sessions are never resumed, so every connection is verified.

@@ -5,6 +5,7 @@
 #include "engine/model/certificate.h"
 
 #include <QByteArrayView>
+#include <QStringList>
 
 #include <chrono>
 #include <memory>
@@ -23,6 +24,14 @@ enum class TlsVersion { V1_2, V1_3 };
 /// Whether a server asks for client certificates. One that is presented is always verified.
 enum class ClientAuthentication { None, Requested, Required };
 
+/// Whether one source of revocation status is consulted. A revoked certificate is then always
+/// refused. With HardFail, so is one whose status cannot be determined.
+enum class RevocationMode { Disabled, SoftFail, HardFail };
+
+/// How the subject of a peer's certificate must match a distinguished name. With Partial, it may
+/// have further attributes.
+enum class SubjectMatch { Any, Exact, Partial };
+
 /// How long a handshake may take if no setting limits it.
 inline constexpr std::chrono::milliseconds tlsHandshakeTimeout{30000};
 
@@ -38,6 +47,16 @@ struct TlsConfig
     ClientAuthentication clientAuthentication = ClientAuthentication::None; ///< For servers.
     TlsVersion minimumVersion = TlsVersion::V1_2;
     TlsVersion maximumVersion = TlsVersion::V1_3;
+    QStringList cipherSuites = {}; ///< By their IANA names. If empty, OpenSSL's defaults.
+    RevocationMode crl = RevocationMode::Disabled;
+    RevocationMode ocsp = RevocationMode::Disabled;
+    SubjectMatch subjectMatch = SubjectMatch::Any;
+    QString subject = {}; ///< As in RFC 4514.
+
+    bool checksRevocation() const
+    {
+        return crl != RevocationMode::Disabled || ocsp != RevocationMode::Disabled;
+    }
 };
 
 class TlsContext;
@@ -49,8 +68,9 @@ using SharedTls = std::shared_ptr<const TlsContext>;
 class TlsContext
 {
 public:
-    /// Fails with Invalid if a certificate or key is unusable, if a server has no identity, or if
-    /// peers are to be verified but nothing is trusted.
+    /// Fails with Invalid if a certificate or key is unusable, if a server has no identity, if
+    /// peers are to be verified but nothing is trusted, or if the subject or all cipher suites are
+    /// unusable.
     static Result<SharedTls> create(const TlsConfig &config, TlsRole role);
     ~TlsContext();
 
@@ -69,8 +89,8 @@ private:
     const std::unique_ptr<Data> d;
 };
 
-/// The TLS state of one non-blocking socket; see Socket::startTls(). No method blocks. Use it from
-/// one thread at a time.
+/// The TLS state of one non-blocking socket; see Socket::startTls(). No method waits for the peer,
+/// but handshake() waits for revocation checks. Use it from one thread at a time.
 class TlsSession
 {
 public:

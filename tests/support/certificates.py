@@ -85,7 +85,7 @@ class Authority(Certificate):
             "-keyout",
             self.key,
             "-addext",
-            "keyUsage=critical,keyCertSign",
+            "keyUsage=critical,keyCertSign,cRLSign",
             "-out",
             self.cert,
         )
@@ -97,8 +97,11 @@ class Authority(Certificate):
                 "[leaf]\nauthorityKeyIdentifier=keyid\n"
             )
 
-    def issue(self, name, hosts=("localhost", "127.0.0.1"), days=365):
-        """Returns a Certificate for servers and clients. With days=-1, it has expired."""
+    def issue(self, name, hosts=("localhost", "127.0.0.1"), days=365, extensions=()):
+        """Returns a Certificate for servers and clients. With days=-1, it has expired.
+
+        Each of `extensions` is written as in openssl's configuration.
+        """
 
         def date(offset):
             return time.strftime("%y%m%d%H%M%SZ", time.gmtime(time.time() + offset * 86400))
@@ -112,6 +115,7 @@ class Authority(Certificate):
             "/CN=" + name,
             "-addext",
             "subjectAltName=" + names,
+            *(word for extension in extensions for word in ("-addext", extension)),
             "-keyout",
             issued.key,
             "-out",
@@ -146,6 +150,11 @@ class Authority(Certificate):
         with open(issued.pem, "w") as both, open(issued.cert) as cert, open(issued.key) as key:
             both.write(cert.read() + key.read())
         return issued
+
+    def run_ca(self, *arguments):
+        """Runs `openssl ca` on the database of issued certificates."""
+        signer = "-cert", self.cert, "-keyfile", self.key, "-md", "sha256"
+        return openssl("ca", "-config", self.base + ".cnf", "-name", "test", *signer, *arguments)
 
     def client_context(self, identity=None):
         """Returns an ssl.SSLContext that trusts this authority and presents the Certificate `identity`."""

@@ -42,6 +42,10 @@ Result<void> addTlsProperties(ScriptDatabases::Address &address, JdbcUrl::Driver
     const bool isPostgres = driver == JdbcUrl::Driver::PostgreSql;
     if (!isPostgres && driver != JdbcUrl::Driver::MySql)
         return tlsNotSupported();
+    if (tls.checksRevocation() || tls.subjectMatch != SubjectMatch::Any
+        || !tls.cipherSuites.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     u"Database drivers cannot check revocation or subjects, or choose ciphers"_s};
     if (tls.verifiesPeer && tls.allowsExpired)
         return Error{ErrorCode::Invalid, u"Database drivers cannot allow expired certificates"_s};
     if (tls.verifiesPeer && !tls.verifiesHostName && !isPostgres)
