@@ -403,6 +403,7 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     }
     if (hidesTokens(extracted->attachments, m_attachments))
         extracted = AttachmentHandler::Extracted{raw.content, {}};
+    m_source.sourceMap.insert(extracted->sourceValues);
     m_source.raw = Content{std::move(extracted->content), m_compiled.sourceInbound->name()};
     std::move(extracted->attachments.begin(), extracted->attachments.end(),
               std::back_inserter(m_attachments));

@@ -301,6 +301,9 @@ public:
         if (!parts)
             return failed(parts.error());
         Extracted extracted{parts->header.toBase64(), {}};
+        // When reprocessing, the pixel data is already out, and the source map is the original's.
+        if (parts->pieces.empty() && !raw.reprocessing && lacksPixelData(*file))
+            extracted.sourceValues.insert(arrivedWithoutPixelsKey, true);
         const QString id = Attachment::newId();
         const qsizetype width = QString::number(parts->pieces.size()).size();
         // Pad the numbers so that the IDs sort in order.

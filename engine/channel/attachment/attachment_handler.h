@@ -11,6 +11,10 @@
 
 namespace millrace {
 
+/// The source map key that marks a DICOM image that arrived without pixel data. Any other image
+/// without it has lost its attachments, and must not be sent.
+inline const QString arrivedWithoutPixelsKey = QStringLiteral("dicomWithoutPixelData");
+
 /// Extracts attachments from an incoming message before any script sees it. The remainder becomes
 /// the Raw content, with a token in place of each attachment (see attachment_tokens.h).
 ///
@@ -29,6 +33,7 @@ public:
     {
         QByteArray content; ///< Base64 if a binary message is left whole.
         std::vector<Attachment> attachments;
+        ValueMap sourceValues = {}; ///< Entries to add to the source map.
     };
     /// Splits `raw` into content and attachments. `source` supplies the source map and `context`
     /// the scope of a handler script. Fails with Script or Invalid, in which case the message must

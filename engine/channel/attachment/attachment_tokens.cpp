@@ -6,7 +6,6 @@
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/attachment/streamed_content.h"
 #include "engine/channel/compiled_channel.h"
-#include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 
 #include <algorithm>
@@ -21,17 +20,6 @@ Error missingAttachment()
     return {
         ErrorCode::Corrupt,
         u"An attachment of the message is missing from the database, or belongs to a message that its token does not name"_s};
-}
-
-// Pixel data leaves no token, but the header of an image still describes it (PS3.3, C.7.6.3).
-bool lacksPixelData(const QByteArray &base64)
-{
-    constexpr quint32 bitsStored = 0x00280101, pixelDataProviderUrl = 0x00287fe0;
-    const QByteArray bytes = QByteArray::fromBase64(base64);
-    const auto file = readDicom(bytes);
-    return file && findDicomElement(file->data, bitsStored)
-        && !findDicomElement(file->data, DicomTag::pixelData)
-        && !findDicomElement(file->data, pixelDataProviderUrl);
 }
 
 // Returns one of the two lists in which Channel Writers record the route of a message.
@@ -125,7 +113,9 @@ Result<QByteArray> Reattacher::wholeDicom()
     });
     const bool storesPixels = m_storage.storeAttachments
         && m_compiled.config.attachmentHandler.type == dicom;
-    if (storesPixels && stored.empty() && lacksPixelData(header->data))
+    const Content &received = isDicom(m_message.raw) ? *m_message.raw : *header;
+    if (storesPixels && stored.empty() && !m_message.sourceMap.contains(arrivedWithoutPixelsKey)
+        && lacksPixelData(QByteArray::fromBase64(received.data)))
         return missingAttachment();
     if (stored.empty())
         return header->data;

@@ -72,6 +72,15 @@ Result<QByteArray> putPixelData(const QByteArray &header, std::vector<QByteArray
     return writeDicom(file);
 }
 
+bool lacksPixelData(const QByteArray &file)
+{
+    constexpr quint32 bitsStored = 0x00280101, pixelDataProviderUrl = 0x00287fe0;
+    const auto read = readDicom(file);
+    return read && findDicomElement(read->data, bitsStored)
+        && !findDicomElement(read->data, DicomTag::pixelData)
+        && !findDicomElement(read->data, pixelDataProviderUrl);
+}
+
 Result<int> dicomFrameCount(const QByteArray &file)
 {
     ASSIGN_OR_RETURN(const auto read, readDicom(file));

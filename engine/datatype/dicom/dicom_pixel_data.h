@@ -29,6 +29,10 @@ Result<DicomParts> takePixelData(const QByteArray &file);
 /// fragments. Fails with Invalid if the header is malformed or the result cannot be encoded.
 Result<QByteArray> putPixelData(const QByteArray &header, std::vector<QByteArray> pieces);
 
+/// Returns whether `file` describes an image (PS3.3, C.7.6.3), but neither has its pixel data nor
+/// links to it.
+bool lacksPixelData(const QByteArray &file);
+
 /// Returns the number of frames, or 1 if the file does not specify it. Fails with Invalid if the
 /// file is malformed.
 Result<int> dicomFrameCount(const QByteArray &file);

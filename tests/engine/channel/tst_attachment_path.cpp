@@ -47,7 +47,7 @@ private Q_SLOTS:
     void dicomWithItsPixels_data();
     void dicomWithItsPixels();
     void dicomByTheQueue();
-    void imageWithoutPixelsIsNotSent();
+    void imageWithoutPixelsIsSentOnlyIfItArrivedSo();
     void brokenDicomStoresNothing();
     void refusedAtDeploy();
 
@@ -567,7 +567,7 @@ void TestAttachmentPath::dicomByTheQueue()
                 QByteArray("\xe0\x7f\x10\0OB\0\0\x08\0\0\0\x01\x02", 14)));
 }
 
-void TestAttachmentPath::imageWithoutPixelsIsNotSent()
+void TestAttachmentPath::imageWithoutPixelsIsSentOnlyIfItArrivedSo()
 {
     dicom();
     makeDicom(addRecorder());
@@ -577,8 +577,26 @@ void TestAttachmentPath::imageWithoutPixelsIsNotSent()
     header.element(0x00280101, "US", QByteArray("\x08\0", 2));
     const Message message = h->process(
         dicomFile(DicomUid::explicitLittle, header.bytes).toBase64());
-    QVERIFY(sent.isEmpty());
-    QVERIFY(message.connectorMessages.at(1).processingError.contains(u"missing"_s));
+    QCOMPARE(sent.size(), 1);
+
+    const auto reprocess = [this](const Message &original) {
+        RawMessage raw;
+        raw.content = original.connectorMessages[0].raw->data;
+        raw.sourceMap = original.connectorMessages[0].sourceMap;
+        raw.reprocessing = Reprocessing{original.messageId};
+        const auto result = h->channel().dispatch(std::move(raw), Channel::Admission::Forced);
+        return h->load(result.value().messageId).connectorMessages.at(1);
+    };
+    QCOMPARE(reprocess(message).status, MessageStatus::Sent);
+
+    header.element(0x7fe00010, "OB", "abcd");
+    const Message complete = h->process(
+        dicomFile(DicomUid::explicitLittle, header.bytes).toBase64());
+    WriteBatch pruning(h->config.id, {});
+    pruning.removeAttachments(complete.messageId);
+    QVERIFY(h->store().commit(std::move(pruning), Durability::Durable));
+    QVERIFY(reprocess(complete).processingError.contains(u"missing"_s));
+    QCOMPARE(sent.size(), 3);
 }
 
 void TestAttachmentPath::brokenDicomStoresNothing()
