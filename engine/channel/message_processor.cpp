@@ -401,6 +401,8 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
         }
         return extracted.error();
     }
+    if (extracted->replacesStreamed) // They are the last ones.
+        m_attachments.resize(m_attachments.size() - raw.attachments.size());
     if (hidesTokens(extracted->attachments, m_attachments))
         extracted = AttachmentHandler::Extracted{raw.content, {}};
     m_source.sourceMap.insert(extracted->sourceValues);

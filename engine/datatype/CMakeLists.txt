@@ -32,6 +32,7 @@ millrace_add_module(millrace_datatype
         dicom/dicom_file.cpp
         dicom/dicom_pixel_data.cpp
         dicom/dicom_scan.cpp
+        dicom/dicom_streaming.cpp
         dicom/dicom_values.cpp
         dicom/dicom_xml.cpp
         edi/edi_data_type.cpp

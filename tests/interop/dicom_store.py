@@ -151,19 +151,43 @@ def objects_pass_through_unchanged(box):
     )
 
 
+def renaming_channel(box, source, destination):
+    settings = {"storeAttachments": True, "attachmentProperties/type": "DICOM"}
+    file = box.channel("c", source, destination, "msg.tag00100010 = 'ROE^MARY';", settings)
+    text = file.read_text().replace(">RAW<", ">DICOM<").replace("raw.RawData", "dicom.DICOMData")
+    file.write_text(re.sub("(?s)<batchProperties.*?</batchProperties>", "", text))
+    return file
+
+
+@check
+def large_objects_pass_through_the_spool(box):
+    ports, (target, stored) = [reserve_port() for _ in range(3)], archive(box, "+xa")
+    whole = sender(target, template="${DICOMMESSAGE}")
+    box.serve(
+        renaming_channel(box, listener(ports[0]), whole),
+        box.channel("whole", listener(ports[1]), whole, settings={"storeAttachments": True}),
+        box.channel("forgetful", listener(ports[2]), whole, settings={"storeAttachments": False}),
+    )
+    header, frame = IMAGE[: -(1 << 17) - 8], IMAGE[-(1 << 17) :]
+    trailer = wire.elements({0x7FE10010: b"PRIVATE "})
+    large = header + wire.elements({0x7FE00010: frame * 1040}) + trailer
+    (box.folder / "bare").write_bytes(large)
+    for port, name in zip(ports, (b"ROE^MARY", b"DOE^JANE")):
+        tool("storescu", "-xi", "127.0.0.1", port, box.folder / "bare")
+        assert data_set(stored.read_bytes()) == large.replace(b"DOE^JANE", name), name
+    raw = box.engine.messages("c")[0]["connectorMessages"][0]["content"]["raw"]["text"]
+    assert base64.b64decode(raw).endswith(header + trailer)
+    for channel, name in ("c", b"ROE^MARY"), ("whole", b"DOE^JANE"):
+        box.output("reprocess", "--channel", channel, "--id", 1, "--resend")
+        assert data_set(stored.read_bytes()) == large.replace(b"DOE^JANE", name), name
+    said = tool("storescu", "-v", "-xi", "127.0.0.1", ports[2], box.folder / "bare", succeeds=False)
+    assert "0x110" in said and not box.engine.messages("forgetful"), said
+
+
 @check
 def transformed_images_keep_their_pixels(box):
     port, (target, stored) = reserve_port(), archive(box)
-    file = box.channel(
-        "c",
-        listener(port),
-        sender(target, template="${DICOMMESSAGE}"),
-        "msg.tag00100010 = 'ROE^MARY';",
-        {"storeAttachments": True, "attachmentProperties/type": "DICOM"},
-    )
-    text = file.read_text().replace(">RAW<", ">DICOM<").replace("raw.RawData", "dicom.DICOMData")
-    file.write_text(re.sub("(?s)<batchProperties.*?</batchProperties>", "", text))
-    box.serve(file)
+    box.serve(renaming_channel(box, listener(port), sender(target, template="${DICOMMESSAGE}")))
     tool("storescu", "-xi", "127.0.0.1", port, image(box, "dcmconv"))
     expect(data_set(stored.read_bytes()), IMAGE.replace(b"DOE^JANE", b"ROE^MARY"))
     assert len(box.engine.messages("c")[0]["connectorMessages"][0]["content"]["raw"]["text"]) < 2000

@@ -6,6 +6,7 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
+#include "engine/datatype/dicom/dicom_streaming.h"
 #include "engine/text/base64.h"
 #include "engine/text/java_regex.h"
 
@@ -293,6 +294,11 @@ public:
     Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &,
                               ScriptContext &) const override
     {
+        if (raw.attachments.size() == 1 && raw.attachments.front().streamed
+            && raw.content == localAttachmentToken(raw.attachments.front().id))
+            return extractStreamed(raw);
+        if (raw.reprocessing && findAttachmentToken(raw.content)) // It could not be split before.
+            return Extracted{raw.content, {}};
         const auto file = raw.form == ContentForm::Binary ? Result<QByteArray>(raw.content)
                                                           : dicomFromBase64(raw.content);
         if (!file)
@@ -316,6 +322,21 @@ public:
     }
 
 private:
+    // A file that cannot be split, such as a large document, can still be forwarded as a whole.
+    static Result<Extracted> extractStreamed(const RawMessage &raw)
+    {
+        const Attachment &file = raw.attachments.front();
+        const Result<StreamedDicomParts> parts = takeStreamedPixelData(*file.streamed);
+        if (!parts && file.type == streamedDicomFileType)
+            return Extracted{raw.content, {}};
+        if (!parts)
+            return failed(parts.error());
+        return Extracted{
+            .content = parts->header.toBase64(),
+            .attachments = {{Attachment::newId(), streamedPixelDataType, {}, parts->pixels}},
+            .replacesStreamed = true};
+    }
+
     static Error failed(const Error &error)
     {
         return Error{error.code, u"Attachment handler DICOM: "_s + error.message};

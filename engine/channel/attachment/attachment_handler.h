@@ -34,6 +34,7 @@ public:
         QByteArray content; ///< Base64 if a binary message is left whole.
         std::vector<Attachment> attachments;
         ValueMap sourceValues = {}; ///< Entries to add to the source map.
+        bool replacesStreamed = false; ///< Whether this replaces RawMessage::attachments.
     };
     /// Splits `raw` into content and attachments. `source` supplies the source map and `context`
     /// the scope of a handler script. Fails with Script or Invalid, in which case the message must

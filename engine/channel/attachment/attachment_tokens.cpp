@@ -7,6 +7,7 @@
 #include "engine/channel/attachment/streamed_content.h"
 #include "engine/channel/compiled_channel.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
+#include "engine/datatype/dicom/dicom_streaming.h"
 
 #include <algorithm>
 #include <set>
@@ -94,7 +95,7 @@ std::vector<Attachment> Reattacher::split(const QByteArray &text) const
 }
 
 // Merges the extracted pixel data into the encoded header, or the raw one if there is none.
-Result<QByteArray> Reattacher::wholeDicom()
+Result<QByteArray> Reattacher::wholeDicom(Streamed streamed)
 {
     const QString dicom = u"DICOM"_s;
     const auto isDicom = [&dicom](const std::optional<Content> &content) {
@@ -103,11 +104,25 @@ Result<QByteArray> Reattacher::wholeDicom()
     const Content *header = isDicom(m_message.encoded) ? &*m_message.encoded
         : isDicom(m_message.raw)                       ? &*m_message.raw
                                                        : nullptr;
+    const QByteArray text = header ? header->data
+        : m_message.raw            ? m_message.raw->data
+                                   : QByteArray();
+    if (const auto token = findAttachmentToken(text);
+        token && token->isLocal() && token->size == text.size() && m_storage.enabled) {
+        const Result<Attachment> file = reader().attachment(m_compiled.config.id,
+                                                            m_message.messageId, token->id);
+        if (file && file->type == streamedDicomFileType)
+            return contentOf(ownKey(), token->id, streamed);
+    }
     if (!header)
         return m_message.raw ? m_message.raw->data : QByteArray();
     if (!m_storage.enabled)
         return header->data;
     ASSIGN_OR_RETURN(auto stored, reader().attachments(m_compiled.config.id, m_message.messageId));
+    for (const AttachmentInfo &info : stored) {
+        if (info.isStreamed && info.type == streamedPixelDataType)
+            return withStreamedPixelData(header->data, info.id, streamed);
+    }
     std::erase_if(stored, [&dicom](const AttachmentInfo &info) {
         return info.type != dicom || info.isStreamed;
     });
@@ -135,6 +150,25 @@ Result<QByteArray> Reattacher::wholeDicom()
     ASSIGN_OR_RETURN(const auto bytes, dicomFromBase64(header->data));
     ASSIGN_OR_RETURN(const auto whole, putPixelData(bytes, std::move(pieces)));
     return whole.toBase64();
+}
+
+Result<QByteArray> Reattacher::withStreamedPixelData(const QByteArray &header, const QString &id,
+                                                     Streamed streamed)
+{
+    ASSIGN_OR_RETURN(const QByteArray bytes, dicomFromBase64(header));
+    ASSIGN_OR_RETURN(const Attachment pixels,
+                     reader().attachment(m_compiled.config.id, m_message.messageId, id));
+    ASSIGN_OR_RETURN(const Blob file,
+                     putStreamedPixelData({bytes, pixels.streamed.value_or(Blob())}));
+    const Attachment whole{Attachment::newId(), streamedDicomFileType, {}, file};
+    if (streamed == Streamed::Token) {
+        const QByteArray token = localAttachmentToken(whole.id);
+        m_streamed[token] = whole;
+        return token;
+    }
+    ASSIGN_OR_RETURN(const Attachment loaded, loadIntoMemory(whole, m_compiled.budget));
+    Budget::addInput(loaded.content.size());
+    return loaded.content;
 }
 
 MessageReader &Reattacher::reader()
@@ -226,7 +260,7 @@ Result<std::optional<QByteArray>> Reattacher::replacement(const AttachmentToken 
     const std::optional<QByteArray> unchanged;
     const bool keepsTokens = what == Reattach::AbsoluteTokens;
     if (token.isDicom() && !keepsTokens)
-        return asReplacement(wholeDicom());
+        return asReplacement(wholeDicom(streamed));
     if (token.isDicom() || (!token.isLocal() && what != Reattach::Contents))
         return unchanged;
     const auto absoluteIn = [&token](const MessageKey &message) {

@@ -65,7 +65,9 @@ private:
     Result<std::optional<QByteArray>> replacement(const AttachmentToken &token, Reattach what,
                                                   Streamed streamed);
     Result<QByteArray> contentOf(const MessageKey &owner, const QString &id, Streamed streamed);
-    Result<QByteArray> wholeDicom();
+    Result<QByteArray> wholeDicom(Streamed streamed);
+    Result<QByteArray> withStreamedPixelData(const QByteArray &header, const QString &id,
+                                             Streamed streamed);
     MessageReader &reader();
 
     const CompiledChannel &m_compiled;

@@ -13,6 +13,11 @@ namespace millrace {
 /// channel to store attachments.
 inline constexpr char streamingKey[] = "streaming/enabled";
 
+/// The type of a streamed attachment that is a whole DICOM file. It stands for a binary message.
+inline constexpr QLatin1String streamedDicomFileType("DICOM file");
+/// The type of the streamed attachment that the DICOM attachment handler makes of such a file.
+inline constexpr QLatin1String streamedPixelDataType("DICOM pixel data");
+
 /// Returns the token for attachment `id` of the current message.
 QByteArray localAttachmentToken(const QString &id);
 

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/net/in_flight_budget.h"
+#include "engine/store/spool/spool.h"
 
 #include <QDeadlineTimer>
 
@@ -181,13 +182,26 @@ Result<void> DicomAssociation::send(const DimseMessage &message)
         return Error{ErrorCode::Io, command.error().message};
     QByteArray body;
     Result<void> sent = addPart(body, message.contextId, Part::Command, *command);
-    if (sent && message.data)
+    if (sent && message.streamed.size() > 0)
+        sent = addStreamed(body, message.contextId, message.streamed);
+    else if (sent && message.data)
         sent = addPart(body, message.contextId, Part::Data, *message.data);
     return sent ? writePdu(PduType::Data, body) : sent;
 }
 
+Result<void> DicomAssociation::addStreamed(QByteArray &body, quint8 contextId, const Blob &data)
+{
+    constexpr qint64 step = 4 << 20; // Even, as the length of each fragment must be.
+    for (qint64 at = 0; at < data.size(); at += step) {
+        ASSIGN_OR_RETURN(const QByteArray bytes, data.mid(at, step).read(step));
+        RETURN_IF_ERROR(addPart(body, contextId, Part::Data, bytes,
+                                at + step < data.size() ? Position::Earlier : Position::Last));
+    }
+    return {};
+}
+
 Result<void> DicomAssociation::addPart(QByteArray &body, quint8 contextId, Part part,
-                                       QByteArrayView bytes)
+                                       QByteArrayView bytes, Position position)
 {
     const quint32 pduBytes = m_peerPduBytes == 0 ? m_limits.sentPduBytes
                                                  : std::min(m_peerPduBytes, m_limits.sentPduBytes);
@@ -204,7 +218,8 @@ Result<void> DicomAssociation::addPart(QByteArray &body, quint8 contextId, Part 
         bytes = bytes.sliced(fragment.size());
         body += pduNumber(quint32(fragment.size() + 2));
         body += char(contextId);
-        body += char(int(part) | (bytes.isEmpty() ? lastFragmentFlag : 0));
+        const bool isLast = bytes.isEmpty() && position == Position::Last;
+        body += char(int(part) | (isLast ? lastFragmentFlag : 0));
         body.append(fragment);
     } while (!bytes.isEmpty());
     return {};
@@ -218,23 +233,23 @@ Result<std::optional<DimseMessage>> DicomAssociation::receive()
         return std::optional<DimseMessage>();
     }
     DimseMessage message;
-    ASSIGN_OR_RETURN(const QByteArray bytes,
-                     receivePart(message.contextId, Part::Command, maxCommandBytes));
+    ASSIGN_OR_RETURN(const QByteArray bytes, receivePart(message, Part::Command, maxCommandBytes));
     Result<std::vector<DicomElement>> command = readDicomCommand(bytes);
     if (!command)
         return peerSent(u"a malformed command: "_s + command.error().message);
     message.command = std::move(*command);
     if (message.announcesData()) {
-        ASSIGN_OR_RETURN(QByteArray data,
-                         receivePart(message.contextId, Part::Data, m_limits.maxDataBytes));
+        ASSIGN_OR_RETURN(QByteArray data, receivePart(message, Part::Data, m_limits.maxDataBytes));
         message.data = std::move(data);
     }
     return std::optional(std::move(message));
 }
 
-Result<QByteArray> DicomAssociation::receivePart(quint8 &contextId, Part part, qint64 maxBytes)
+Result<QByteArray> DicomAssociation::receivePart(DimseMessage &message, Part part, qint64 maxBytes)
 {
+    quint8 &contextId = message.contextId;
     QByteArray bytes;
+    std::unique_ptr<Spool::Writer> spooled;
     for (;;) {
         RETURN_IF_ERROR(readFragments());
         const QByteArrayView rest = QByteArrayView(m_fragments).sliced(m_fragmentOffset);
@@ -250,10 +265,19 @@ Result<QByteArray> DicomAssociation::receivePart(quint8 &contextId, Part part, q
             return peerSent(u"data out of order or for the wrong presentation context"_s);
         bytes.append(rest.first(end).sliced(fragmentHeaderBytes));
         m_fragmentOffset += end;
-        if (bytes.size() > maxBytes)
-            return peerSent(u"a message that exceeds the limit of %1 bytes"_s.arg(maxBytes));
+        if (bytes.size() > maxBytes && !spooled) {
+            if (part != Part::Data || !m_limits.spool)
+                return peerSent(u"a message that exceeds the limit of %1 bytes"_s.arg(maxBytes));
+            spooled = m_limits.spool->newWriter(Spool::Use::Keep);
+        }
+        if (spooled)
+            RETURN_IF_ERROR(spooled->write(std::exchange(bytes, {})));
         const bool isLast = rest[5] & lastFragmentFlag;
         m_partBytes = isLast ? 0 : bytes.size();
+        if (isLast && spooled) {
+            ASSIGN_OR_RETURN(const Blob content, spooled->finish());
+            message.streamed = content;
+        }
         if (isLast)
             return bytes;
     }

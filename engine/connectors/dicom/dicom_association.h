@@ -10,6 +10,7 @@
 namespace millrace {
 
 class MemoryReservation;
+class Spool;
 
 /// The limits of a DicomAssociation. A timeout of zero means none.
 struct DicomLimits
@@ -27,6 +28,7 @@ struct DicomLimits
     quint32 sentPduBytes = 16 << 10;
     quint32 receivedPduBytes = 16 << 10;
     qint64 maxDataBytes = 0; ///< For a received data set.
+    Spool *spool = nullptr; ///< If set, it takes the data sets that exceed `maxDataBytes`.
 };
 
 /// Either side of a DICOM association (PS3.8), with one operation at a time.
@@ -84,16 +86,20 @@ private:
         QByteArray body;
     };
     enum class Part : quint8 { Data, Command };
+    enum class Position { Earlier, Last };
 
     void setBufferSizes();
     Result<void> fill(qsizetype size, Socket::Timeout timeout);
     Result<Pdu> readPdu(Socket::Timeout timeout);
     Result<void> writePdu(PduType type, const QByteArray &body);
     /// Adds to the P-DATA-TF in `body`, and sends it whenever it is full. The rest stays there.
-    Result<void> addPart(QByteArray &body, quint8 contextId, Part part, QByteArrayView bytes);
+    Result<void> addPart(QByteArray &body, quint8 contextId, Part part, QByteArrayView bytes,
+                         Position position = Position::Last);
+    Result<void> addStreamed(QByteArray &body, quint8 contextId, const Blob &data);
     void awaitClose();
-    /// A `contextId` of 0 is set to that of the first fragment.
-    Result<QByteArray> receivePart(quint8 &contextId, Part part, qint64 maxBytes);
+    /// Sets the `contextId` of `message` if it is 0. Returns nothing for a data set that has gone
+    /// to the spool, and sets `streamed` instead.
+    Result<QByteArray> receivePart(DimseMessage &message, Part part, qint64 maxBytes);
     Result<void> readFragments();
     Error reject(quint16 sourceAndReason);
     Error errorOf(SocketOutcome outcome, Socket::Timeout timeout) const;

@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/dicom/dicom_object.h"
 #include "engine/connectors/dicom/dicom_settings.h"
 #include "engine/connectors/shared_properties.h"
@@ -106,14 +107,25 @@ ValueMap sourceMapOf(const DicomAssociation &association)
 }
 
 // Moves the data set out of `request`, so that a large image is not held twice.
-Result<QByteArray> takeDicomFile(DimseMessage &request, const QByteArray &syntax)
+Result<RawMessage> takeDicomFile(DimseMessage &request, const QByteArray &syntax)
 {
     const DicomObject object{dicomUidIn(request.command, DimseTag::affectedClass),
                              dicomUidIn(request.command, DimseTag::affectedInstance), syntax,
                              std::exchange(request.data, std::nullopt).value_or(QByteArray())};
-    if (object.sopClass.isEmpty() || object.sopInstance.isEmpty() || object.data.isEmpty())
+    if (object.sopClass.isEmpty() || object.sopInstance.isEmpty()
+        || (object.data.isEmpty() && request.streamed.size() == 0))
         return Error{ErrorCode::Io, u"a C-STORE request lacks its UIDs or its data set"_s};
-    return object.toFile();
+    RawMessage message;
+    message.content = object.toFile();
+    if (request.streamed.size() == 0) {
+        message.form = ContentForm::Binary;
+        return message;
+    }
+    Blob file(message.content);
+    file += request.streamed;
+    message.attachments = {{Attachment::newId(), streamedDicomFileType, {}, file}};
+    message.content = localAttachmentToken(message.attachments.front().id);
+    return message;
 }
 
 } // namespace
@@ -248,14 +260,11 @@ Result<void> DicomListener::store(DicomAssociation &association, DimseMessage re
     if (const Result<void> reserved = memory.admit(request.data ? request.data->size() : 0);
         !reserved)
         return refuse(reserved.error(), DimseStatus::OutOfResources);
-    Result<QByteArray> file = takeDicomFile(request, association.syntaxOf(request.contextId));
-    if (!file)
-        return refuse(file.error());
-    RawMessage message;
-    message.content = std::move(*file);
-    message.form = ContentForm::Binary;
-    message.sourceMap = sourceMap;
-    Result<DispatchResult> result = context().dispatch(std::move(message));
+    Result<RawMessage> message = takeDicomFile(request, association.syntaxOf(request.contextId));
+    if (!message)
+        return refuse(message.error());
+    message->sourceMap = sourceMap;
+    Result<DispatchResult> result = context().dispatch(std::move(*message));
     if (!result)
         return refuse(result.error());
     result->permit.release(); // A slow peer must not hold up the others.

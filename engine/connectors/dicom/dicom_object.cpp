@@ -6,6 +6,7 @@
 #include "engine/connectors/dicom/dimse_message.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_scan.h"
+#include "engine/datatype/dicom/dicom_streaming.h"
 
 namespace millrace {
 
@@ -48,6 +49,14 @@ Result<DicomObject> DicomObject::fromFile(const QByteArray &file)
     return object;
 }
 
+Result<DicomObject> DicomObject::fromStreamedFile(const Blob &file)
+{
+    ASSIGN_OR_RETURN(const QByteArray start, dicomFileBefore(file, sopInstanceTag + 1));
+    ASSIGN_OR_RETURN(DicomObject object, fromFile(start));
+    object.streamed = file.mid(start.size() - std::exchange(object.data, {}).size(), file.size());
+    return object;
+}
+
 QByteArray DicomObject::toFile() const
 {
     const std::vector<DicomElement> meta = {
@@ -63,8 +72,9 @@ QByteArray DicomObject::toFile() const
 
 bool DicomObject::canBecomeImplicit() const
 {
-    return syntax == DicomUid::explicitLittle || syntax == DicomUid::explicitBig
-        || syntax == DicomUid::deflated;
+    return streamed.size() == 0
+        && (syntax == DicomUid::explicitLittle || syntax == DicomUid::explicitBig
+            || syntax == DicomUid::deflated);
 }
 
 Result<QByteArray> DicomObject::implicitData() const

@@ -75,6 +75,20 @@ Result<std::unique_ptr<DicomAssociation>> associate(const PropertyTree &settings
     return association;
 }
 
+Result<DicomObject> dicomObjectOf(const OutgoingMessage &message)
+{
+    ASSIGN_OR_RETURN(const std::vector<Attachment> parts,
+                     message.splitAtAttachments(message.value("template").trimmed()));
+    if (parts.size() != 1)
+        return Error{ErrorCode::Invalid, u"a streamed attachment must be the only content"_s};
+    if (parts.front().streamed)
+        return DicomObject::fromStreamedFile(*parts.front().streamed);
+    const std::optional<QByteArray> file = bytesFromBase64(parts.front().content);
+    if (!file)
+        return Error{ErrorCode::Invalid, u"the content is not Base64"_s};
+    return DicomObject::fromFile(*file);
+}
+
 std::vector<PresentationContext> contextsFor(const DicomObject &object,
                                              const PropertyTree &settings)
 {
@@ -115,7 +129,7 @@ Result<DicomAssociation::Reply> storeObject(DicomAssociation &association,
     };
     progress = SendResult::MayHaveArrived;
     const Budget::Suspension suspension; // The response is small, and must not be lost.
-    return association.call(DimseCommand::Store, {id, command, *data});
+    return association.call(DimseCommand::Store, {id, command, *data, object.streamed});
 }
 
 Response responseToStore(quint16 status)
@@ -205,6 +219,7 @@ ConnectorType DicomSender::descriptor()
     type.summary = dicomServerAddress;
     type.payloadKey = "template";
     type.expectsPayload = true;
+    type.streamedKey = [](const PropertyTree &) { return QByteArray("template"); };
     type.externalResources = dicomSenderResources;
     type.overriddenSettings = [](const PropertyTree &properties) {
         return ineffectiveDicomSettings(properties, ConnectorMode::Destination);
@@ -231,24 +246,23 @@ Response DicomSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
     context().connectionChanged(ConnectionState::Sending, endpoint());
     SendResult progress = SendResult::NotSent;
-    const Result<Response> response = transfer(*message.properties, stop, progress);
+    const Result<Response> response = transfer(message, stop, progress);
     context().connectionChanged(response ? ConnectionState::Idle : ConnectionState::Failure,
                                 endpoint());
     if (response)
         return *response;
-    const bool isPermanent = response.error().code == ErrorCode::Invalid;
+    const ErrorCode code = response.error().code;
+    const bool isPermanent = code == ErrorCode::Invalid || code == ErrorCode::Corrupt;
     return sendFailure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, progress,
                        u"DICOM Sender"_s, u"Error sending DICOM message"_s,
                        response.error().message);
 }
 
-Result<Response> DicomSender::transfer(const PropertyTree &settings, const std::stop_token &halted,
-                                       SendResult &progress) const
+Result<Response> DicomSender::transfer(const OutgoingMessage &message,
+                                       const std::stop_token &halted, SendResult &progress) const
 {
-    const std::optional<QByteArray> file = bytesFromBase64(settings.value("template"));
-    if (!file)
-        return Error{ErrorCode::Invalid, u"the content is not Base64"_s};
-    ASSIGN_OR_RETURN(const DicomObject object, DicomObject::fromFile(*file));
+    const PropertyTree &settings = *message.properties;
+    ASSIGN_OR_RETURN(const DicomObject object, dicomObjectOf(message));
     const bool needsCommitment = settings.flag("stgcmt", false);
     StorageCommitment commitment(object);
     if (const Result<void> listening = openReportPort(commitment, context(), settings); !listening)

@@ -25,7 +25,7 @@ public:
 
 private:
     /// Raises `progress` as the object gets closer to the server.
-    Result<Response> transfer(const PropertyTree &settings, const std::stop_token &halted,
+    Result<Response> transfer(const OutgoingMessage &message, const std::stop_token &halted,
                               SendResult &progress) const;
 
     SharedTls m_tls; ///< Constant while started.

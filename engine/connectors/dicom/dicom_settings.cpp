@@ -465,6 +465,7 @@ DicomLimits readDicomLimits(const PropertyTree &properties, const ConnectorLimit
         result.associateTimeout = readListenerTimeout(properties, "requestTo", 5);
         result.messageTimeout = readListenerTimeout(properties, "idleTo", 60);
         result.maxDataBytes = limits.maxFrameBytes;
+        result.spool = limits.spool;
     } else {
         result.associateTimeout = Socket::Timeout(properties.number("acceptTo", 5000));
         result.messageTimeout = readSeconds(properties, "rspTo", 60);

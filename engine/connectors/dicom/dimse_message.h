@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/blob.h"
 #include "engine/datatype/dicom/dicom_elements.h"
 
 namespace millrace {
@@ -44,6 +45,7 @@ struct DimseMessage
     quint8 contextId = 0;
     std::vector<DicomElement> command = {}; ///< In any order.
     std::optional<QByteArray> data = {}; ///< In the transfer syntax of the context.
+    Blob streamed = {}; ///< A data set that is too large for memory. `data` is then set, but empty.
 
     /// Returns whether this is a request of the given kind.
     bool is(DimseCommand kind) const;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/file_writer.h"
+#include "engine/channel/spi/streamed_attachments.h"
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
@@ -404,6 +405,11 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
     if (!parts)
         return {};
     for (Attachment &part : *parts) {
+        // A smaller object would be written as Base64, and the format must not depend on the size.
+        if (part.type == streamedDicomFileType && !message.properties->flag("binary", false))
+            return sendFailure(MessageStatus::Error, SendResult::NotSent, transport,
+                               u"Error writing file"_s,
+                               u"a DICOM object of this size needs the file type Binary"_s);
         if (part.streamed)
             continue;
         const Result<QByteArray> bytes = templateBytes(

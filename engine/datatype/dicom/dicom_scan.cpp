@@ -57,6 +57,9 @@ public:
     bool elements(qsizetype end, End how, DicomEncoding encoding, int depth);
     bool head(qsizetype end, DicomEncoding encoding, Head &head);
 
+    // Advances to the first element whose tag is at least `tag`, or to the end.
+    bool skipTo(quint32 tag, DicomEncoding encoding);
+
     void allowFragments() { m_mayBeFragmented = true; }
     void goTo(qsizetype at) { m_at = at; }
     qsizetype at() const { return m_at; }
@@ -171,6 +174,21 @@ bool Scanner::elements(qsizetype end, End how, DicomEncoding encoding, int depth
             return false;
     }
     return checkOrder(tags);
+}
+
+bool Scanner::skipTo(quint32 tag, DicomEncoding encoding)
+{
+    for (const qsizetype end = m_bytes.size(); m_at < end;) {
+        Head element;
+        const bool isComplete = head(end, encoding, element);
+        if (element.tag >= tag) {
+            m_at = element.start;
+            return true;
+        }
+        if (!isComplete || !value(element, end, encoding, 0, {}))
+            return false;
+    }
+    return true;
 }
 
 bool Scanner::value(const Head &head, qsizetype end, DicomEncoding encoding, int depth,
@@ -310,6 +328,20 @@ Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSynta
     if (!scanner.elements(data.size(), Scanner::End::Fixed, syntax.encoding, 0))
         return scanner.error();
     return scanner.isOrdered() ? scanner.items() : std::vector<qint64>();
+}
+
+Result<qsizetype> findDicomTagOffset(QByteArrayView file, quint32 tag)
+{
+    ASSIGN_OR_RETURN(const DicomStart start, readDicomStart(file));
+    if (start.syntax.isDeflated)
+        return Error{ErrorCode::Invalid, u"A deflated DICOM file cannot be streamed"_s};
+    const DicomSequenceTest never = [](quint32, const QByteArray &) { return false; };
+    Scanner scanner(file, 0, never);
+    scanner.allowFragments(); // An icon can have them.
+    scanner.goTo(start.dataStart);
+    if (!scanner.skipTo(tag, start.syntax.encoding))
+        return scanner.error();
+    return scanner.at();
 }
 
 Result<void> checkDicomCommand(QByteArrayView command)

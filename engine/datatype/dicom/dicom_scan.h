@@ -34,6 +34,11 @@ using DicomSequenceTest = std::function<bool(quint32 tag, const QByteArray &priv
 Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSyntax &syntax,
                                            qint64 base, const DicomSequenceTest &isSequence);
 
+/// Returns the offset in `file` of the first top-level element whose tag is at least `tag`, or the
+/// size of the file. What follows may be cut off. Fails with Invalid if what precedes is malformed
+/// or deflated.
+Result<qsizetype> findDicomTagOffset(QByteArrayView file, quint32 tag);
+
 /// Like checkDicomData(), for the command set of a network message: group 0000 in implicit VR.
 Result<void> checkDicomCommand(QByteArrayView command);
 

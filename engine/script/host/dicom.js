@@ -15,12 +15,17 @@ const headerOf = (message) => [message.getEncoded(), message.getRaw()].find(
     (content) => content !== null && String(content.getDataType()) === 'DICOM'
         && content.getContent() !== null);
 const merged = (header, pieces) => javaString(native.joinPixelData(String(header), pieces));
-const contentsOf = (attachments) =>
-    Array.from(attachments, (attachment) => attachment.getContent());
+// The attachments of a very large object are merged only by the channel.
+const isStreamed = (attachment) => /^DICOM (file|pixel data)$/.test(attachment.getType());
+const contentsOf = (attachments) => Array.from(attachments, (attachment) => {
+    if (isStreamed(attachment))
+        throw javaException('java.io.IOException', 'Use getDICOMRawData() for a streamed object');
+    return attachment.getContent();
+});
 // Fragments have ids that sort in their order.
-const attached = (message) => Array.from(AttachmentUtil.getMessageAttachments(message))
-                                  .filter((attachment) => String(attachment.getType()) === 'DICOM')
-                                  .sort((a, b) => (String(a.getId()) < String(b.getId()) ? -1 : 1));
+const piecesIn = (attachments) =>
+    attachments.filter((attachment) => String(attachment.getType()) === 'DICOM')
+        .sort((a, b) => (String(a.getId()) < String(b.getId()) ? -1 : 1));
 
 const mergeHeaderAttachments = (message, attachments) => {
     const header = headerOf(message);
@@ -28,9 +33,11 @@ const mergeHeaderAttachments = (message, attachments) => {
                                 : merged(header.getContent(), contentsOf(attachments));
 };
 const getDICOMRawData = (message) => {
-    const attachments = attached(message);
-    return attachments.length > 0 ? mergeHeaderAttachments(message, attachments)
-                                  : message.getRawData();
+    const attachments = Array.from(AttachmentUtil.getMessageAttachments(message));
+    if (attachments.some(isStreamed))
+        return AttachmentUtil.reAttachMessage('${DICOMMESSAGE}', message);
+    const pieces = piecesIn(attachments);
+    return pieces.length > 0 ? mergeHeaderAttachments(message, pieces) : message.getRawData();
 };
 const getDICOMRawBytes = (message) => bytesOf(getDICOMRawData(message));
 
