@@ -9,7 +9,7 @@ build_packages=(
     libmariadb-dev unixodbc-dev libssh-dev libargon2-dev libsmbclient-dev libarchive-dev
     qt6-base-dev qt6-base-dev-tools qt6-svg-dev qt6-tools-dev qt6-l10n-tools libqscintilla2-qt6-dev libqt6sql6-sqlite
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev libicu-dev
-    libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libpoppler-qt6-dev libcli11-dev qtkeychain-qt6-dev
+    libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libjpeg-dev libpoppler-qt6-dev libcli11-dev qtkeychain-qt6-dev
     default-jdk-headless librhino-java libqpid-proton11-dev libvalijson-dev
     libxmlsec1-dev libgmime-3.0-dev libpcre2-dev
     nlohmann-json3-dev libdtl-dev
@@ -19,7 +19,7 @@ ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
 # Optional: for the PDF files of the Document Writer.
 pdf_packages=(weasyprint python3-pikepdf)
 # The tests start their own PostgreSQL servers and do not use Debian's default cluster.
-test_packages=(python3 dcmtk iproute2 python3-aiosmtpd python3-hl7 openssl postgresql odbc-postgresql clang-format-19 curl poppler-utils unrtf python3-zeep
+test_packages=(python3 dcmtk iproute2 python3-aiosmtpd python3-hl7 python3-pil openssl postgresql odbc-postgresql clang-format-19 curl poppler-utils unrtf python3-zeep
     python3-asyncssh openssh-client putty-tools tinyproxy-bin python3-pyftpdlib python3-openssl apache2-bin git python3-qpid-proton
     libjackson2-databind-java libpdfbox2-java libhttpmime-java libh2-java "${pdf_packages[@]}" black flake8 isort)
 # Only for packaging/fuzz.sh.

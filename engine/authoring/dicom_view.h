@@ -6,6 +6,7 @@
 /// worker thread. They are thread-safe, and fail with Invalid for a malformed file.
 
 #include "engine/base/result.h"
+#include "engine/model/dicom_frame.h"
 
 #include <QByteArray>
 #include <QString>
@@ -43,19 +44,7 @@ struct DicomListing
 };
 Result<DicomListing> listDicom(const QByteArray &file);
 
-/// One frame, ready to be drawn.
-struct DicomFrame
-{
-    enum class Format {
-        Gray, ///< One byte per pixel, after rescaling and windowing.
-        Rgb, ///< Three bytes per pixel.
-        Jpeg, ///< A baseline JPEG file.
-    };
-    Format format = Format::Gray;
-    int width = 0;
-    int height = 0;
-    QByteArray pixels;
-};
+using millrace::DicomFrame;
 /// Returns a frame, counted from 0. Also fails for a compression other than baseline JPEG, and for
 /// uncompressed pixels that are neither monochrome nor RGB.
 Result<DicomFrame> dicomFrame(const QByteArray &file, int frame);

@@ -3,7 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/wall_clock.h"
+#include "engine/datatype/dicom/dicom_image.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
+#include "engine/datatype/dicom/picture_file.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
 #include "engine/xml/original_value.h"
 
@@ -112,6 +114,14 @@ Result<int> RegistryDataTypes::frameCount(const QByteArray &dicom) const
 {
     const auto file = dicomFromBase64(dicom);
     return file ? dicomFrameCount(*file) : file.error();
+}
+
+Result<QByteArray> RegistryDataTypes::framePicture(const QByteArray &dicom, int frame,
+                                                   const QString &format) const
+{
+    ASSIGN_OR_RETURN(const QByteArray file, dicomFromBase64(dicom));
+    ASSIGN_OR_RETURN(const DicomFrame pixels, readDicomFrame(file, frame));
+    return writePictureFile(pixels, format);
 }
 
 TextPairs RegistryDataTypes::metaData(const QString &dataType, const QByteArray &message) const

@@ -25,6 +25,8 @@ public:
     Result<QByteArray> withPixelData(const QByteArray &dicom,
                                      std::vector<QByteArray> pieces) const override;
     Result<int> frameCount(const QByteArray &dicom) const override;
+    Result<QByteArray> framePicture(const QByteArray &dicom, int frame,
+                                    const QString &format) const override;
     TextPairs metaData(const QString &dataType, const QByteArray &message) const override;
     Result<QByteArray> acknowledge(const QByteArray &message,
                                    const Acknowledgement &answer) const override;

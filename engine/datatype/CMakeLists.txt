@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+pkg_check_modules(libjpeg REQUIRED IMPORTED_TARGET GLOBAL libjpeg)
+
 set(strict_hl7_sources
     hl7v2_strict/group_tracker.cpp
     hl7v2_strict/strict_reader.cpp
@@ -16,7 +18,9 @@ millrace_add_module(millrace_datatype
         millrace_settings
     PRIVATE_DEPENDS
         DCMTK::dcmdata
+        PkgConfig::libjpeg
         PkgConfig::libxml2
+        PkgConfig::zlib
     SOURCES
         data_type_registry.cpp
         delimited/delimited_batch.cpp
@@ -30,11 +34,13 @@ millrace_add_module(millrace_datatype
         dicom/dicom_deflate.cpp
         dicom/dicom_elements.cpp
         dicom/dicom_file.cpp
+        dicom/dicom_image.cpp
         dicom/dicom_pixel_data.cpp
         dicom/dicom_scan.cpp
         dicom/dicom_streaming.cpp
         dicom/dicom_values.cpp
         dicom/dicom_xml.cpp
+        dicom/picture_file.cpp
         edi/edi_data_type.cpp
         edi/edi_reader.cpp
         edi/edi_writer.cpp
@@ -70,6 +76,8 @@ get_target_property(sources millrace_datatype SOURCES)
 set_target_properties(millrace_datatype PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP formats)
 set_source_files_properties(${strict_hl7_sources} PROPERTIES UNITY_GROUP strict_hl7)
+# Keeps the macros of libjpeg and zlib out of the other sources.
+set_source_files_properties(dicom/picture_file.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS hl7v2_strict/structures.txt)
 file(READ hl7v2_strict/structures.txt hl7_structures)

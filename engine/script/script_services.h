@@ -59,6 +59,10 @@ public:
                                              std::vector<QByteArray> pieces) const = 0;
     /// Returns the number of image frames. Fails with Invalid.
     virtual Result<int> frameCount(const QByteArray &dicom) const = 0;
+    /// Returns the frame with the index `frame` as a picture file of a `format` such as "png".
+    /// Fails with Invalid.
+    virtual Result<QByteArray> framePicture(const QByteArray &dicom, int frame,
+                                            const QString &format) const = 0;
     /// Returns those of "type", "version" and "source" that the message contains.
     virtual TextPairs metaData(const QString &dataType, const QByteArray &message) const = 0;
 

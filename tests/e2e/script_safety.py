@@ -26,7 +26,7 @@ UNSUPPORTED = {
     "new java.lang.String('a').codePoints()": "codePoints",
     "$g('shared').spliterator()": "spliterator",
     "new java.util['Bit' + 'Set']()": "BitSet",
-    "DICOMUtil.convertDICOM('jpg', null, 1)": "convertDICOM",
+    "contextFactory.getIsolatedClassLoader()": "getIsolatedClassLoader",
 }
 HANDLERS = [
     "try { %s; } catch (e) {}",

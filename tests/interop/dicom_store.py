@@ -1,8 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: dcmtk iproute2 openssl
+# packages: dcmtk iproute2 openssl python3-pil
 """Tests the DICOM Listener and Sender against storescu, echoscu and storescp."""
 import base64
+import io
 import json
 import pathlib
 import random
@@ -10,6 +11,8 @@ import re
 import socket
 import subprocess
 import sys
+
+from PIL import Image
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -191,6 +194,43 @@ def transformed_images_keep_their_pixels(box):
     tool("storescu", "-xi", "127.0.0.1", port, image(box, "dcmconv"))
     expect(data_set(stored.read_bytes()), IMAGE.replace(b"DOE^JANE", b"ROE^MARY"))
     assert len(box.engine.messages("c")[0]["connectorMessages"][0]["content"]["raw"]["text"]) < 2000
+
+
+@check
+def scripts_convert_images(box):
+    step = """for each (var type in ['JPG', 'png', 'bmp', 'tif'])
+            $c(type, DICOMUtil.convertDICOM(type, connectorMessage, 2, false));
+        $c('first', FileUtil.encode(DICOMUtil.convertDICOMToByteArray('png', connectorMessage)));
+        $c('none', DICOMUtil.convertDICOM('jpg', connectorMessage, 3));"""
+    box.serve(box.channel("c", step=step))
+    for mode, colors in ("L", b"MONOCHROME2 "), ("RGB", b"RGB "):
+        frames = [
+            bytes([0] * len(mode) + [level] * 28 * len(mode) + [255] * len(mode))
+            for level in (60, 90)
+        ]
+        frames[1] = frames[1][:-6] + bytes([90, 91, 92]) + frames[1][-3:]
+        layout = {0x280002: len(mode), 0x280004: colors, 0x280008: b"2 ", 0x280010: 6, 0x280011: 5}
+        pixels = {0x280100: 8, 0x280101: 8, 0x7FE00010: b"".join(frames)}
+        box.send("c", base64.b64encode(wire.elements(IDENTITY | layout | pixels)))
+        values = box.engine.messages("c")[-1]["connectorMessages"][0]["maps"]["channel"]
+        expect(values.pop("none"), "")
+        pictures = {
+            name: Image.open(io.BytesIO(base64.b64decode(text))) for name, text in values.items()
+        }
+        expect(
+            [pictures[name].format for name in ("JPG", "png", "bmp", "tif")],
+            ["JPEG", "PNG", "BMP", "TIFF"],
+        )
+        for name, picture in pictures.items():
+            wanted, actual = frames[name != "first"], picture.convert(mode).tobytes()
+            deviation = max(abs(a - b) for a, b in zip(wanted, actual, strict=True))
+            assert picture.size == (5, 6) and deviation <= (3 if name == "JPG" else 0), (
+                name,
+                actual,
+            )
+    needy = box.channel("needy", step="DICOMUtil.byteArrayToDicomObject(null, false);")
+    box.output("import", needy)
+    assert "org.dcm4che2" in box.json("java", "--channel", "needy")[0]["problems"][0]
 
 
 @check

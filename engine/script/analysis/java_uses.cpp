@@ -34,6 +34,18 @@ QStringList importerPath()
     return {u"JavaImporter()"_s};
 }
 
+// Two methods of OIE's API convert to and from the objects of a library that we do not ship.
+bool usesDcm4che(const QStringList &path)
+{
+    return path.contains(u"DICOMUtil")
+        && (path.last() == u"byteArrayToDicomObject" || path.last() == u"dicomObjectToByteArray");
+}
+
+QStringList dicomObjectPath()
+{
+    return u"org dcm4che2 data BasicDicomObject new"_s.split(u' ');
+}
+
 bool isPackageRoot(const QString &name)
 {
     static const QStringList roots = u"Packages java javax org com net edu"_s.split(u' ');
@@ -404,7 +416,8 @@ public:
         std::vector<JavaUse> uses;
         for (const Place &place : places) {
             for (const auto &[path, line] : scopeAt(place).paths) {
-                if (auto classes = classesOf(path, place); !classes.empty())
+                if (auto classes = classesOf(usesDcm4che(path) ? dicomObjectPath() : path, place);
+                    !classes.empty())
                     uses.push_back(
                         {.classes = std::move(classes), .source = place.source, .line = line});
             }

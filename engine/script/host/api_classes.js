@@ -68,8 +68,8 @@ const packages = {
         ContextFactory: {methods: 'getResourceIds getClassLoader !getIsolatedClassLoader'},
         DICOMUtil: {
             statics: `getDICOMRawData:1 getDICOMRawBytes:1 getDICOMMessage:1
-                mergeHeaderAttachments:2 mergeHeaderPixelData:2 getSliceCount:1 !convertDICOM
-                !convertDICOMToByteArray !byteArrayToDicomObject !dicomObjectToByteArray`,
+                mergeHeaderAttachments:2 mergeHeaderPixelData:2 getSliceCount:1 convertDICOM:2,3,4
+                convertDICOMToByteArray:2,3,4 byteArrayToDicomObject:2 dicomObjectToByteArray:1`,
         },
         DatabaseConnection: {
             new: [1, 2, 3],

@@ -5,7 +5,7 @@
 'use strict';
 
 const {native, javaException} = kit;
-const {Array, Object, String} = kit.builtIns;
+const {Array, Number, Object, String} = kit.builtIns;
 const {javaString} = native;
 const {AttachmentUtil} = kit.attachments;
 
@@ -41,11 +41,50 @@ const getDICOMRawData = (message) => {
 };
 const getDICOMRawBytes = (message) => bytesOf(getDICOMRawData(message));
 
+// Slices count from 1. The argument autoThreshold may come in place of `slice` or after it. It
+// selects nothing that would be visible in the picture.
+const convertDICOMToByteArray = (type, message, slice = 1) => {
+    const file = String(getDICOMRawData(message));
+    const index = /^(true|false)$/.test(slice) ? 0 : Number(slice) - 1;
+    if (index >= 0 && index < native.frameCount(file))
+        return native.framePicture(file, index, String(type));
+    native.warn('DICOMUtil converted nothing, because the image has no such slice.');
+    return null;
+};
+
+// These two use the dcm4che 2 of the channel's resources; engine/script/analysis knows that.
+const byteArrayToDicomObject = (bytes, decodeBase64) => {
+    const {java, org} = kit.base.Packages;
+    const object = new org.dcm4che2.data.BasicDicomObject();
+    const file = kit.api.flagArgument(decodeBase64) ? native.decodeBase64(bytes) : bytes;
+    const input = new org.dcm4che2.io.DicomInputStream(new java.io.ByteArrayInputStream(file));
+    input.readDicomObject(object, -1);
+    return object;
+};
+const dicomObjectToByteArray = (object) => {
+    const {java, org} = kit.base.Packages;
+    const bytes = new java.io.ByteArrayOutputStream();
+    const output = new org.dcm4che2.io.DicomOutputStream(bytes);
+    if (object.fileMetaInfo().isEmpty())
+        output.writeDataset(object, org.dcm4che2.data.TransferSyntax.ImplicitVRLittleEndian);
+    else
+        output.writeDicomFile(object);
+    output.close();
+    return bytes.toByteArray();
+};
+
 const DICOMUtil = Object.freeze({
     getDICOMRawData,
     getDICOMRawBytes,
     getDICOMMessage: getDICOMRawBytes,
     mergeHeaderAttachments,
+    convertDICOMToByteArray,
+    convertDICOM: (...args) => {
+        const picture = convertDICOMToByteArray(...args);
+        return javaString(picture === null ? '' : native.textOfBytes(native.encodeMime(picture)));
+    },
+    byteArrayToDicomObject,
+    dicomObjectToByteArray,
     // (byte[], list of byte[])
     mergeHeaderPixelData: (header, images) =>
         merged(native.textOfBytes(native.encodeMime(header)), Array.from(images)),

@@ -195,6 +195,21 @@ JSValue frameCount(JSContext *context, JSValueConst, int argc, JSValueConst *arg
                     count.error().message);
 }
 
+// framePicture(base64, index, format): a byte array.
+JSValue framePicture(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const ScriptDataTypes *types = dataTypes(context);
+    QByteArray dicom;
+    int32_t index = 0;
+    QString format;
+    if (!types || !js::toUtf8(context, argv[0], dicom) || JS_ToInt32(context, &index, argv[1]) < 0
+        || !js::toQString(context, argv[2], format))
+        return JS_EXCEPTION;
+    const Result<QByteArray> picture = types->framePicture(dicom, index, format);
+    return picture ? bytesToScript(Host::of(context), *picture)
+                   : throwJava(context, "java.io.IOException", picture.error().message);
+}
+
 // messageMetaData(name, text): a flat array.
 JSValue messageMetaData(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -479,6 +494,7 @@ void addServiceFunctions(JSContext *context, JSValueConst native)
                 {"convert", convert, 4},
                 {"joinPixelData", joinPixelData, 2},
                 {"frameCount", frameCount, 1},
+                {"framePicture", framePicture, 3},
                 {"messageMetaData", messageMetaData, 2},
                 {"acknowledgement", acknowledgement, 6},
                 {"channelList", channelList, 0},

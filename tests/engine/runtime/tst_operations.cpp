@@ -532,9 +532,7 @@ void tst_Operations::userApiIsComplete()
     QCOMPARE(said().split(u", "_s),
              (QStringList{u"missing: "_s,
                           u"unsupported: ContextFactory.getClassLoader "
-                          "ContextFactory.getIsolatedClassLoader DICOMUtil.byteArrayToDicomObject "
-                          "DICOMUtil.convertDICOM DICOMUtil.convertDICOMToByteArray "
-                          "DICOMUtil.dicomObjectToByteArray and 90 of MirthCachedRowSet"_s,
+                          "ContextFactory.getIsolatedClassLoader and 90 of MirthCachedRowSet"_s,
                           u"529 methods"_s}));
 }
 
@@ -574,9 +572,9 @@ void tst_Operations::userApi_data()
     row("extra argument", "return DateUtil.getCurrentDate('y', 'UTC');",
         "InternalError: Can't find method "
         "com.mirth.connect.server.userutil.DateUtil.getCurrentDate(string,string).");
-    row("unsupported method", "return DICOMUtil.convertDICOM('jpg', null, 1);",
+    row("unsupported method", "return contextFactory.getIsolatedClassLoader();",
         "JavaException: java.lang.UnsupportedOperationException: "
-        "com.mirth.connect.server.userutil.DICOMUtil.convertDICOM(string,null,number) is not "
+        "com.mirth.connect.server.userutil.ContextFactory.getIsolatedClassLoader() is not "
         "supported");
     row("states",
         "var s = ChannelUtil.getConnectorState(channelId, 0); return [s, s.name(), s == "
