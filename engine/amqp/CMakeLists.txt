@@ -8,6 +8,7 @@ millrace_add_module(millrace_amqp
     SOURCES
         broker_product.cpp
         client.cpp
+        drain_responder.cpp
         frame_filter.cpp
         message_codec.cpp
         transport.cpp

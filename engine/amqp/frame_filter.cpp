@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/amqp/frame_filter.h"
 
+#include "engine/amqp/frames.h"
 #include "engine/base/literals.h"
 
 #include <QtEndian>
@@ -8,21 +9,6 @@
 namespace millrace::amqp {
 
 namespace {
-
-constexpr qsizetype frameHeaderBytes = 8;
-constexpr char saslFrameType = 1;
-
-enum Performative : quint64 {
-    OpenFrame = 0x10,
-    BeginFrame,
-    AttachFrame,
-    FlowFrame,
-    TransferFrame,
-    DispositionFrame,
-    DetachFrame,
-    EndFrame,
-    CloseFrame,
-};
 
 // The types of each performative's leading fields: ubyte (y), ushort (h), uint (i), ulong (l),
 // boolean (b), string (s), binary (z), described list (d) or any (-). Capitals are mandatory.
@@ -32,19 +18,6 @@ constexpr const char *performativeFields[] = {
 Error frameError(const QString &problem)
 {
     return {ErrorCode::Invalid, problem};
-}
-
-quint64 unsignedOf(const EncodedValue &value)
-{
-    quint64 number = 0;
-    for (const char byte : value.content)
-        number = number << 8 | quint8(byte);
-    return number;
-}
-
-bool isTrue(const EncodedValue &value)
-{
-    return value.code == 0x41 || unsignedOf(value) != 0;
 }
 
 bool hasFieldType(const EncodedValue &value, char type)

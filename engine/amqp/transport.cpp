@@ -36,8 +36,10 @@ Transport::Transport(Socket socket, Role role, const SharedTls &tls, const QStri
 {
     if (pn_connection_driver_init(&m_driver, nullptr, nullptr) != 0)
         throw std::bad_alloc();
-    if (role == Role::Server)
+    if (role == Role::Server) {
         pn_transport_set_server(m_driver.transport);
+        m_drains.emplace();
+    }
     if (tls) {
         m_tls = std::make_unique<TlsSession>(*tls, descriptor(), peerHost);
         m_handshakeEvents = role == Role::Server ? POLLIN : POLLOUT;
@@ -61,7 +63,8 @@ short Transport::wantedEvents()
     if (m_handshakeEvents != 0)
         return m_handshakeEvents;
     const bool reads = pn_connection_driver_read_buffer(&m_driver).size > 0;
-    const bool writes = pn_connection_driver_write_buffer(&m_driver).size > 0;
+    const bool writes = pn_connection_driver_write_buffer(&m_driver).size > 0
+        || (!m_ownOutput.isEmpty() && !pn_connection_driver_write_closed(&m_driver));
     return short((reads ? m_readEvents : 0) | (writes ? m_writeEvents : 0));
 }
 
@@ -102,6 +105,8 @@ bool Transport::takeFrame()
         return false;
     }
     m_checked = *frame;
+    if (m_drains && !m_checked.isEmpty())
+        m_drains->noteReceived(m_checked);
     return !m_checked.isEmpty();
 }
 
@@ -109,15 +114,32 @@ void Transport::write()
 {
     if (pn_connection_driver_write_closed(&m_driver) || !finishHandshake())
         return;
-    for (;;) {
+    while (writeOwnOutput()) {
         const pn_bytes_t pending = pn_connection_driver_write_buffer(&m_driver);
-        if (pending.size == 0)
+        if (pending.size == 0) {
+            if (m_drains && !pn_connection_driver_write_closed(&m_driver))
+                m_ownOutput = m_drains->takeAnswers();
+            writeOwnOutput();
             return;
+        }
         const qsizetype count = send(QByteArrayView(pending.start, qsizetype(pending.size)));
         if (count == 0)
             return;
+        if (m_drains)
+            m_drains->noteSent(QByteArrayView(pending.start, count));
         pn_connection_driver_write_done(&m_driver, size_t(count));
     }
+}
+
+bool Transport::writeOwnOutput()
+{
+    while (!m_ownOutput.isEmpty()) {
+        const qsizetype count = send(m_ownOutput);
+        if (count == 0)
+            return false;
+        m_ownOutput.remove(0, count);
+    }
+    return true;
 }
 
 std::optional<Transport::Clock::time_point> Transport::tick(Clock::time_point now)

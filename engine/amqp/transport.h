@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/amqp/drain_responder.h"
 #include "engine/amqp/frame_filter.h"
 #include "engine/net/socket.h"
 
@@ -56,6 +57,8 @@ private:
     bool hasInput() const { return !m_unread.isEmpty() || !m_checked.isEmpty(); }
     bool takeFrame();
     void receive();
+    /// Returns whether all of m_ownOutput has been sent.
+    bool writeOwnOutput();
     /// Returns the number of bytes that the socket took.
     qsizetype send(QByteArrayView bytes);
     void failSocket(const QString &reason);
@@ -68,6 +71,8 @@ private:
     QByteArrayView m_unread; ///< The part of m_buffer that m_filter has not taken yet.
     FrameFilter m_filter;
     QByteArrayView m_checked; ///< The part of m_filter's frame that Proton has not taken yet.
+    std::optional<DrainResponder> m_drains; ///< Only a server has one.
+    QByteArray m_ownOutput; ///< Its frames that have not been sent. They precede further output.
     short m_handshakeEvents = 0; ///< What the handshake waits for; 0 once it is complete.
     short m_readEvents; ///< TLS may have to write in order to read, and the reverse.
     short m_writeEvents;

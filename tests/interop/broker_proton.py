@@ -10,9 +10,10 @@ import pathlib
 import random
 import signal
 import socket
+import struct
 import sys
 
-from proton import Condition, Delivery, Described, Message, symbol, uint, ulong
+from proton import Condition, Data, Delivery, Described, Message, symbol, uint, ulong
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -119,6 +120,63 @@ def queues(box):
         expect(list(link.remote_source.filter.get_object()), ["b"])
     with refused("amqp:connection:forced"):
         client.until(lambda: False)
+
+
+@check
+def producers_can_settle_first(box):
+    with running(box) as broker:
+        client = broker.client()
+        sender = client.sender("orders", second=True)
+        expect(sender.remote_rcv_settle_mode, sender.RCV_SECOND)
+        for number in range(300):  # More than one grant of credit.
+            client.until(lambda: sender.credit > 0, sender)
+            delivery = client.transfer(sender, Message(number))
+            client.until(lambda: delivery.remote_state == Delivery.ACCEPTED, sender)
+            assert not delivery.settled
+            delivery.settle()
+        expect(client.bodies("orders"), list(range(300)))
+
+
+@check
+def a_drain_without_credit_is_answered(box):
+    def flow(count, credit, drain):
+        session = [uint(count), uint(1000), uint(0), uint(1000)]
+        return frame(0x13, [*session, uint(7), uint(count), uint(credit), None, drain], channel=5)
+
+    def frames_until(code):
+        frames = []
+        while not frames or frames[-1].descriptor != code:
+            data = Data()
+            data.decode(stream.read(struct.unpack(">I", stream.read(4))[0] - 4)[4:])
+            data.rewind()
+            data.next()
+            frames.append(data.get_object())
+        return frames
+
+    with running(box) as broker:
+        client = broker.client()
+        client.send(client.sender("orders"), "x" * 100000)  # It takes two frames.
+        peer = box.enter_context(socket.create_connection(("127.0.0.1", broker.port), PATIENCE))
+        stream = box.enter_context(peer.makefile("rb"))
+        source = Described(ulong(0x28), ["orders"])
+        peer.sendall(
+            AMQP
+            + OPEN
+            + frame(0x11, [None, uint(0), uint(1000), uint(1000)], channel=5)
+            + frame(0x12, ["raw", uint(7), True, None, None, source], channel=5)
+            + flow(0, 0, True)
+        )
+        stream.read(8)
+        expect(frames_until(0x13)[-1].value[4:], [0, 0, 0, None, True])
+        peer.sendall(flow(0, 2, False))
+        transfers = 1
+        while frames_until(0x14)[-1].value[5:6] == [True]:
+            transfers += 1
+        peer.sendall(flow(1, 0, True))
+        answer = frames_until(0x13)[-1].value
+        expect([answer[2], *answer[4:]], [transfers, 0, 1, 0, None, True])
+        peer.sendall(frame(0x17, [], channel=5))
+        assert 0x16 not in [each.descriptor for each in frames_until(0x17)], "a link was detached"
 
 
 @check

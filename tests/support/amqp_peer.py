@@ -159,8 +159,9 @@ class Client:
         )
         return link
 
-    def sender(self, address, capabilities="", dynamic=False, properties=None):
+    def sender(self, address, capabilities="", dynamic=False, properties=None, second=False):
         link = self.session.sender(f"sender-{next(self.numbers)}")
+        link.rcv_settle_mode = Link.RCV_SECOND if second else Link.RCV_FIRST
         link.properties = properties and {symbol(key): value for key, value in properties.items()}
         return self.attach(link, link.target, address, capabilities, dynamic)
 

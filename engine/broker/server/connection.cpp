@@ -226,7 +226,7 @@ void Connection::endSession(pn_session_t *session)
     std::erase_if(m_endpoints, [session](const auto &entry) {
         if (pn_link_session(entry.first) != session)
             return false;
-        entry.second->handleDetach(Endpoint::Ending::Detached);
+        entry.second->handleSessionEnd();
         return true;
     });
     ++m_endingSessions;

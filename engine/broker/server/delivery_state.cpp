@@ -99,7 +99,7 @@ DeliveryState remoteState(pn_delivery_t *delivery)
             idFromBytes(itemAt(items, 0).toByteArray())};
 }
 
-void settleAs(pn_delivery_t *delivery, const DeliveryState &state)
+void sendState(pn_delivery_t *delivery, const DeliveryState &state)
 {
     const Outcome outcome = state.outcome.value_or(Outcome{Outcome::Kind::Released});
     pn_disposition_t *local = pn_delivery_local(delivery);
@@ -115,6 +115,11 @@ void settleAs(pn_delivery_t *delivery, const DeliveryState &state)
         pn_disposition_set_undeliverable(local, outcome.undeliverableHere);
         pn_delivery_update(delivery, codeOf(outcome.kind));
     }
+}
+
+void settleAs(pn_delivery_t *delivery, const DeliveryState &state)
+{
+    sendState(delivery, state);
     pn_delivery_settle(delivery);
 }
 

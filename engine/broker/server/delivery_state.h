@@ -18,7 +18,9 @@ struct DeliveryState
 
 /// Returns what the peer last said about `delivery`.
 DeliveryState remoteState(pn_delivery_t *delivery);
-/// Sends `state` and settles `delivery`, which invalidates it. The default outcome is Released.
+/// Sends `state` without settling. The default outcome is Released.
+void sendState(pn_delivery_t *delivery, const DeliveryState &state);
+/// Like sendState(), but also settles `delivery`, which invalidates it.
 void settleAs(pn_delivery_t *delivery, const DeliveryState &state);
 /// Answers a request for a transaction and settles `delivery`, which invalidates it.
 void settleAsDeclared(pn_delivery_t *delivery, TransactionId transaction);

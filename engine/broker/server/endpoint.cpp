@@ -24,6 +24,12 @@ void Endpoint::handleDetach(Ending ending)
           guarded([this, ending](const Result<void> &result) { answerDetach(ending, result); }));
 }
 
+void Endpoint::handleSessionEnd()
+{
+    m_isActive = false;
+    leave(Ending::Detached, [](const Result<void> &) {});
+}
+
 void Endpoint::service()
 {
     if (m_isActive)

@@ -39,6 +39,8 @@ public:
     virtual void handleDelivery(pn_delivery_t *delivery) = 0;
     /// Leaves the broker and answers the peer's detach frame, now or later.
     void handleDetach(Ending ending);
+    /// Leaves the broker, as if detached. The end of the session needs no detach frame as well.
+    void handleSessionEnd();
     /// Passes changes of credit on, in either direction.
     void service();
     /// Hands Proton a limited amount of output. Returns whether there was any.

@@ -7,7 +7,7 @@ namespace millrace::broker::wire {
 
 namespace {
 
-// The limit on a link's credit plus its unanswered messages.
+// The limit on a link's credit plus its unsettled messages.
 constexpr int incomingWindow = 256;
 // Smaller amounts are not worth a frame.
 constexpr int minCreditStep = 32;
@@ -18,6 +18,10 @@ constexpr qint64 maxInterleavedBytes = 64 << 20;
 
 void IncomingEndpoint::handleDelivery(pn_delivery_t *delivery)
 {
+    if (pn_delivery_settled(delivery) && m_unsettled.erase(delivery) > 0) {
+        pn_delivery_settle(delivery);
+        return;
+    }
     // Taking one message per event keeps the order of messages across links.
     if (!pn_delivery_readable(delivery))
         return;
@@ -63,7 +67,12 @@ void IncomingEndpoint::answer(Ticket ticket, const DeliveryState &state)
     pn_delivery_t *delivery = takeDelivery(ticket);
     if (state.condition && state.outcome && pn_delivery_settled(delivery))
         fail({state.condition, state.outcome->error});
-    settleAs(delivery, state);
+    if (pn_link_rcv_settle_mode(link()) == PN_RCV_SECOND && !pn_delivery_settled(delivery)) {
+        sendState(delivery, state);
+        m_unsettled.insert(delivery);
+    } else {
+        settleAs(delivery, state);
+    }
 }
 
 pn_delivery_t *IncomingEndpoint::takeDelivery(Ticket ticket)
@@ -74,7 +83,7 @@ pn_delivery_t *IncomingEndpoint::takeDelivery(Ticket ticket)
 void IncomingEndpoint::updateCredit()
 {
     const int credit = std::clamp(pn_link_credit(link()), 0, incomingWindow);
-    const int space = incomingWindow - credit - int(m_unanswered.size());
+    const int space = incomingWindow - credit - int(m_unanswered.size() + m_unsettled.size());
     if (space >= minCreditStep && acceptsMore())
         pn_link_flow(link(), space);
 }

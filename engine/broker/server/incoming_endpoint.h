@@ -5,6 +5,7 @@
 #include "engine/broker/server/endpoint.h"
 
 #include <unordered_map>
+#include <unordered_set>
 
 namespace millrace::broker::wire {
 
@@ -31,7 +32,8 @@ protected:
 
     /// Attaches the link.
     void open(qint64 maxMessageBytes);
-    /// Settles a message. If the peer has already done so, a refusal closes the link instead.
+    /// Settles a message, or with the settle mode `second` lets the peer do so first. If the peer
+    /// has already done so, a refusal closes the link instead.
     void answer(Ticket ticket, const DeliveryState &state);
     /// Returns the delivery of a message, which the caller must settle.
     pn_delivery_t *takeDelivery(Ticket ticket);
@@ -45,6 +47,7 @@ private:
     QByteArray m_message; ///< What has arrived of the current message.
     std::optional<Condition> m_refusal; ///< If set, the rest of the current message is skipped.
     std::unordered_map<Ticket, pn_delivery_t *> m_unanswered;
+    std::unordered_set<pn_delivery_t *> m_unsettled; ///< Answered, and waiting for the peer.
     Ticket m_lastTicket = 0;
 };
 

@@ -29,6 +29,7 @@ void ProducerEndpoint::attach()
     pn_terminus_set_type(target, PN_TARGET);
     if (options.target)
         pn_terminus_set_address(target, qUtf8Printable(options.target->text));
+    pn_link_set_rcv_settle_mode(link(), pn_link_remote_rcv_settle_mode(link()));
     open(broker().limits().maxMessageBytes);
 }
 
