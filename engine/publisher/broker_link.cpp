@@ -2,6 +2,7 @@
 #include "engine/publisher/broker_link.h"
 
 #include "engine/base/literals.h"
+#include "engine/publisher/catalog.h"
 
 namespace millrace::publisher {
 
@@ -15,7 +16,7 @@ constexpr std::chrono::seconds creditTimeout(2);
 broker::DestinationName destinationOf(const Document &document)
 {
     if (document.recipient.isEmpty())
-        return {broker::DestinationKind::Topic, u"doc."_s + document.documentType};
+        return {broker::DestinationKind::Topic, topicOf(document.documentType)};
     return {broker::DestinationKind::Queue, u"client."_s + document.recipient};
 }
 

@@ -16,6 +16,12 @@ namespace millrace::publisher {
 /// Fails with Invalid unless `name` can be a part of a destination's name. `what` starts the error.
 Result<void> checkName(const QString &what, const QString &name);
 
+/// Returns the name of the topic to which the documents of a type are published.
+inline QString topicOf(const QString &documentType)
+{
+    return QLatin1String("doc.") + documentType;
+}
+
 /// Keeps the document types and connections in the workspace's encrypted settings. Thread-safe, but
 /// changes must be made one at a time. PublisherService documents the errors.
 class Catalog

@@ -30,6 +30,7 @@ struct PublisherOptions
     qint64 maxStoredBytes = qint64(8) << 30; ///< For each connection.
     AuditRetention retention = {};
     LateFailureSink onFailure = {}; ///< Learns of parked documents. Optional.
+    std::function<void()> onTypeSaved = {}; ///< Called without a lock. Optional.
 };
 
 /// Sends the documents of one connection to its broker in the order of publication, through the

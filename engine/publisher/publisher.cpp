@@ -147,8 +147,13 @@ bool Publisher::isExternal(const QString &documentType) const
 
 Result<void> Publisher::saveDocumentType(const DocumentType &type)
 {
-    const std::lock_guard changing(m_settingsMutex);
-    return m_catalog.saveType(type);
+    {
+        const std::lock_guard changing(m_settingsMutex);
+        RETURN_IF_ERROR(m_catalog.saveType(type));
+    }
+    if (m_options.onTypeSaved)
+        m_options.onTypeSaved();
+    return {};
 }
 
 Result<void> Publisher::removeDocumentType(const QString &name)

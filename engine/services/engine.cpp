@@ -157,10 +157,21 @@ struct Engine::Components
                 &mailer,          serverId(),      &scriptPublisher};
     }
 
+    QStringList localTopics() const
+    {
+        QStringList topics;
+        for (const publisher::DocumentType &type : documents.documentTypes()) {
+            if (type.connection == publisher::localConnection)
+                topics << publisher::topicOf(type.name);
+        }
+        return topics;
+    }
+
     publisher::PublisherOptions publisherOptions()
     {
         publisher::PublisherOptions result = workspacePublisherOptions(
             certificates, [this] { return embeddedBroker.connectLocally(); }, lateFailures.sink());
+        result.onTypeSaved = [this] { embeddedBroker.createRequiredTopics(); };
         if (options.lifetime == EngineOptions::Lifetime::Maintenance) {
             // Waits, because a failure would be reported as an outage of the broker.
             result.connect = [](const publisher::Connection &, const std::stop_token &stop) {
@@ -236,7 +247,8 @@ struct Engine::Components
     std::unique_ptr<EventListener> readOnlyEventLog;
     CertificateStore certificates{store->configuration(), events};
     LateFailureReporter lateFailures{events};
-    EmbeddedBroker embeddedBroker{*store, certificates, lateFailures.sink()};
+    EmbeddedBroker embeddedBroker{*store, certificates, lateFailures.sink(),
+                                  [this] { return localTopics(); }};
     publisher::Publisher documents{*store, publisherOptions()};
     // Refers to a later member, and is stopped before that is destroyed.
     WorkspaceAs4 as4Handler{*store, certificates, router,

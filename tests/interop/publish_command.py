@@ -14,6 +14,7 @@ from proton.utils import BlockingConnection
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from amqp_peer import Client
+from driver import reserve_port
 from harness import check, expect, main, until
 
 
@@ -41,6 +42,20 @@ def delivered(box):
     client = Client(int(lines(box, "broker", "status")[0]["url"].rpartition(":")[2]))
     with contextlib.closing(client):
         return client.bodies("client.lab")
+
+
+@check
+def a_topic_exists_with_its_type(box):
+    box.output("document-types", "--save", "early", "--format", "text")
+    box.serve()
+    box.output("broker", "settings", f"port={(port := reserve_port())}")
+    box.output("broker", "online")
+    box.output("document-types", "--save", "late", "--format", "text")
+    with contextlib.closing(Client(port)) as client:
+        for name in "early", "late":
+            link = client.receiver("doc." + name)
+            box.output("publish", "--type", name, "-", stdin=name.encode())
+            expect(client.receive(link).message.body, name)
 
 
 @check

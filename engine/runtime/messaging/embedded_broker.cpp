@@ -62,7 +62,30 @@ Result<void> EmbeddedBroker::load()
                                             .limits = saved.limits,
                                             .onFailure = m_onFailure}));
     m_server = std::move(started);
+    postRequiredTopics();
     return {};
+}
+
+void EmbeddedBroker::createRequiredTopics()
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_server)
+        postRequiredTopics();
+}
+
+// Otherwise a client that subscribes to a bare name before the first message would create a queue.
+void EmbeddedBroker::postRequiredTopics()
+{
+    m_server->post([topics = m_requiredTopics()](broker::Broker &target) {
+        broker::Administration &administration = target.administration();
+        const broker::Status status = administration.status();
+        for (const QString &topic : topics) {
+            const broker::DestinationName name{broker::DestinationKind::Topic, topic};
+            if (std::ranges::count(status.destinations, name, &broker::DestinationStatus::name)
+                == 0)
+                administration.saveDestination(name, {}, [](const Result<void> &) {});
+        }
+    });
 }
 
 Result<broker::Server *> EmbeddedBroker::server()

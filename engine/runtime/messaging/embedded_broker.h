@@ -17,10 +17,14 @@ class SqlMessageStore;
 class EmbeddedBroker
 {
 public:
+    /// Returns the names of the topics that must exist. It is called with this object locked.
+    using RequiredTopics = std::function<QStringList()>;
+
     /// The references must outlive this object.
     EmbeddedBroker(SqlMessageStore &store, const CertificateStore &certificates,
-                   LateFailureSink onFailure)
-        : m_store(store), m_certificates(certificates), m_onFailure(std::move(onFailure))
+                   LateFailureSink onFailure, RequiredTopics requiredTopics)
+        : m_store(store), m_certificates(certificates), m_onFailure(std::move(onFailure)),
+          m_requiredTopics(std::move(requiredTopics))
     {}
 
     /// Starts a stopped broker and returns a connection to it. Fails with Io while it is offline.
@@ -29,6 +33,8 @@ public:
     /// Loads the broker, without going online. The server lives as long as this object.
     Result<broker::Server *> server();
     bool isLoaded() const;
+    /// Creates the required topics that are missing, now or else when the broker is loaded.
+    void createRequiredTopics();
     /// Adds the state, the URL and any problem with the port.
     void describe(broker::Status &status) const;
 
@@ -41,12 +47,14 @@ public:
 private:
     // These require that m_mutex is locked.
     Result<void> load();
+    void postRequiredTopics();
     Result<void> listen(const broker::Settings &settings);
     Result<broker::ListenOptions> listenOptions(const broker::Settings &settings) const;
 
     SqlMessageStore &m_store;
     const CertificateStore &m_certificates;
     const LateFailureSink m_onFailure;
+    const RequiredTopics m_requiredTopics;
     mutable std::mutex m_mutex; ///< Guards the members below.
     broker::State m_state = broker::State::Stopped;
     std::optional<int> m_port; ///< Overrides the setting.
