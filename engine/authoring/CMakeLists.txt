@@ -42,6 +42,7 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
         mapping/table.cpp
         outline.cpp
         patient_fields.cpp
+        schema_file.cpp
         scripts.cpp
         sent_content.cpp
         sent_request.cpp

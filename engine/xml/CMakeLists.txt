@@ -9,6 +9,7 @@ millrace_add_module(millrace_xml
         lazy_xml.cpp
         libxml.cpp
         original_value.cpp
+        schema_bundle.cpp
         xml_element.cpp
         xml_encoding.cpp
         xml_escaping.cpp

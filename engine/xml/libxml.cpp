@@ -34,11 +34,24 @@ ErrorCapture *currentCapture()
 }
 
 thread_local const FileFilter::Test *currentFileTest = nullptr;
+thread_local const FileSupply::Files *currentFiles = nullptr;
+
+xmlParserInput *loadFromMemory(const QByteArray &content, const char *url, xmlParserCtxt *context)
+{
+    xmlParserInputBuffer *buffer = xmlParserInputBufferCreateMem(
+        content.constData(), int(content.size()), XML_CHAR_ENCODING_NONE);
+    xmlParserInput *input = xmlNewIOInputStream(context, buffer, XML_CHAR_ENCODING_NONE);
+    if (input) // The base of the references in it.
+        input->filename = xmlMemStrdup(url);
+    return input;
+}
 
 xmlParserInput *loadFilteredFile(const char *url, const char *id, xmlParserCtxt *context)
 {
     const QUrl location(QString::fromUtf8(url));
     const QByteArray path = QDir::current().absoluteFilePath(location.path()).toUtf8();
+    if (currentFiles && location.isRelative() && currentFiles->contains(location.path()))
+        return loadFromMemory(*currentFiles->find(location.path()), url, context);
     if ((location.isRelative() || location.isLocalFile())
         && !refuseSpecialFile(QString::fromUtf8(path))) {
         ErrorCapture::print(nullptr, "%s is not a regular file\n", path.constData());
@@ -153,6 +166,13 @@ FileFilter::FileFilter(Test allows)
 FileFilter::~FileFilter()
 {
     currentFileTest = m_outer;
+}
+
+FileSupply::FileSupply(const Files &files) : m_outer(std::exchange(currentFiles, &files)) {}
+
+FileSupply::~FileSupply()
+{
+    currentFiles = m_outer;
 }
 
 ErrorCapture::ErrorCapture()

@@ -6,6 +6,7 @@
 /// functions may be called from any thread, but a document must be used by one thread at a time.
 
 #include <QByteArray>
+#include <QHash>
 #include <QString>
 
 #include <libxml/parser.h>
@@ -121,6 +122,23 @@ public:
 private:
     const Test m_allows;
     const Test *const m_outer;
+};
+
+/// Makes libxml2 take files from memory on the current thread during the object's lifetime. Others
+/// are still subject to the FileFilter.
+class FileSupply
+{
+public:
+    /// Contents, by absolute path.
+    using Files = QHash<QString, QByteArray>;
+
+    /// `files` must outlive this object.
+    explicit FileSupply(const Files &files);
+    ~FileSupply();
+    Q_DISABLE_COPY_MOVE(FileSupply)
+
+private:
+    const Files *const m_outer;
 };
 
 /// Selects whether parse() creates CDATA nodes or merges their content into text nodes.

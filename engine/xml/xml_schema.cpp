@@ -3,6 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/xml/libxml.h"
+#include "engine/xml/schema_bundle.h"
+
+#include <QUrl>
 
 namespace millrace {
 
@@ -54,7 +57,13 @@ Result<XmlSchema> XmlSchema::compile(const QByteArray &xsd)
     data->source = libxml::parse(xsd, libxml::CData::AsText);
     if (!data->source)
         return firstSchemaError(errors);
-    const libxml::Ptr<xmlSchemaParserCtxt> parser(xmlSchemaNewDocParserCtxt(data->source.get()));
+    const SchemaFiles bundle = unbundleSchemaFiles(xsd);
+    const libxml::FileSupply supply(bundle.files);
+    // With its path, libxml2 recognizes the schema if one of the files includes it in turn.
+    const libxml::Ptr<xmlSchemaParserCtxt> parser(
+        bundle.mainPath.isEmpty()
+            ? xmlSchemaNewDocParserCtxt(data->source.get())
+            : xmlSchemaNewParserCtxt(QUrl::toPercentEncoding(bundle.mainPath, "/").constData()));
     data->schema.reset(xmlSchemaParse(parser.get()));
     if (!data->schema)
         return firstSchemaError(errors);

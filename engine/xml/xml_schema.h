@@ -14,7 +14,8 @@ class XmlSchema
 public:
     /// Creates a schema that accepts every well-formed document.
     XmlSchema() = default;
-    /// Fails with Invalid, naming the line.
+    /// `xsd` may contain the files that it refers to; see schema_bundle.h. Fails with Invalid,
+    /// naming the line.
     static Result<XmlSchema> compile(const QByteArray &xsd);
 
     /// Fails with Invalid, naming the line and the path of the first invalid element. The error can

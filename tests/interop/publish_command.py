@@ -5,6 +5,7 @@
 import contextlib
 import json
 import pathlib
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -42,6 +43,38 @@ def delivered(box):
     client = Client(int(lines(box, "broker", "status")[0]["url"].rpartition(":")[2]))
     with contextlib.closing(client):
         return client.bodies("client.lab")
+
+
+@check
+def schemas_include_other_files(box):
+    def schema(name, body, namespace="urn:order"):
+        (box.folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (box.folder / name).write_text(
+            f'<?xml version="1.0"?><?note ?\\> ?><schema xmlns="http://www.w3.org/2001/XMLSchema" '
+            f'xmlns:o="urn:order" xmlns:u="urn:units" targetNamespace="{namespace}">{body}</schema>'
+        )
+
+    def restriction(name, base, facet=""):
+        return f'<simpleType name="{name}"><restriction base="{base}">{facet}</restriction></simpleType>'
+
+    main = box.folder / "xsd/order/order.xsd"
+    schema(main, '<include schemaLocation="my%20parts/qty.xsd"/><element name="qty" type="o:qty"/>')
+    schema(
+        "xsd/order/my parts/qty.xsd",
+        '<include schemaLocation="../order.xsd"/>'
+        '<import namespace="urn:units" schemaLocation="../../units.xsd"/>'
+        + restriction("qty", "u:count"),
+    )
+    assert "../units.xsd" in run(box, "document-types", "--save", "order", "--schema", main)[1]
+    schema("xsd/units.xsd", restriction("count", "int", '<maxInclusive value="9"/>'), "urn:units")
+    box.output("document-types", "--save", "order", "--schema", main)
+    shutil.rmtree(box.folder / "xsd")
+    box.serve()
+    box.output("publish", "--type", "order", "-", stdin=b'<qty xmlns="urn:order">9</qty>')
+    code, said = run(
+        box, "publish", "--type", "order", "-", stdin=b'<qty xmlns="urn:order">10</qty>'
+    )
+    assert code == 1 and "maxInclusive" in said, said
 
 
 @check

@@ -4,6 +4,7 @@ millrace_add_module(millrace_ui_broker AUTOMOC
         millrace_base
         millrace_model
         millrace_api
+        millrace_authoring
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/broker/broker_dialogs.h"
 
+#include "engine/authoring/schema_file.h"
 #include "engine/base/literals.h"
+#include "engine/base/regular_file.h"
 #include "engine/base/shared_promise.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/widgets/color_label.h"
 
 #include <QDateTime>
+#include <QFileDialog>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QUuid>
@@ -24,6 +28,30 @@ auto thenPoll(const BrokerContext &context)
 QFuture<Result<void>> refusal(const QString &reason)
 {
     return readyFuture(Result<void>(Error{ErrorCode::Invalid, reason}));
+}
+
+void addSchemaField(FormDialog *dialog, QByteArray &schema)
+{
+    QPlainTextEdit *editor = dialog->addEditor(BrokerDialogs::tr("Schema"), schema);
+    editor->setPlaceholderText(BrokerDialogs::tr("XSD or JSON Schema. Optional."));
+    auto *button = new QPushButton(BrokerDialogs::tr("Load from file…"), dialog);
+    button->setToolTip(BrokerDialogs::tr("An XSD is loaded with the files that it includes."));
+    button->setAutoDefault(false);
+    button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    dialog->addRow({}, button);
+    QObject::connect(button, &QPushButton::clicked, editor, [editor] {
+        const QString title = BrokerDialogs::tr("Schema");
+        const QString path = QFileDialog::getOpenFileName(editor, title);
+        if (path.isEmpty())
+            return;
+        Result<QByteArray> text = readRegularFile(path, 32 << 20);
+        if (text)
+            text = authoring::selfContainedSchema(*text, path);
+        if (text)
+            editor->setPlainText(QString::fromUtf8(*text));
+        else
+            QMessageBox::warning(editor, title, text.error().message);
+    });
 }
 
 void addSampleFields(FormDialog *dialog, PublisherService &service,
@@ -210,8 +238,7 @@ void BrokerDialogs::editDocumentType(const BrokerContext &context,
     dialog->addEnum(tr("Storage type"), type.storage, storageLabels());
     dialog->addNumber(tr("Time to live (s, 0 for no limit)"), type.timeToLive, 0);
     dialog->addChoice(tr("Connection"), type.connection, connections);
-    dialog->addEditor(tr("Schema"), type.schema)
-        ->setPlaceholderText(tr("XSD or JSON Schema. Optional."));
+    addSchemaField(dialog, type.schema);
     addSampleFields(dialog, context.publisher, type);
     const auto &original = dialog->trackOriginal(
         existing, [context] { return context.publisher.documentTypes(); },

@@ -3,6 +3,7 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "engine/api/publisher_service.h"
+#include "engine/authoring/schema_file.h"
 #include "engine/base/literals.h"
 
 #include <QJsonArray>
@@ -195,7 +196,12 @@ Result<ExitCode> editPublisherItems(const CommandLine &line, EngineAccess &engin
                          engine.open(Need::Inspect, rpc::Subscription::Status));
         return printPublisherResult(line, (services.publisher.*list)());
     }
-    const Result<QString> text = readUtf8File(line.value(fileOption));
+    Result<QString> text = readUtf8File(line.value(fileOption));
+    if (text && fileOption == u"--schema") {
+        ASSIGN_OR_RETURN(const QByteArray schema,
+                         authoring::selfContainedSchema(text->toUtf8(), line.value(fileOption)));
+        text = QString::fromUtf8(schema);
+    }
     if (!text)
         return text.error().code == ErrorCode::Invalid ? misused(text.error())
                                                        : failed(text.error());
@@ -328,7 +334,7 @@ void addPublishCommands(CommandList &list)
              "Print or change the publisher's document types")
         .option("--format", "FORMAT", "xml (the default), json or text")
         .choices("xml json text")
-        .option("--schema", "FILE", "An XSD or a JSON Schema; empty for none")
+        .option("--schema", "FILE", "An XSD, with its includes, or a JSON Schema; empty for none")
         .option("--storage", "TYPE", "guaranteed (the default) or volatile")
         .choices("guaranteed volatile")
         .option("--time-to-live", "SECONDS", "How long the broker keeps a document; 0 is forever")
