@@ -27,6 +27,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/console.cpp
         cli/commands/engine_access.cpp
         cli/commands/events.cpp
+        cli/commands/examples.cpp
         cli/commands/failover.cpp
         cli/commands/fhir.cpp
         cli/commands/folder_workspace.cpp

@@ -4,7 +4,7 @@
 # packaging/translations.sh updates the .ts files from the sources.
 add_library(millrace_resources STATIC ../resources/millrace.qrc)
 set_target_properties(millrace_resources PROPERTIES AUTORCC ON UNITY_BUILD OFF)
-target_link_libraries(millrace_resources PRIVATE Qt6::Core)
+target_link_libraries(millrace_resources PRIVATE Qt6::Core millrace_channel_files)
 qt_add_lrelease(millrace_resources
     TS_FILES ../translations/millrace_de.ts ../translations/millrace_en.ts
     QM_FILES_OUTPUT_VARIABLE compiled_translations)

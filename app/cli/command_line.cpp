@@ -164,6 +164,7 @@ CommandParser::CommandParser()
     commands::addBrokerCommands(*this);
     commands::addPublishCommands(*this);
     commands::addAs4Commands(*this);
+    commands::addExampleCommands(*this);
     commands::addAboutCommands(*this);
     for (const QString &name : commands::commandsWithTables()) {
         OptionBuilder{m_app.get_subcommand(name.toStdString())}.flag(

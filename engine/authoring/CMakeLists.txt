@@ -1,4 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+add_library(millrace_channel_files STATIC "${PROJECT_SOURCE_DIR}/resources/channels.qrc")
+set_target_properties(millrace_channel_files PROPERTIES AUTORCC ON UNITY_BUILD OFF)
+target_link_libraries(millrace_channel_files PRIVATE Qt6::Core)
+
 millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
     DEPENDS
         millrace_base
@@ -7,12 +11,15 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
         millrace_fhir
     PRIVATE_DEPENDS
         millrace_text
+        millrace_channel_files
         millrace_channel_xml
         millrace_datatype
         millrace_script
         millrace_connectors
     SOURCES
         alerts.cpp
+        as4_example.cpp
+        built_in_channels.cpp
         channel_parts.cpp
         connector_element.cpp
         connector_forms.cpp

@@ -166,7 +166,7 @@
         </destinationConnectorProperties>
         <scheme>FILE</scheme>
         <host>{{folder}}</host>
-        <outputPattern>${channelName}-${message.messageId}.{{ending}}</outputPattern>
+        <outputPattern>${channelName}-${message.messageId}.hl7</outputPattern>
         <anonymous>true</anonymous>
         <username>anonymous</username>
         <password>anonymous</password>

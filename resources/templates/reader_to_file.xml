@@ -77,7 +77,7 @@
         </destinationConnectorProperties>
         <scheme>FILE</scheme>
         <host>{{folder}}</host>
-        <outputPattern>${channelName}-${message.messageId}.{{ending}}</outputPattern>
+        <outputPattern>${channelName}-${message.messageId}.txt</outputPattern>
         <anonymous>true</anonymous>
         <username>anonymous</username>
         <password>anonymous</password>

@@ -39,7 +39,6 @@ private:
     void proceed();
     void fail(const QString &reason);
     void addListener(const ChannelId &id, const std::function<QByteArray(int)> &xml);
-    int portOf(const ChannelId &id) const;
     void addConfiguration(const as4::Configuration &existing);
     void deploy(const std::function<void()> &next);
     void sendFile();

@@ -6,15 +6,13 @@
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "engine/api/publisher_service.h"
+#include "ui/commands/channel_template.h"
 #include "ui/core/channel_list.h"
 
 #include <deque>
 #include <functional>
 
 namespace millrace::ui {
-
-enum class Example;
-struct TemplateValues;
 
 /// Creates channels from an example, a template or another channel.
 ///

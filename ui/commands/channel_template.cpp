@@ -7,8 +7,6 @@
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QFile>
-#include <QUuid>
 
 namespace millrace::ui {
 
@@ -18,20 +16,6 @@ struct ChannelTemplateTr
 {
     Q_DECLARE_TR_FUNCTIONS(ChannelTemplate)
 };
-
-QByteArray readResource(const QString &path)
-{
-    useResources();
-    QFile file(path);
-    const bool opened = file.open(QIODevice::ReadOnly);
-    Q_ASSERT_X(opened, "resource", qPrintable(path));
-    return opened ? file.readAll() : QByteArray();
-}
-
-void fill(QByteArray &xml, const char *placeholder, const QString &value)
-{
-    xml.replace(QByteArray("{{") + placeholder + "}}", value.toHtmlEscaped().toUtf8());
-}
 
 struct ExampleFile
 {
@@ -75,13 +59,7 @@ std::vector<ChannelTemplate> channelTemplates()
 
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values)
 {
-    QByteArray xml = readResource(channelTemplate.resource);
-    fill(xml, "id", QUuid::createUuid().toString(QUuid::WithoutBraces));
-    fill(xml, "name", values.name);
-    fill(xml, "port", QString::number(values.port));
-    fill(xml, "folder", values.folder);
-    fill(xml, "ending", channelTemplate.listens ? u"hl7"_s : u"txt"_s);
-    return xml;
+    return authoring::filledTemplate(channelTemplate.resource, values);
 }
 
 int defaultPortOf(Example example)
@@ -97,16 +75,9 @@ QString exampleChannelId(Example example)
 QByteArray exampleChannel(int port, Example example, const QString &folder)
 {
     const auto portElement = [](int number) { return u"<port>%1</port>"_s.arg(number).toLatin1(); };
-    QByteArray xml = readResource(fileOf(example).resource);
+    QByteArray xml = authoring::builtInFile(fileOf(example).resource);
     xml.replace(portElement(defaultPortOf(example)), portElement(port));
-    if (!folder.isEmpty()) {
-        QString literal = folder;
-        literal.replace(u'\\', uR"(\\)"_s).replace(u'\'', uR"(\')"_s);
-        xml.replace("your home folder", folder.toHtmlEscaped().toUtf8());
-        xml.replace("java.lang.System.getProperty('user.home')",
-                    u"'%1'"_s.arg(literal.toHtmlEscaped()).toUtf8());
-    }
-    return xml;
+    return folder.isEmpty() ? xml : authoring::withDatabaseFolder(xml, folder);
 }
 
 QString exampleLabId()
@@ -116,14 +87,14 @@ QString exampleLabId()
 
 QByteArray exampleLabChannel()
 {
-    PropertyTree lab = *authoring::readElement(readResource(u":/templates/blank.xml"_s));
+    PropertyTree lab = *authoring::readElement(authoring::builtInFile(u":/templates/blank.xml"_s));
     lab.set("id", exampleLabId().toUtf8());
     lab.set("name", "Example lab");
     lab.set("description", "Stands in for the laboratory system that the ADT example sends to.");
     lab.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
             "Auto-generate (After source transformer)");
     const PropertyTree discarding = *authoring::readElement(
-        readResource(u":/templates/mllp_to_nowhere.xml"_s));
+        authoring::builtInFile(u":/templates/mllp_to_nowhere.xml"_s));
     for (const char *element : {"nextMetaDataId", "destinationConnectors"})
         *lab.child(element) = *discarding.child(element);
     return writeProperties(lab);
@@ -141,11 +112,6 @@ QByteArray connectedToExampleLab(const QByteArray &admissions)
     return writeProperties(channel);
 }
 
-publisher::DocumentType exampleDocumentType()
-{
-    return {u"Admission"_s, publisher::Format::Xml, readResource(u":/examples/admission.xsd"_s)};
-}
-
 QString exampleSubscriberId()
 {
     return u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d06"_s;
@@ -153,7 +119,7 @@ QString exampleSubscriberId()
 
 QByteArray exampleSubscriberChannel()
 {
-    return readResource(u":/examples/receive_admissions.xml"_s);
+    return authoring::builtInFile(u":/examples/receive_admissions.xml"_s);
 }
 
 std::vector<SampleMessage> sampleMessages()
@@ -162,7 +128,8 @@ std::vector<SampleMessage> sampleMessages()
     std::vector<SampleMessage> messages;
     const QDir folder(u":/examples/messages"_s);
     for (const QString &name : folder.entryList(QDir::Files, QDir::Name))
-        messages.push_back({name, readResource(folder.filePath(name)).replace('\n', '\r')});
+        messages.push_back(
+            {name, authoring::builtInFile(folder.filePath(name)).replace('\n', '\r')});
     return messages;
 }
 
@@ -177,7 +144,7 @@ std::vector<SampleMessage> syntheticSamples(const QString &dataType)
     }
     const QDir folder(u":/samples/"_s + QString(dataType).remove(u'/'));
     for (const QString &name : folder.entryList(QDir::Files, QDir::Name)) {
-        QByteArray content = readResource(folder.filePath(name));
+        QByteArray content = authoring::builtInFile(folder.filePath(name));
         messages.push_back({name, isHl7 ? content.replace('\n', '\r') : content});
     }
     return messages;

@@ -5,7 +5,7 @@
 /// The built-in channel templates and the example channels. They are compiled-in resources, so a
 /// missing one is a programming error and asserts. UI thread only.
 
-#include "engine/model/publisher.h"
+#include "engine/authoring/built_in_channels.h"
 
 #include <QByteArray>
 #include <QString>
@@ -28,13 +28,7 @@ struct ChannelTemplate
 /// Returns all templates, with translated titles.
 std::vector<ChannelTemplate> channelTemplates();
 
-/// The values for a template's placeholders.
-struct TemplateValues
-{
-    QString name;
-    int port = 0;
-    QString folder;
-};
+using authoring::TemplateValues;
 
 /// Returns a channel file with a new ID. `values` are escaped but not validated.
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values);
@@ -60,8 +54,7 @@ QByteArray exampleLabChannel();
 /// channel runs on its own, to send to exampleLabChannel() instead.
 QByteArray connectedToExampleLab(const QByteArray &admissions);
 
-/// Returns the type of the documents that Example::Broker publishes.
-publisher::DocumentType exampleDocumentType();
+using authoring::exampleDocumentType;
 /// Returns the ID of exampleSubscriberChannel().
 QString exampleSubscriberId();
 /// Returns the file of the channel that receives the documents of Example::Broker.

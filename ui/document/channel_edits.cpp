@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/channel_edits.h"
 
+#include "engine/authoring/built_in_channels.h"
 #include "engine/base/literals.h"
 #include "engine/model/java_settings.h"
 #include "engine/settings/property_values.h"
@@ -307,15 +308,7 @@ void moveDestination(PropertyTree &document, MetaDataId metaDataId, int row)
 
 void setMetaDataColumns(PropertyTree &document, const std::vector<MetaDataColumn> &columns)
 {
-    PropertyTree &list = made(document, "properties/metaDataColumns");
-    list.children.clear();
-    for (const MetaDataColumn &column : columns) {
-        PropertyTree tree{"metaDataColumn", {}, {}, {}};
-        tree.set("name", column.name.toUtf8());
-        tree.set("type", metaDataColumnTypeName(column.type));
-        tree.set("mappingName", column.mappingName.toUtf8());
-        list.children.push_back(std::move(tree));
-    }
+    authoring::replaceMetaDataColumns(document, columns);
 }
 
 void setDependencies(PropertyTree &document, const std::vector<ChannelId> &ids)

@@ -13,6 +13,7 @@
 static void initResources()
 {
     Q_INIT_RESOURCE(millrace);
+    Q_INIT_RESOURCE(channels);
 }
 
 namespace millrace::ui {

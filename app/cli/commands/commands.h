@@ -33,6 +33,7 @@ void addIndexCommands(CommandList &list);
 void addBrokerCommands(CommandList &list);
 void addPublishCommands(CommandList &list);
 void addAs4Commands(CommandList &list);
+void addExampleCommands(CommandList &list);
 void addAboutCommands(CommandList &list);
 
 } // namespace millrace::commands

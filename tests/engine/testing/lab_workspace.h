@@ -37,7 +37,7 @@ public:
         if (!file.open(QIODevice::ReadOnly))
             qFatal("no template");
         QByteArray xml = file.readAll();
-        xml.replace("{{id}}", id.toUtf8()).replace("{{name}}", "Lab").replace("{{ending}}", "hl7");
+        xml.replace("{{id}}", id.toUtf8()).replace("{{name}}", "Lab");
         xml.replace("{{port}}", QByteArray::number(m_port))
             .replace("{{folder}}", path("out").toUtf8());
         PropertyTree document = need(authoring::readElement(xml));

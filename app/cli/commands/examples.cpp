@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Commands that create channels from the built-in templates and examples.
+#include "app/cli/commands/commands.h"
+#include "app/cli/commands/console.h"
+#include "engine/api/as4_service.h"
+#include "engine/api/publisher_service.h"
+#include "engine/authoring/as4_example.h"
+#include "engine/authoring/built_in_channels.h"
+#include "engine/authoring/documents.h"
+#include "engine/base/literals.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QJsonArray>
+#include <QUuid>
+
+namespace millrace::commands {
+
+namespace {
+
+struct NamedTemplate
+{
+    const char *name;
+    const char *file;
+    const char *help;
+};
+
+constexpr NamedTemplate namedTemplates[] = {
+    {"blank", "blank", "A Channel Reader without a destination"},
+    {"mllp", "mllp_to_nowhere", "Receives and stores HL7 v2 on --port"},
+    {"mllp-to-file", "mllp_to_file", "Writes HL7 v2 from --port to --folder"},
+    {"reader-to-file", "reader_to_file", "Writes what is sent to it to --folder"},
+    {"reader-to-queue", "reader_to_queue", "Puts what is sent to it into a queue of the broker"},
+    {"queue-to-file", "queue_to_file", "Writes the messages of a queue to --folder"},
+    {"as4-to-file", "as4_receive", "Receives AS4 on --port, and writes the payloads to --folder"},
+    {"file-to-as4", "as4_send", "Sends the files in --folder over AS4, and deletes them"},
+};
+
+std::string templateList()
+{
+    QString text = u"Templates:"_s;
+    for (const NamedTemplate &each : namedTemplates)
+        text += u"\n  %1%2"_s.arg(QString::fromLatin1(each.name).leftJustified(18),
+                                  QLatin1String(each.help));
+    return text.toStdString();
+}
+
+// Applies each NAME=VALUE of `option` to the connector's `properties`, which may be null.
+Result<void> applyConnectorOptions(const CommandLine &line, const QString &option,
+                                   PropertyTree *properties)
+{
+    for (const QString &setting : line.values(option)) {
+        const QByteArray name = setting.section(u'=', 0, 0).toUtf8();
+        PropertyTree *element = properties ? properties->find(name) : nullptr;
+        if (!setting.contains(u'=') || !element || !element->children.empty()) {
+            return Error{ErrorCode::Invalid,
+                         u"%1 takes NAME=VALUE, and the template has no setting \"%2\""_s.arg(
+                             option, QString::fromUtf8(name))};
+        }
+        element->text = setting.section(u'=', 1).toUtf8();
+    }
+    return {};
+}
+
+// Returns the `<channel>` element that the options describe, and sets `folder` if it needs one.
+Result<PropertyTree> channelFromTemplate(const CommandLine &line, QString &folder)
+{
+    const QString name = line.value(u"--name"_s), wanted = line.files.front();
+    const auto chosen = std::ranges::find_if(namedTemplates, [&wanted](const NamedTemplate &each) {
+        return wanted == QLatin1String(each.name);
+    });
+    if (chosen == std::end(namedTemplates))
+        return Error{
+            ErrorCode::Invalid,
+            u"there is no template \"%1\"; see millrace help create-channel"_s.arg(wanted)};
+    if (name.isEmpty())
+        return Error{ErrorCode::Invalid, u"create-channel needs --name NAME"_s};
+    const QString resource = u":/templates/%1.xml"_s.arg(QLatin1String(chosen->file));
+    for (const QString &value : {u"port"_s, u"folder"_s}) {
+        const bool isNeeded = authoring::builtInFile(resource).contains(
+            u"{{%1}}"_s.arg(value).toLatin1());
+        if (isNeeded == line.value(u"--"_s + value).isEmpty()) {
+            return Error{ErrorCode::Invalid,
+                         u"the template %1 %2 --%3"_s.arg(
+                             wanted, isNeeded ? u"needs"_s : u"takes no"_s, value)};
+        }
+    }
+    ASSIGN_OR_RETURN(const qint64 port, line.number(u"--port"_s, 1, 1, 65535));
+    if (line.has(u"--folder"_s)) {
+        ASSIGN_OR_RETURN(const QString absolute, enginePath(line, line.value(u"--folder"_s)));
+        folder = absolute;
+    }
+    ASSIGN_OR_RETURN(
+        PropertyTree channel,
+        authoring::readElement(authoring::filledTemplate(resource, {name, int(port), folder})));
+    // The AS4 templates have the identity of the example's channels.
+    channel.set("id", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
+    channel.set("name", name.toUtf8());
+    channel.set("description", {});
+    RETURN_IF_ERROR(
+        applyConnectorOptions(line, u"--set-source"_s, channel.find("sourceConnector/properties")));
+    RETURN_IF_ERROR(applyConnectorOptions(
+        line, u"--set-destination"_s, channel.find("destinationConnectors/connector/properties")));
+    return channel;
+}
+
+Result<ExitCode> createChannel(const CommandLine &line, EngineAccess &engine)
+{
+    QString folder;
+    Result<PropertyTree> channel = channelFromTemplate(line, folder);
+    if (!channel)
+        return misused(channel.error());
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    const QString name = channel->string("name");
+    if (!services.channels.channelIdByName(name).isEmpty())
+        return Error{ErrorCode::Invalid, u"there is already a channel named \"%1\""_s.arg(name)};
+    authoring::replaceMetaDataColumns(*channel,
+                                      services.configuration.workspaceSettings().newChannelColumns);
+    if (!folder.isEmpty())
+        RETURN_IF_ERROR(awaitResult(services.channels.createFolder(folder)));
+    ASSIGN_OR_RETURN(const ImportOutcome outcome,
+                     awaitResult(services.channels.importXml(writeProperties(*channel))));
+    for (const QString &warning : importWarnings(outcome))
+        printError(warning, LogLevel::Warning);
+    printJson({{u"id"_s, channel->string("id")}, {u"name"_s, name}});
+    return ExitCode::Done;
+}
+
+// Adds what the workspace lacks of an example, so that running it twice does no harm.
+class ExampleInstaller
+{
+public:
+    explicit ExampleInstaller(EngineAccess &engine)
+        : m_engine(engine), m_services(engine.services())
+    {}
+
+    Result<QJsonObject> installBroker()
+    {
+        const QString folder = QDir(m_services.dataDir).filePath(u"out"_s);
+        RETURN_IF_ERROR(awaitResult(m_services.channels.createFolder(folder)));
+        const publisher::DocumentType type = authoring::exampleDocumentType();
+        ASSIGN_OR_RETURN(const auto types, awaitResult(m_services.publisher.documentTypes()));
+        if (std::ranges::count(types, type.name, &publisher::DocumentType::name) == 0)
+            RETURN_IF_ERROR(awaitResult(m_services.publisher.saveDocumentType(type)));
+        // A topic drops what is published before its first subscription exists.
+        for (const QString &name : {u"receive"_s, u"publish"_s}) {
+            const QByteArray xml = authoring::builtInFile(
+                u":/examples/%1_admissions.xml"_s.arg(name));
+            RETURN_IF_ERROR(add(authoring::withDatabaseFolder(xml, folder)));
+        }
+        RETURN_IF_ERROR(deploy());
+        return QJsonObject{{u"channels"_s, m_names}};
+    }
+
+    Result<QJsonObject> installAs4()
+    {
+        namespace example = authoring::as4_example;
+        ChannelService &channels = m_services.channels;
+        const QString inbox = QDir(m_services.dataDir).filePath(u"out/as4/inbox"_s);
+        const QString outbox = QDir(m_services.dataDir).filePath(u"out/as4/outbox"_s);
+        for (const QString &folder : {inbox, outbox})
+            RETURN_IF_ERROR(awaitResult(channels.createFolder(folder)));
+        const std::vector<CertificateInfo> certificates = m_services.configuration.certificates();
+        for (const QString &alias : {example::hospital, example::archive}) {
+            if (std::ranges::count(certificates, alias, &CertificateInfo::alias) == 0)
+                RETURN_IF_ERROR(awaitResult(
+                    m_services.configuration.createCertificate(alias, {alias + u".test"_s})));
+        }
+        for (const QString &name : {u"receive"_s, u"receipts"_s}) {
+            ASSIGN_OR_RETURN(const int port,
+                             awaitResult(channels.findFreePort(example::firstPort)));
+            RETURN_IF_ERROR(add(example::channelFile(name, port, inbox)));
+        }
+        ASSIGN_OR_RETURN(const auto existing, awaitResult(m_services.as4.configuration()));
+        const as4::Configuration missing = example::missingConfiguration(
+            existing, channels.channelConfig(example::receiverId),
+            channels.channelConfig(example::receiptsId));
+        if (!missing.policies.empty() || !missing.profiles.empty())
+            RETURN_IF_ERROR(awaitResult(m_services.as4.save(missing.policies, missing.profiles)));
+        RETURN_IF_ERROR(add(example::channelFile(u"send"_s, 0, outbox)));
+        RETURN_IF_ERROR(deploy());
+        const QString file = outbox + u"/ecg-%1.csv"_s.arg(QDateTime::currentMSecsSinceEpoch());
+        RETURN_IF_ERROR(awaitResult(channels.createFile(file, example::measurements())));
+        return QJsonObject{{u"channels"_s, m_names}, {u"outbox"_s, outbox}, {u"inbox"_s, inbox}};
+    }
+
+private:
+    Result<void> add(const QByteArray &xml)
+    {
+        ASSIGN_OR_RETURN(const ChannelConfig channel, authoring::readChannelFile(xml));
+        if (!m_services.channels.channelConfig(channel.id))
+            RETURN_IF_ERROR(awaitResult(m_services.channels.importXml(xml)));
+        m_engine.refresh();
+        m_ids.push_back(channel.id);
+        m_names << channel.name;
+        return {};
+    }
+
+    // Keeps the order in which the channels were added, and leaves those that are deployed alone.
+    Result<void> deploy()
+    {
+        const std::vector<ChannelSnapshot> snapshots = m_services.channels.snapshots();
+        for (const ChannelId &id : m_ids) {
+            const auto found = std::ranges::find(snapshots, id, &ChannelSnapshot::id);
+            if (found == snapshots.end() || found->state == ChannelState::Undeployed)
+                RETURN_IF_ERROR(
+                    awaitResult(m_services.deployment.apply(ChannelAction::Deploy, id)));
+        }
+        return {};
+    }
+
+    EngineAccess &m_engine;
+    const EngineServices &m_services;
+    std::vector<ChannelId> m_ids;
+    QJsonArray m_names;
+};
+
+Result<ExitCode> runExample(const CommandLine &line, EngineAccess &engine)
+{
+    const QString name = line.files.front();
+    if (name != u"broker" && name != u"as4")
+        return misused({ErrorCode::Invalid, u"the examples are broker and as4"_s});
+    RETURN_IF_ERROR(engine.open(Need::RunningEngine));
+    ExampleInstaller installer(engine);
+    ASSIGN_OR_RETURN(const QJsonObject installed,
+                     name == u"as4" ? installer.installAs4() : installer.installBroker());
+    printJson(installed);
+    return ExitCode::Done;
+}
+
+} // namespace
+
+void addExampleCommands(CommandList &list)
+{
+    list.add(Topic::Channel, "create-channel", createChannel, "Create a channel from a template",
+             {" TEMPLATE", 1, 1})
+        .option("--name", "NAME", "The name of the channel (required)")
+        .option("--port", "N", "The port to listen on")
+        .option("--folder", "DIR", "The folder to read or write")
+        .option("--set-source", "NAME=VALUE",
+                "Change an element of the source's properties (repeatable)")
+        .option("--set-destination", "NAME=VALUE",
+                "Change an element of the destination's properties (repeatable)")
+        .footer(templateList())
+        .example("create-channel mllp-to-file --name ADT --port 6661 --folder received")
+        .example("create-channel reader-to-queue --name Orders --set-destination "
+                 "destinationName=orders");
+    list.add(Topic::Messaging, "example", runExample, "Install and start the example broker or as4",
+             {" NAME", 1, 1})
+        .example("example as4");
+}
+
+} // namespace millrace::commands

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The channel templates and examples that are compiled into the program. A missing one is a
+/// programming error. The functions are thread-safe.
+
+#include "engine/model/channel_config.h"
+#include "engine/model/publisher.h"
+
+namespace millrace::authoring {
+
+/// Returns the content of a resource, such as ":/templates/blank.xml".
+QByteArray builtInFile(const QString &resource);
+
+/// The values for a template's placeholders.
+struct TemplateValues
+{
+    QString name;
+    int port = 0;
+    QString folder;
+};
+
+/// Returns the channel file `resource` with its placeholders filled in. A placeholder for the ID
+/// gets a new one. `values` are escaped but not validated.
+QByteArray filledTemplate(const QString &resource, const TemplateValues &values);
+/// Replaces the custom metadata columns in a `<channel>` element.
+void replaceMetaDataColumns(PropertyTree &document, const std::vector<MetaDataColumn> &columns);
+
+/// Makes an example that keeps a database in the home folder keep it in `folder`.
+QByteArray withDatabaseFolder(QByteArray example, const QString &folder);
+/// Returns the type of the documents that the broker example publishes.
+publisher::DocumentType exampleDocumentType();
+
+} // namespace millrace::authoring
