@@ -4384,6 +4384,142 @@
         <source>At this limit, a new connection replaces one that has never sent a message and makes no progress, or else is closed.</source>
         <translation>An dieser Grenze ersetzt eine neue Verbindung eine, die noch keine Nachricht gesendet hat und nicht vorankommt, oder wird geschlossen.</translation>
     </message>
+    <message>
+        <source>With Default, Use authentication decides, as in OIE. The other choices always log in, as in BridgeLink.</source>
+        <translation>Bei „Standard“ entscheidet wie in OIE „Anmelden“. Die anderen Optionen melden sich wie in BridgeLink immer an.</translation>
+    </message>
+    <message>
+        <source>OAuth 2.0</source>
+        <translation>OAuth 2.0</translation>
+    </message>
+    <message>
+        <source>Token endpoint URL</source>
+        <translation>URL des Token-Endpunkts</translation>
+    </message>
+    <message>
+        <source>Where the client ID and secret are exchanged for a token.</source>
+        <translation>Hier werden Client-ID und Geheimnis gegen ein Token getauscht.</translation>
+    </message>
+    <message>
+        <source>The ID of the application at the identity provider.</source>
+        <translation>Die ID der Anwendung beim Identitätsanbieter.</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>Client-Geheimnis</translation>
+    </message>
+    <message>
+        <source>The secret of that application.</source>
+        <translation>Das Geheimnis dieser Anwendung.</translation>
+    </message>
+    <message>
+        <source>OAuth scope</source>
+        <translation>OAuth-Bereich</translation>
+    </message>
+    <message>
+        <source>For Microsoft 365, enter https://outlook.office365.com/.default here.</source>
+        <translation>Geben Sie für Microsoft 365 hier https://outlook.office365.com/.default ein.</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Disabled</translation>
+    </message>
+    <message>
+        <source>Soft fail</source>
+        <translation>Tolerant</translation>
+    </message>
+    <message>
+        <source>Hard fail</source>
+        <translation>Streng</translation>
+    </message>
+    <message>
+        <source>Use TLS with TLS Manager</source>
+        <translation>TLS mit TLS Manager verwenden</translation>
+    </message>
+    <message>
+        <source>Encrypts every connection with the settings of OIE&apos;s TLS Manager plugin that this channel was imported with.</source>
+        <translation>Verschlüsselt jede Verbindung mit den Einstellungen des OIE-Plugins TLS Manager, mit denen dieser Kanal importiert wurde.</translation>
+    </message>
+    <message>
+        <source>Server certificate</source>
+        <translation>Serverzertifikat</translation>
+    </message>
+    <message>
+        <source>When listening, the alias of an entry with a private key on the Certificates page.</source>
+        <translation>Beim Empfangen der Alias eines Eintrags mit privatem Schlüssel auf der Seite „Zertifikate“.</translation>
+    </message>
+    <message>
+        <source>CRL check</source>
+        <translation>CRL-Prüfung</translation>
+    </message>
+    <message>
+        <source>Looks for the peer&apos;s certificate in its authority&apos;s revocation list. Soft fail accepts the peer if that list is unavailable.</source>
+        <translation>Sucht das Zertifikat der Gegenstelle in der Sperrliste seiner Zertifizierungsstelle. „Tolerant“ akzeptiert die Gegenstelle, wenn diese Liste nicht verfügbar ist.</translation>
+    </message>
+    <message>
+        <source>OCSP check</source>
+        <translation>OCSP-Prüfung</translation>
+    </message>
+    <message>
+        <source>Asks the authority&apos;s responder about the peer&apos;s certificate. Soft fail accepts the peer if there is no answer.</source>
+        <translation>Fragt den Responder der Zertifizierungsstelle nach dem Zertifikat der Gegenstelle. „Tolerant“ akzeptiert die Gegenstelle, wenn keine Antwort kommt.</translation>
+    </message>
+    <message>
+        <source>Subject check</source>
+        <translation>Inhaberprüfung</translation>
+    </message>
+    <message>
+        <source>Accepts only certificates whose subject equals a name, or has all of its attributes.</source>
+        <translation>Akzeptiert nur Zertifikate, deren Inhaber einem Namen gleicht oder alle seine Attribute hat.</translation>
+    </message>
+    <message>
+        <source>Partial</source>
+        <translation>Teilweise</translation>
+    </message>
+    <message>
+        <source>Exact</source>
+        <translation>Genau</translation>
+    </message>
+    <message>
+        <source>Required subject</source>
+        <translation>Geforderter Inhaber</translation>
+    </message>
+    <message>
+        <source>A distinguished name, such as CN=lab,O=Clinic.</source>
+        <translation>Ein Distinguished Name, etwa CN=lab,O=Clinic.</translation>
+    </message>
+    <message>
+        <source>Default protocols</source>
+        <translation>Standardprotokolle</translation>
+    </message>
+    <message>
+        <source>Offers TLS 1.2 and 1.3.</source>
+        <translation>Bietet TLS 1.2 und 1.3 an.</translation>
+    </message>
+    <message>
+        <source>Protocols</source>
+        <translation>Protokolle</translation>
+    </message>
+    <message>
+        <source>TLSv1.2, TLSv1.3 or both.</source>
+        <translation>TLSv1.2, TLSv1.3 oder beide.</translation>
+    </message>
+    <message>
+        <source>Default cipher suites</source>
+        <translation>Standard-Cipher-Suites</translation>
+    </message>
+    <message>
+        <source>Offers the default cipher suites of OpenSSL.</source>
+        <translation>Bietet die Standard-Cipher-Suites von OpenSSL an.</translation>
+    </message>
+    <message>
+        <source>Cipher suites</source>
+        <translation>Cipher-Suites</translation>
+    </message>
+    <message>
+        <source>Their standard names, such as TLS_AES_256_GCM_SHA384.</source>
+        <translation>Ihre Standardnamen, etwa TLS_AES_256_GCM_SHA384.</translation>
+    </message>
 </context>
 <context>
     <name>ReadableTables</name>
@@ -6958,6 +7094,14 @@
     <message>
         <source>Document %1 is in the outbound store.</source>
         <translation>Dokument %1 liegt im Ausgangsspeicher.</translation>
+    </message>
+    <message>
+        <source>Load from file…</source>
+        <translation>Aus Datei laden…</translation>
+    </message>
+    <message>
+        <source>An XSD is loaded with the files that it includes.</source>
+        <translation>Ein XSD wird mit den Dateien geladen, die es einbindet.</translation>
     </message>
 </context>
 <context>
@@ -18154,6 +18298,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Search settings</source>
         <translation>Einstellungen durchsuchen</translation>
+    </message>
+    <message>
+        <source>Log in with OAuth 2.0 instead of a password</source>
+        <translation>Mit OAuth 2.0 statt mit einem Passwort anmelden</translation>
+    </message>
+    <message>
+        <source>Token endpoint URL</source>
+        <translation>URL des Token-Endpunkts</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>Client-ID</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>Client-Geheimnis</translation>
+    </message>
+    <message>
+        <source>OAuth scope</source>
+        <translation>OAuth-Bereich</translation>
     </message>
 </context>
 <context>
