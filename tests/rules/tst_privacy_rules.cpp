@@ -70,6 +70,9 @@ private Q_SLOTS:
             "global_script.cpp: text", // A warning, which quotes no content.
             "natives.cpp: text", // What a script asks to log.
             "partial_write.cpp: offset", // A position in a file.
+            "revocation.cpp: problem", // About a CRL or responder, before any message is exchanged.
+            "revocation.cpp: source", // "CRL" or "OCSP".
+            "revocation.cpp: subject", // Of a peer's certificate.
             "script_contexts.cpp: text", // A warning, which quotes no content.
             "script_contexts.cpp: warning", // See routingWarning().
             "source_queue.cpp: text", // The callers pass literals.
