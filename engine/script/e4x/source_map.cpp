@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/source_map.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
+#include <utility>
 
 namespace millrace::e4x {
 
@@ -10,6 +13,17 @@ namespace {
 bool startsCharacter(char c)
 {
     return (uchar(c) & 0xC0) != 0x80;
+}
+
+// Returns whether the string whose text begins at `start` is the key in a call such as $cfg('key')
+// or channelMap.get('key'). A key is no secret, and is what the reader of an error needs.
+bool isMapKey(const QByteArray &source, qsizetype start)
+{
+    static const QRegularExpression call(QStringLiteral(
+        R"((?<![\w$])(?:\$(?:c|co|s|r|g|gc|cfg)?|(?:connector|channel|source|response|global|)"
+        R"(globalChannel|configuration)Map\.(?:get|put|containsKey))\(\s*['"]$)"));
+    constexpr qsizetype longestCall = 48;
+    return call.match(QString::fromLatin1(source.first(start).right(longestCall))).hasMatch();
 }
 
 } // namespace
@@ -28,10 +42,15 @@ QString SourceMap::maskedText(qsizetype start, qsizetype end) const
 {
     QByteArray text;
     auto string = strings.begin();
+    auto checked = strings.end();
+    bool isKey = false;
     for (qsizetype i = start; i < end; ++i) {
         while (string != strings.end() && string->second <= i)
             ++string;
-        if (string == strings.end() || i < string->first)
+        const bool isInString = string != strings.end() && i >= string->first;
+        if (isInString && std::exchange(checked, string) != string)
+            isKey = isMapKey(source, string->first);
+        if (!isInString || isKey)
             text += source[i];
         else if (startsCharacter(source[i]))
             text += '*';
