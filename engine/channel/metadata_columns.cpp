@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/model/live_object.h"
+#include "engine/model/script_array.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -94,8 +95,17 @@ Value lookUp(const QString &name, const ConnectorMessage &message, const ScriptM
 
 } // namespace
 
-std::optional<Value> castMetaData(const Value &value, MetaDataColumnType type)
+std::optional<Value> castMetaData(const Value &given, MetaDataColumnType type)
 {
+    // As in OIE, a list or an array stands for its first item.
+    const auto *object = given.get<std::shared_ptr<const ScriptObject>>();
+    const auto *array = object ? dynamic_cast<const ScriptArray *>(object->get()) : nullptr;
+    const ValueList *items = type == MetaDataColumnType::Timestamp
+        ? nullptr
+        : (array ? array->items() : given).list();
+    if (items && (items->empty() || items->front().isNull()))
+        return std::nullopt;
+    const Value &value = items ? items->front() : given;
     switch (type) {
     case MetaDataColumnType::String: return Value(value.toText().left(longestText));
     case MetaDataColumnType::Number: return castNumber(value);
