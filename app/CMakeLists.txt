@@ -40,6 +40,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/message_queries.cpp
         cli/commands/message_reports.cpp
         cli/commands/names.cpp
+        cli/commands/oie.cpp
         cli/commands/preview.cpp
         cli/commands/preview_options.cpp
         cli/commands/progress_line.cpp

@@ -4670,6 +4670,10 @@
         <source>%1 passed on to another channel, AS4 or the publisher</source>
         <translation>%1 an einen anderen Kanal, AS4 oder den Publisher weitergegeben</translation>
     </message>
+    <message>
+        <source>%1 imported</source>
+        <translation>%1 importiert</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -11778,6 +11782,17 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Recording repeats the queries and HTTP requests of every message.</source>
         <translation>Das Aufzeichnen wiederholt die Abfragen und HTTP-Anfragen jeder Nachricht.</translation>
     </message>
+    <message>
+        <source>A script did not finish in time</source>
+        <translation>Ein Skript wurde nicht rechtzeitig fertig</translation>
+    </message>
+    <message numerus="yes">
+        <source>In %n message(s), Millrace deliberately differs from OIE.</source>
+        <translation>
+            <numerusform>In %n Nachricht weicht Millrace absichtlich von OIE ab.</numerusform>
+            <numerusform>In %n Nachrichten weicht Millrace absichtlich von OIE ab.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::HistoryPage</name>
@@ -12229,10 +12244,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Importieren</translation>
     </message>
     <message>
-        <source>Each message gets a new ID and records its previous one. Unfinished messages are imported as errors.</source>
-        <translation>Jede Nachricht erhält eine neue Nummer und kennt ihre bisherige. Was nicht abgeschlossen war, wird zum Fehler.</translation>
-    </message>
-    <message>
         <source>message %1</source>
         <translation>Nachricht %1</translation>
     </message>
@@ -12451,6 +12462,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Save the changes first. Only a saved version can be compared.</source>
         <translation>Speichern Sie zuerst die Änderungen. Nur eine gespeicherte Version kann verglichen werden.</translation>
+    </message>
+    <message>
+        <source>Complete messages for OIE</source>
+        <translation>Vollständige Nachrichten für OIE</translation>
+    </message>
+    <message>
+        <source>Each message is imported once, with a new ID beside its original one, and nothing is sent. Unfinished messages are imported as errors.</source>
+        <translation>Jede Nachricht wird einmal importiert, mit einer neuen ID neben der ursprünglichen, und nichts wird gesendet. Unfertige Nachrichten werden als Fehler importiert.</translation>
     </message>
 </context>
 <context>
@@ -13718,6 +13737,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Show the results</source>
         <translation>Ergebnisse anzeigen</translation>
     </message>
+    <message>
+        <source>From another channel: %1.</source>
+        <translation>Aus einem anderen Kanal: %1.</translation>
+    </message>
+    <message>
+        <source>Imported before: %1.</source>
+        <translation>Schon früher importiert: %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageBar</name>
@@ -14161,6 +14188,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Source status</source>
         <translation>Quellstatus</translation>
+    </message>
+    <message>
+        <source>Imported, originally %1</source>
+        <translation>Importiert, ursprünglich %1</translation>
     </message>
 </context>
 <context>
@@ -14720,6 +14751,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Monitor</source>
         <translation>Monitor</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Server</translation>
     </message>
 </context>
 <context>
@@ -17935,6 +17970,431 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 (consumer %2)</source>
         <translation>%1 (Consumer %2)</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ServerChannelTable</name>
+    <message>
+        <source>Equal</source>
+        <translation>Gleich</translation>
+    </message>
+    <message>
+        <source>Deliberately different</source>
+        <translation>Absichtlich anders</translation>
+    </message>
+    <message>
+        <source>Partly checked</source>
+        <translation>Teilweise geprüft</translation>
+    </message>
+    <message>
+        <source>Not checkable</source>
+        <translation>Nicht prüfbar</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>Verschieden</translation>
+    </message>
+    <message>
+        <source>The server runs an earlier version than its saved one.</source>
+        <translation>Auf dem Server läuft eine frühere Version als die gespeicherte.</translation>
+    </message>
+    <message>
+        <source>Channels of the server</source>
+        <translation>Kanäle des Servers</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Compared</source>
+        <translation>Vergleich</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Empfangen</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Queued</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Pulled</source>
+        <translation>Geholt</translation>
+    </message>
+    <message>
+        <source>Proof</source>
+        <translation>Nachweis</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>Gleich</translation>
+    </message>
+    <message>
+        <source>Changed here</source>
+        <translation>Hier geändert</translation>
+    </message>
+    <message>
+        <source>Changed there</source>
+        <translation>Dort geändert</translation>
+    </message>
+    <message>
+        <source>Changed on both</source>
+        <translation>Beiderseits geändert</translation>
+    </message>
+    <message>
+        <source>Only here</source>
+        <translation>Nur hier</translation>
+    </message>
+    <message>
+        <source>Not pulled</source>
+        <translation>Nicht geholt</translation>
+    </message>
+    <message>
+        <source>Invalid there</source>
+        <translation>Dort ungültig</translation>
+    </message>
+    <message>
+        <source>Push unfinished</source>
+        <translation>Übertragung unfertig</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ServerDialogs</name>
+    <message>
+        <source>Add a server</source>
+        <translation>Server hinzufügen</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>Server %1</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>The host</source>
+        <translation>Der Host</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>Allow pushing, deploying and reprocessing</source>
+        <translation>Übertragen, Bereitstellen und Neuverarbeiten erlauben</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Pull from %1</source>
+        <translation>Von %1 holen</translation>
+    </message>
+    <message>
+        <source>Channels</source>
+        <translation>Kanäle</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>The selected ones: %1</source>
+        <translation>Die ausgewählten: %1</translation>
+    </message>
+    <message>
+        <source>Messages of each channel</source>
+        <translation>Nachrichten je Kanal</translation>
+    </message>
+    <message>
+        <source>The latest failed messages come first.</source>
+        <translation>Die neuesten fehlgeschlagenen Nachrichten kommen zuerst.</translation>
+    </message>
+    <message>
+        <source>Messages per second</source>
+        <translation>Nachrichten pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Patient data</source>
+        <translation>Patientendaten</translation>
+    </message>
+    <message>
+        <source>Copy it</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>De-identify it (HL7 v2 only, without results)</source>
+        <translation>Anonymisieren (nur HL7 v2, ohne Ergebnisse)</translation>
+    </message>
+    <message>
+        <source>Configuration map</source>
+        <translation>Konfigurations-Map</translation>
+    </message>
+    <message>
+        <source>Leave it out</source>
+        <translation>Auslassen</translation>
+    </message>
+    <message>
+        <source>Pull it, with its passwords</source>
+        <translation>Holen, samt Passwörtern</translation>
+    </message>
+    <message>
+        <source>Changes made here</source>
+        <translation>Änderungen hier</translation>
+    </message>
+    <message>
+        <source>Keep them</source>
+        <translation>Behalten</translation>
+    </message>
+    <message>
+        <source>Overwrite them</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>Pull</source>
+        <translation>Pull</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ServersPage</name>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>Lauschen (Server)</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Add server…</source>
+        <translation>Server hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Pull…</source>
+        <translation>Holen…</translation>
+    </message>
+    <message>
+        <source>Prove</source>
+        <translation>Nachweisen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Debug failure</source>
+        <translation>Fehler debuggen</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>The servers can&apos;t be listed.</source>
+        <translation>Die Server können nicht aufgelistet werden.</translation>
+    </message>
+    <message>
+        <source>Work on the channels of an OIE or Mirth Connect server.</source>
+        <translation>Arbeiten Sie an den Kanälen eines OIE- oder Mirth-Connect-Servers.</translation>
+    </message>
+    <message>
+        <source>Pull them with a sample of their messages, debug and test them here, and push them back. Nothing on the server changes until you allow it.</source>
+        <translation>Holen Sie sie mit einer Stichprobe ihrer Nachrichten, debuggen und testen Sie sie hier, und übertragen Sie sie zurück. Auf dem Server ändert sich nichts, bevor Sie es erlauben.</translation>
+    </message>
+    <message>
+        <source>Add a server</source>
+        <translation>Server hinzufügen</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Verbindung wird hergestellt…</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>Not connected</source>
+        <translation>Nicht verbunden</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>Global scripts: %1</source>
+        <translation>Globale Skripte: %1</translation>
+    </message>
+    <message>
+        <source>The server can&apos;t be read.</source>
+        <translation>Der Server kann nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Edit the server</source>
+        <translation>Server bearbeiten</translation>
+    </message>
+    <message>
+        <source>The server was not saved.</source>
+        <translation>Der Server wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>No authority vouches for the certificate of %1.</source>
+        <translation>Keine Zertifizierungsstelle bürgt für das Zertifikat von %1.</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 has changed.</source>
+        <translation>Das Zertifikat von %1 hat sich geändert.</translation>
+    </message>
+    <message>
+        <source>Compare it with the server&apos;s before your password is sent.</source>
+        <translation>Vergleichen Sie es mit dem des Servers, bevor Ihr Passwort gesendet wird.</translation>
+    </message>
+    <message>
+        <source>Trust this certificate</source>
+        <translation>Diesem Zertifikat vertrauen</translation>
+    </message>
+    <message>
+        <source>The server was not removed.</source>
+        <translation>Der Server wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>Remove the server %1?</source>
+        <translation>Den Server %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>What was pulled stays. A push can no longer be finished or rolled back.</source>
+        <translation>Was geholt wurde, bleibt erhalten. Eine Übertragung lässt sich nicht mehr abschließen oder zurücknehmen.</translation>
+    </message>
+    <message>
+        <source>Canceled.</source>
+        <translation>Abgebrochen.</translation>
+    </message>
+    <message>
+        <source>What was pulled so far stays.</source>
+        <translation>Was bisher geholt wurde, bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>That did not finish.</source>
+        <translation>Das wurde nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Pulling…</source>
+        <translation>Wird geholt…</translation>
+    </message>
+    <message>
+        <source>Some things were not pulled; see below.</source>
+        <translation>Einiges wurde nicht geholt; siehe unten.</translation>
+    </message>
+    <message>
+        <source>Shared code or settings were held back, because they can affect other channels.</source>
+        <translation>Gemeinsamer Code oder Einstellungen wurden zurückgehalten, weil sie andere Kanäle betreffen können.</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Durchsehen</translation>
+    </message>
+    <message>
+        <source>Debug a failed message</source>
+        <translation>Fehlgeschlagene Nachricht debuggen</translation>
+    </message>
+    <message>
+        <source>New or changed channels: %1. New messages: %2.</source>
+        <translation>Neue oder geänderte Kanäle: %1. Neue Nachrichten: %2.</translation>
+    </message>
+    <message>
+        <source>Replaying the pulled messages…</source>
+        <translation>Die geholten Nachrichten werden nachgespielt…</translation>
+    </message>
+    <message>
+        <source>Equal channels: %1. Different: %2. Others: %3.</source>
+        <translation>Gleiche Kanäle: %1. Verschiedene: %2. Andere: %3.</translation>
+    </message>
+    <message>
+        <source>Unsaved changes were not included.</source>
+        <translation>Ungespeicherte Änderungen wurden nicht berücksichtigt.</translation>
+    </message>
+    <message>
+        <source>Save report…</source>
+        <translation>Bericht speichern…</translation>
+    </message>
+    <message>
+        <source>With patient data…</source>
+        <translation>Mit Patientendaten…</translation>
+    </message>
+    <message>
+        <source>Save report</source>
+        <translation>Bericht speichern</translation>
+    </message>
+    <message>
+        <source>The report was not saved.</source>
+        <translation>Der Bericht wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>None of the pulled messages has failed.</source>
+        <translation>Keine der geholten Nachrichten ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The messages can&apos;t be read.</source>
+        <translation>Die Nachrichten können nicht gelesen werden.</translation>
     </message>
 </context>
 <context>

@@ -157,6 +157,13 @@
             <numerusform>%n messages not checked: %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>In %n message(s), Millrace deliberately differs from OIE.</source>
+        <translation>
+            <numerusform>In %n message, Millrace deliberately differs from OIE.</numerusform>
+            <numerusform>In %n messages, Millrace deliberately differs from OIE.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PreviewPane</name>

@@ -165,6 +165,7 @@ CommandParser::CommandParser()
     commands::addPublishCommands(*this);
     commands::addAs4Commands(*this);
     commands::addExampleCommands(*this);
+    commands::addOieCommands(*this);
     commands::addAboutCommands(*this);
     for (const QString &name : commands::commandsWithTables()) {
         OptionBuilder{m_app.get_subcommand(name.toStdString())}.flag(

@@ -19,6 +19,7 @@ namespace millrace {
 class As4Service;
 class BrokerService;
 class PublisherService;
+class ServerService;
 
 /// All services of one engine, for the code that wires up a client. Other classes take only the
 /// interfaces that they use. The services must outlive their users.
@@ -49,6 +50,7 @@ struct EngineServices
     BrokerService &broker;
     PublisherService &publisher;
     As4Service &as4;
+    ServerService &servers;
     QString dataDir; ///< The directory of the workspace.
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;

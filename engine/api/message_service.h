@@ -94,9 +94,9 @@ public:
     virtual QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) = 0;
     /// A job that writes messages to files and returns how many were written.
     virtual QFuture<Result<qint64>> exportMessages(const ExportRequest &request) = 0;
-    /// A job that stores exported messages without processing them. Fails with Stopped if the
-    /// channel is not deployed, or Invalid if its storage is disabled. `files` may include folders
-    /// and archives; `password` is for encrypted ZIP files.
+    /// A job that stores exported messages without processing them, and skips those that it has
+    /// stored before. Fails with Invalid if the channel's storage is disabled, or with Busy during
+    /// another import. `files` may include folders and archives; `password` is for ZIP files.
     virtual QFuture<Result<JobOutcome>> importMessages(const ChannelId &id,
                                                        const QStringList &files,
                                                        const QString &password = {}) = 0;

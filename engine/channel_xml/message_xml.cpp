@@ -5,8 +5,13 @@
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/credentials.h"
+#include "engine/model/decimal_value.h"
+#include "engine/model/multi_map.h"
+#include "engine/model/sql_date_value.h"
 
+#include <QDateTime>
 #include <QIODevice>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -40,6 +45,51 @@ Response exportedResponse(const PropertyTree &tree, MessageStatus status)
 }
 
 ValueObject exportedMembers(const std::vector<PropertyTree> &entries);
+Value exportedValue(const PropertyTree &tree);
+
+constexpr char headersClass[] = "com.mirth.connect.userutil.MessageHeaders";
+constexpr char parametersClass[] = "com.mirth.connect.userutil.MessageParameters";
+
+// The headers are in a map that serializes itself: some numbers, and then each name and its list.
+Value exportedMultiMap(const PropertyTree &tree, MultiMap::Kind kind)
+{
+    const std::vector<PropertyTree> &delegate = childrenOf(tree, "delegate");
+    const std::vector<PropertyTree> &fields = tree.find("delegate/unserializable-parents")
+        ? delegate.back().children
+        : delegate;
+    MultiMap::Pairs pairs;
+    const auto add = [&pairs](const PropertyTree &name, const PropertyTree &values) {
+        for (const PropertyTree &value :
+             values.child("a") ? values.child("a")->children : values.children)
+            pairs.emplace_back(name.text, value.text);
+    };
+    for (size_t at = 0; at < fields.size(); ++at) {
+        if (fields[at].name == "entry" && fields[at].children.size() == 2)
+            add(fields[at].children[0], fields[at].children[1]);
+        else if (fields[at].name == "string" && at + 1 < fields.size())
+            add(fields[at], fields[at + 1]);
+    }
+    return MultiMap::fromPairs(kind, pairs);
+}
+
+// Parses a time such as "2026-01-02 03:04:05.6 UTC", in which 6 is a number of milliseconds.
+Value exportedDate(const QString &text)
+{
+    const QDateTime time = QDateTime::fromString(text.left(19).replace(u' ', u'T') + u'Z',
+                                                 Qt::ISODate);
+    const int millis = text.mid(20).section(u' ', 0, 0).toInt();
+    return time.isValid() ? Value(DateValue{time.toMSecsSinceEpoch() + millis}) : Value(text);
+}
+
+// XStream writes a java.sql.Timestamp in UTC, whereas a script sees it in local time.
+Value exportedSqlTimestamp(const QString &text)
+{
+    const QDateTime time = QDateTime::fromString(text.left(19).replace(u' ', u'T') + u'Z',
+                                                 Qt::ISODate);
+    return time.isValid()
+        ? SqlDateValue::of(time.toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss"_s) + text.mid(19))
+        : Value(text);
+}
 
 Value exportedValue(const PropertyTree &tree)
 {
@@ -48,12 +98,24 @@ Value exportedValue(const PropertyTree &tree)
         return {};
     if (type == "boolean")
         return Value(tree.text == "true");
-    if (type == "int")
+    if (type == "int" || type == "short" || type == "byte")
         return Value(tree.text.toInt());
     if (type == "long")
         return Value(qint64(tree.text.toLongLong()));
-    if (type == "double")
+    if (type == "double" || type == "float")
         return Value(tree.text.toDouble());
+    if (type == "big-decimal")
+        return DecimalValue::of(QString::fromUtf8(tree.text));
+    if (type == "date")
+        return exportedDate(trimmedText(tree));
+    if (type == "sql-timestamp")
+        return exportedSqlTimestamp(trimmedText(tree));
+    if (type == "sql-date" || type == "sql-time")
+        return SqlDateValue::of(trimmedText(tree));
+    if (type == headersClass)
+        return exportedMultiMap(tree, MultiMap::Kind::Headers);
+    if (type == parametersClass)
+        return exportedMultiMap(tree, MultiMap::Kind::Parameters);
     if (type == "byte-array")
         return Value(QByteArray::fromBase64(tree.text));
     if (type == "gregorian-calendar")
@@ -62,14 +124,18 @@ Value exportedValue(const PropertyTree &tree)
         return Value(exportedResponse(tree, *status));
     if (type.endsWith("map"))
         return Value(exportedMembers(tree.children));
-    if (type.endsWith("list") || type.endsWith("set") || type.endsWith("-array")) {
+    const PropertyTree *array = type == "java.util.Arrays_-ArrayList" ? tree.child("a") : nullptr;
+    if (array || type.endsWith("list") || type.endsWith("set") || type.endsWith("-array")) {
         ValueList items;
-        for (const PropertyTree &item : tree.children)
+        for (const PropertyTree &item : (array ? *array : tree).children)
             items.push_back(exportedValue(item));
         return Value(std::move(items));
     }
     if (const PropertyTree *wrapped = tree.child("delegate"); wrapped && wrapped->child("entry"))
         return Value(exportedMembers(wrapped->children));
+    if (const PropertyTree *wrapped = tree.child("delegate");
+        wrapped && type.endsWith("ListBuilder"))
+        return exportedValue({"list", {}, {}, wrapped->children});
     return Value(QString::fromUtf8(tree.children.empty() ? tree.text : writeProperties(tree)));
 }
 
@@ -190,6 +256,168 @@ Result<ConnectorMessage> exportedRow(const PropertyTree &tree)
     return row;
 }
 
+PropertyTree numberElement(const QByteArray &name, qint64 number)
+{
+    return element(name, QByteArray::number(number));
+}
+
+PropertyTree calendarElement(const QByteArray &name, Timestamp time)
+{
+    return {name, {}, {}, {numberElement("time", time), element("timezone", "UTC")}};
+}
+
+PropertyTree responseElement(const Response &response)
+{
+    return {"response",
+            {},
+            {},
+            {element("status", statusName(response.status).toLatin1()),
+             element("message", response.message), element("error", response.error.toUtf8()),
+             element("statusMessage", response.statusMessage.toUtf8())}};
+}
+
+PropertyTree valueElement(const Value &value);
+
+PropertyTree mapElement(const QByteArray &name, const ValueObject &members)
+{
+    PropertyTree map = element(name);
+    for (const auto &[key, value] : members)
+        map.children.push_back(
+            {"entry", {}, {}, {element("string", key.toUtf8()), valueElement(value)}});
+    return map;
+}
+
+// What has no counterpart in Java becomes its text, as OIE stores the objects of scripts.
+PropertyTree valueElement(const Value &value)
+{
+    using Members = std::shared_ptr<const ValueObject>;
+    if (value.isNull())
+        return element("null");
+    if (const DateValue *date = value.get<DateValue>())
+        return element("date",
+                       QDateTime::fromMSecsSinceEpoch(date->time)
+                           .toUTC()
+                           .toString(u"yyyy-MM-dd HH:mm:ss.zzz' UTC'"_s)
+                           .toLatin1());
+    if (const Response *response = value.response())
+        return responseElement(*response);
+    if (const Members *members = value.get<Members>())
+        return mapElement("linked-hash-map", **members);
+    if (const MultiMap *map = MultiMap::in(value)) {
+        return {map->kind() == MultiMap::Kind::Headers ? QByteArray(headersClass)
+                                                       : QByteArray(parametersClass),
+                {},
+                {},
+                {mapElement("delegate", **map->entries().get<Members>())}};
+    }
+    if (const ValueList *items = value.list()) {
+        PropertyTree list = element("list");
+        std::ranges::transform(*items, std::back_inserter(list.children), valueElement);
+        return list;
+    }
+    const char *type = value.get<bool>() ? "boolean"
+        : value.get<qint32>()            ? "int"
+        : value.get<qint64>()            ? "long"
+        : value.get<double>()            ? "double"
+        : value.get<QByteArray>()        ? "byte-array"
+                                         : "string";
+    return element(type, value.toText().toUtf8());
+}
+
+ValueObject membersOfMap(const ValueMap &map)
+{
+    return {map.keyValueBegin(), map.keyValueEnd()};
+}
+
+void addContentElements(PropertyTree &tree, const ConnectorMessage &row)
+{
+    const auto add = [&](const char *name, const char *type,
+                         const std::optional<Content> &content) {
+        if (!content)
+            return;
+        tree.children.push_back(
+            {name,
+             {},
+             {},
+             {element("encrypted", "false"), element("channelId", row.channelId.toUtf8()),
+              numberElement("messageId", row.messageId),
+              numberElement("metaDataId", row.metaDataId), element("contentType", type),
+              element("content", content->data)}});
+        if (!content->dataType.isEmpty())
+            tree.children.back().set("dataType", content->dataType.toUtf8());
+    };
+    const auto ofResponse = [](const std::optional<Response> &response, const QString &dataType) {
+        return response ? std::optional(Content{
+                              writeProperties(responseElement(*response)).trimmed(), dataType})
+                        : std::nullopt;
+    };
+    add("raw", "RAW", row.raw);
+    add("processedRaw", "PROCESSED_RAW", row.processedRaw);
+    add("transformed", "TRANSFORMED", row.transformed);
+    add("encoded", "ENCODED", row.encoded);
+    add("sent", "SENT", row.sent);
+    add("response", "RESPONSE", ofResponse(row.response, row.responseDataType));
+    add("responseTransformed", "RESPONSE_TRANSFORMED", row.responseTransformed);
+    add("processedResponse", "PROCESSED_RESPONSE",
+        ofResponse(row.processedResponse, row.processedResponseDataType));
+}
+
+PropertyTree connectorElement(const ConnectorMessage &row)
+{
+    PropertyTree tree{"connectorMessage",
+                      {},
+                      {},
+                      {numberElement("messageId", row.messageId),
+                       numberElement("metaDataId", row.metaDataId),
+                       element("channelId", row.channelId.toUtf8()),
+                       element("connectorName", row.connectorName.toUtf8()),
+                       calendarElement("receivedDate", row.receivedDate),
+                       element("status", statusName(row.status).toLatin1())}};
+    addContentElements(tree, row);
+    const std::pair<const char *, const ValueMap *> maps[] = {
+        {"sourceMapContent", &row.sourceMap},
+        {"connectorMapContent", &row.connectorMap},
+        {"channelMapContent", &row.channelMap},
+        {"responseMapContent", &row.responseMap}};
+    for (const auto &[name, map] : maps) {
+        PropertyTree content = mapElement("content", membersOfMap(*map));
+        setAttribute(content, "class", "map");
+        tree.children.push_back({name, {}, {}, {element("encrypted", "false"), content}});
+    }
+    PropertyTree columns = mapElement("metaDataMap", membersOfMap(row.metaData));
+    for (PropertyTree &entry : columns.children) { // OIE expects these classes in its columns.
+        PropertyTree &value = entry.children.back();
+        if (value.name == "double")
+            value.name = "big-decimal";
+        else if (value.name == "date")
+            value = calendarElement(
+                "gregorian-calendar",
+                row.metaData.value(QString::fromUtf8(entry.children.front().text))
+                    .get<DateValue>()
+                    ->time);
+    }
+    tree.children.push_back(std::move(columns));
+    const std::pair<QByteArray, QString> errors[] = {
+        {"processingErrorContent", row.processingError},
+        {"postProcessorErrorContent", row.postprocessorError},
+        {"responseErrorContent", row.responseError}};
+    for (const auto &[name, text] : errors) {
+        tree.set(QByteArray(name + "/encrypted"), "false");
+        if (!text.isEmpty())
+            tree.set(QByteArray(name + "/content"), text.toUtf8());
+    }
+    tree.children.insert(tree.children.end(),
+                         {numberElement("errorCode", row.errorCode()),
+                          numberElement("sendAttempts", row.sendAttempts),
+                          numberElement("chainId", row.chainId),
+                          numberElement("orderId", row.orderId)});
+    if (row.sendDate != 0)
+        tree.children.push_back(calendarElement("sendDate", row.sendDate));
+    if (row.responseDate != 0)
+        tree.children.push_back(calendarElement("responseDate", row.responseDate));
+    return tree;
+}
+
 } // namespace
 
 QByteArray readMessageLines(const QByteArray &firstLine, QIODevice &file)
@@ -213,6 +441,7 @@ Result<MessageDocument> messageFromXml(const QByteArray &xml)
         return invalid(u"not a message: the root element must be <message>"_s);
     MessageDocument document;
     Message &message = document.message;
+    document.serverId = root.trimmed("serverId").left(36); // The size of its column.
     message.channelId = root.trimmed("channelId");
     message.messageId = root.number("messageId", 0);
     message.processed = root.flag("processed", false);
@@ -236,16 +465,99 @@ Result<MessageDocument> messageFromXml(const QByteArray &xml)
         return invalid(u"the message has no source connector message"_s);
     if (std::ranges::adjacent_find(rows, {}, &ConnectorMessage::metaDataId) != rows.end())
         return invalid(u"two connector messages have the same metaDataId"_s);
-    for (const PropertyTree &attachment : childrenOf(root, "attachments")) {
+    if (const PropertyTree *list = root.child("attachments")) {
+        ASSIGN_OR_RETURN(document.attachments, attachmentsFromXml(*list));
+    }
+    return document;
+}
+
+Result<std::vector<Attachment>> attachmentsFromXml(const PropertyTree &list)
+{
+    std::vector<Attachment> attachments;
+    for (const PropertyTree &attachment : list.children) {
         const auto bytes = QByteArray::fromBase64Encoding(
             attachment.value("content").simplified().replace(" ", ""),
             QByteArray::AbortOnBase64DecodingErrors);
         if (!bytes || attachment.flag("encrypt", false))
             return invalid(u"an attachment is damaged, or encrypted with OIE's key"_s);
-        document.attachments.push_back(
-            {attachment.trimmed("id"), attachment.trimmed("type"), *bytes});
+        attachments.push_back({attachment.trimmed("id"), attachment.trimmed("type"), *bytes});
     }
-    return document;
+    return attachments;
+}
+
+bool isUnknownJavaObject(const Value &value)
+{
+    static const QRegularExpression object(uR"(^<([a-z]\w*(?:[.-][\w-]+)+)[ >].*</\1>\n\z)"_s,
+                                           QRegularExpression::DotMatchesEverythingOption);
+    const QString *text = value.get<QString>();
+    return text && object.match(*text).hasMatch();
+}
+
+bool isAtMessageList(QIODevice &file)
+{
+    static const QRegularExpression list(uR"(^\s*(?:<\?xml[^>]*>\s*)?<list\s*/?>)"_s);
+    return list.match(QString::fromLatin1(file.peek(200))).hasMatch();
+}
+
+// Content is escaped, so the tags can be counted without parsing. A response has a <message> too.
+std::vector<ListedMessage> findListedMessages(QIODevice &file)
+{
+    std::vector<ListedMessage> messages;
+    int depth = 0;
+    while (!file.atEnd()) {
+        const qint64 start = file.pos();
+        const QByteArray line = file.readLine();
+        if (line.isEmpty())
+            break;
+        for (qsizetype at = line.indexOf('<'); at >= 0; at = line.indexOf('<', at + 1)) {
+            const QByteArrayView rest = QByteArrayView(line).sliced(at);
+            if (rest.startsWith("<message>") && depth++ == 0) {
+                messages.push_back({0, start + at, file.size() - start - at});
+            } else if (depth > 0 && rest.startsWith("</message>") && --depth == 0) {
+                messages.back().size = start + at + qint64(qstrlen("</message>"))
+                    - messages.back().offset;
+            } else if (depth == 1 && messages.back().id == 0 && rest.startsWith("<messageId>")) {
+                messages.back().id = line.mid(at + qsizetype(qstrlen("<messageId>")), 20)
+                                         .split('<')
+                                         .first()
+                                         .toLongLong();
+            }
+        }
+    }
+    std::ranges::stable_sort(messages, {}, &ListedMessage::id);
+    return messages;
+}
+
+QByteArray messageToXml(const MessageDocument &document)
+{
+    const Message &message = document.message;
+    PropertyTree root{"message",
+                      {},
+                      {},
+                      {numberElement("messageId", message.messageId),
+                       element("channelId", message.channelId.toUtf8()),
+                       calendarElement("receivedDate", message.receivedDate),
+                       element("processed", flagText(message.processed))}};
+    if (message.originalId)
+        root.children.push_back(numberElement("originalId", *message.originalId));
+    if (message.importId)
+        root.children.push_back(numberElement("importId", *message.importId));
+    for (const Attachment &attachment : document.attachments) {
+        ensureElement(root, "attachments")
+            .children.push_back(
+                {"attachment",
+                 {},
+                 {},
+                 {element("id", attachment.id.toUtf8()),
+                  element("content", attachment.content.toBase64()),
+                  element("type", attachment.type.toUtf8()), element("encrypt", "false")}});
+    }
+    PropertyTree rows{"connectorMessages", {{"class", "linked-hash-map"}}, {}, {}};
+    for (const ConnectorMessage &row : message.connectorMessages)
+        rows.children.push_back(
+            {"entry", {}, {}, {numberElement("int", row.metaDataId), connectorElement(row)}});
+    root.children.push_back(std::move(rows));
+    return writeProperties(root);
 }
 
 } // namespace millrace

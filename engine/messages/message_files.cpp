@@ -2,6 +2,8 @@
 #include "engine/messages/message_files.h"
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/channel/attachment/streamed_content.h"
+#include "engine/channel_xml/message_xml.h"
 #include "engine/messages/document_lines.h"
 #include "engine/messages/message_archive.h"
 #include "engine/messages/message_import.h"
@@ -19,6 +21,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
+#include <QScopeGuard>
 
 #include <algorithm>
 #include <variant>
@@ -234,6 +237,14 @@ Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &
     if (const QString damage = document.message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
     maskForExport(document.message, request);
+    if (request.format == ExportRequest::Format::Oie) {
+        for (Attachment &attachment : document.attachments) {
+            if (attachment.streamed) {
+                ASSIGN_OR_RETURN(attachment, loadIntoMemory(attachment));
+            }
+        }
+        return ExportedFile{u"%1.xml"_s.arg(id), messageToXml(document)};
+    }
     return ExportedFile{u"%1.messages"_s.arg(id), std::move(document)};
 }
 
@@ -328,12 +339,41 @@ Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
                                                 const QStringList &files, const QString &password,
                                                 const JobControl &control)
 {
+    Result<JobOutcome> outcome = importWith(channelId, control, [&](MessageImport &import) {
+        return import.addFiles(files, password);
+    });
+    if (outcome)
+        control.setCount(outcome->done);
+    return outcome;
+}
+
+Result<JobOutcome> MessageFiles::importWith(
+    const ChannelId &channelId, const JobControl &control,
+    const std::function<Result<void>(MessageImport &)> &feed)
+{
     ASSIGN_OR_RETURN(const ChannelConfig channel, m_channels.config(channelId));
-    if (!m_deployments.channel(channelId))
-        return notDeployed(channel.name);
     if (!StorageSettings::forMode(channel.storageMode).enabled)
         return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel.name)};
-    return MessageImport(channel, m_store, m_spool, m_archiveKeys, control).run(files, password);
+    // Two imports at once would not see each other's messages, and so could both add the same one.
+    if (const std::lock_guard lock(m_mutex); !m_importing.insert(channelId).second)
+        return Error{
+            ErrorCode::Busy,
+            u"Messages are being imported into channel \"%1\" already"_s.arg(channel.name)};
+    const auto release = qScopeGuard([&] {
+        const std::lock_guard lock(m_mutex);
+        m_importing.erase(channelId);
+    });
+    if (!m_deployments.channel(channelId)) // A deployed channel keeps its own columns.
+        RETURN_IF_ERROR(m_store.openChannel(channelId, channel.metaDataColumns));
+
+    MessageImport import(channel, m_store, m_spool, m_archiveKeys, control);
+    RETURN_IF_ERROR(import.begin());
+    const Result<void> fed = feed(import);
+    const JobOutcome outcome = import.finish();
+    if (fed)
+        return outcome;
+    control.setCount(outcome.done);
+    return fed.error();
 }
 
 } // namespace millrace

@@ -6,10 +6,14 @@
 #include "engine/model/message_document.h"
 #include "engine/store/keys/archive_keys.h"
 
+#include <mutex>
+#include <set>
+
 namespace millrace {
 
 class ChannelRepository;
 class DeploymentRegistry;
+class MessageImport;
 class ReservedFiles;
 class Spool;
 
@@ -36,10 +40,14 @@ public:
     /// with Invalid if there is a password but no ZIP archive, or if the pattern for file names
     /// has an unknown variable or would make one file replace another.
     Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
-    /// Stores the messages of export files under new IDs, recording each line that is malformed.
-    /// Fails with Stopped if the channel is not deployed, or Invalid if its storage is disabled.
+    /// Stores the messages of export files, recording each line that is malformed. Fails like
+    /// importWith().
     Result<JobOutcome> importMessages(const ChannelId &channelId, const QStringList &files,
                                       const QString &password, const JobControl &control);
+    /// Stores the messages that `feed` adds, even if it then fails. Fails with its error, with
+    /// Invalid if the channel's storage is disabled, or with Busy during another import into it.
+    Result<JobOutcome> importWith(const ChannelId &channelId, const JobControl &control,
+                                  const std::function<Result<void>(MessageImport &)> &feed);
 
 private:
     const ChannelRepository &m_channels;
@@ -48,6 +56,8 @@ private:
     Spool &m_spool;
     const ArchiveKeys &m_archiveKeys; ///< Decrypts the Data Pruner's archives.
     const ReservedFiles &m_reserved;
+    std::mutex m_mutex;
+    std::set<ChannelId> m_importing; ///< Guarded by m_mutex.
 };
 
 /// Loads a message with the content of its attachments. Fails with NotFound, Io or Corrupt.

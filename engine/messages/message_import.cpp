@@ -5,6 +5,7 @@
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel_xml/message_xml.h"
 #include "engine/messages/message_archive.h"
+#include "engine/model/imported_message.h"
 
 #include <QBuffer>
 #include <QCollator>
@@ -44,7 +45,15 @@ QStringList filesBelow(const QString &folder)
 
 } // namespace
 
-Result<JobOutcome> MessageImport::run(const QStringList &paths, const QString &password)
+Result<void> MessageImport::begin()
+{
+    ASSIGN_OR_RETURN(const auto known, m_store.openReader()->importedMessages(m_channel.id));
+    for (const ImportedMessage &message : known)
+        m_known.emplace(message.importId, message);
+    return {};
+}
+
+Result<void> MessageImport::addFiles(const QStringList &paths, const QString &password)
 {
     QStringList files;
     for (const QString &path : paths)
@@ -56,11 +65,14 @@ Result<JobOutcome> MessageImport::run(const QStringList &paths, const QString &p
         read = readFile(files[i], password);
         m_bytesRead += QFileInfo(files[i]).size();
     }
+    return read;
+}
+
+JobOutcome MessageImport::finish()
+{
     submitLast(Durability::Durable); // This also syncs all earlier batches.
     waitUntilPending(0);
-    m_control.setCount(m_outcome.done);
-    if (!read)
-        return read.error();
+
     if (m_control.isStopped())
         m_outcome.abortReason = JobControl::reason();
     return m_outcome;
@@ -91,6 +103,8 @@ Result<void> MessageImport::readMessages(QIODevice &input, const QString &name,
 {
     if (input.peek(3) == "\xef\xbb\xbf") // A byte order mark.
         input.seek(3);
+    if (isAtMessageList(input))
+        return readList(input, name, file);
     for (qint64 line = 1;
          !input.atEnd() && m_control.checkpoint(m_bytesRead + file.pos(), m_bytesInAll);) {
         const QString position = u"%1, line %2: "_s.arg(name, QString::number(line));
@@ -108,6 +122,23 @@ Result<void> MessageImport::readMessages(QIODevice &input, const QString &name,
     return {};
 }
 
+// The REST API lists the newest message first.
+Result<void> MessageImport::readList(QIODevice &input, const QString &name, const QIODevice &file)
+{
+    const std::vector<ListedMessage> listed = findListedMessages(input);
+    qint64 bytes = 0;
+    for (const ListedMessage &message : listed) {
+        if (!m_control.checkpoint(m_bytesRead + (&input == &file ? bytes : file.pos()),
+                                  m_bytesInAll))
+            break;
+        input.seek(message.offset);
+        RETURN_IF_ERROR(store(input.read(message.size),
+                              u"%1, message %2: "_s.arg(name, QString::number(message.id))));
+        bytes += message.size;
+    }
+    return {};
+}
+
 Result<void> MessageImport::store(const QByteArray &record, const QString &position)
 {
     Result<std::optional<MessageDocument>> parsed = parseRecord(record, m_archiveKeys, m_lines);
@@ -115,24 +146,55 @@ Result<void> MessageImport::store(const QByteArray &record, const QString &posit
         m_outcome.addFailure(0, position + parsed.error().message);
         return {};
     }
-    std::optional<MessageDocument> &document = *parsed;
-    if (!document)
+    return *parsed ? add(std::move(**parsed), position) : Result<void>();
+}
+
+ImportedMessage MessageImport::originOf(const MessageDocument &document) const
+{
+    const Message &message = document.message;
+    return {0, message.importId.value_or(message.messageId), message.receivedDate,
+            message.channelId == m_channel.id ? ChannelId() : message.channelId, document.serverId};
+}
+
+// An ID alone identifies nothing: every server counts from 1, and so does a channel that was
+// deleted and created again.
+bool MessageImport::contains(const MessageDocument &document) const
+{
+    const ImportedMessage origin = originOf(document);
+    const auto [first, last] = m_known.equal_range(origin.importId);
+    return std::any_of(first, last, [&](const auto &entry) {
+        const ImportedMessage &known = entry.second;
+        // The export of an imported message does not name the channel that it first came from.
+        return known.receivedDate == origin.receivedDate
+            && (known.channelId == origin.channelId || document.message.importId)
+            && (known.serverId == origin.serverId || known.serverId.isEmpty()
+                || origin.serverId.isEmpty());
+    });
+}
+
+Result<void> MessageImport::add(MessageDocument document, const QString &position)
+{
+    if (contains(document)) {
+        ++m_outcome.skipped;
         return {};
+    }
+    const ImportedMessage origin = originOf(document);
+    m_known.emplace(origin.importId, origin);
     ASSIGN_OR_RETURN(const MessageId id, m_store.nextMessageId(m_channel.id));
-    Message &message = document->message;
-    const MessageId importId = message.importId.value_or(message.messageId);
+    Message &message = document.message;
     message.messageId = id;
     for (ConnectorMessage &row : message.connectorMessages) {
         row.messageId = id;
+        labelIfUnfinished(row);
         castMetaDataColumns(row, m_channel.metaDataColumns); // The original channel's may differ.
     }
     StorageSettings storage = StorageSettings::forMode(m_channel.storageMode);
     storage.encryption = m_channel.encryption;
     WriteBatch batch(m_channel.id, storage);
-    batch.importMessage(message, document->attachments, importId,
-                        message.channelId == m_channel.id ? ChannelId() : message.channelId);
+    batch.importMessage(message, document.attachments, origin.importId, origin.channelId,
+                        origin.serverId);
     submitLast(Durability::Relaxed);
-    m_last.emplace(position, std::move(batch));
+    m_last.emplace(Entry{position, !origin.channelId.isEmpty()}, std::move(batch));
     waitUntilPending(maxPendingImports);
     return {};
 }
@@ -148,10 +210,13 @@ void MessageImport::submitLast(Durability durability)
 void MessageImport::waitUntilPending(size_t count)
 {
     for (; m_pending.size() > count; m_pending.pop_front()) {
-        if (const Result<void> stored = m_store.wait(m_pending.front().second); stored)
+        const auto &[entry, ticket] = m_pending.front();
+        if (const Result<void> stored = m_store.wait(ticket); stored) {
             ++m_outcome.done;
-        else
-            m_outcome.addFailure(0, m_pending.front().first + stored.error().message);
+            m_outcome.foreign += entry.isForeign;
+        } else {
+            m_outcome.addFailure(0, entry.position + stored.error().message);
+        }
     }
 }
 

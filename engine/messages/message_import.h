@@ -7,12 +7,14 @@
 #include "engine/store/keys/archive_keys.h"
 
 #include <deque>
+#include <map>
 
 class QIODevice;
 
 namespace millrace {
 
-/// One run of importing the messages that Millrace or OIE exported. Use it once, on one thread.
+/// One run of importing the messages that Millrace or OIE exported. Each gets a new ID, and keeps
+/// its first one as its import ID. One that was imported before is skipped. Use it on one thread.
 class MessageImport
 {
 public:
@@ -23,15 +25,25 @@ public:
           m_lines(spool)
     {}
 
-    /// Stores the messages in `paths` under new IDs. Folders are read with their subfolders, and
-    /// encrypted archives with `password`. Malformed messages and unreadable archives are recorded
-    /// as failures. Fails with Io.
-    Result<JobOutcome> run(const QStringList &paths, const QString &password);
+    /// Reads which messages the channel has imported before. Call it first. Fails with Io.
+    Result<void> begin();
+    /// Adds the messages in `paths`. Folders are read with their subfolders, and encrypted archives
+    /// with `password`. Malformed messages and unreadable archives are recorded as failures. Fails
+    /// with Io.
+    Result<void> addFiles(const QStringList &paths, const QString &password);
+    /// Adds one message. `position` begins the text of its failure, if it has one. Fails with Io.
+    Result<void> add(MessageDocument document, const QString &position);
+    /// Returns whether add() would skip this message, which needs no content.
+    bool contains(const MessageDocument &document) const;
+    /// Waits until all messages are on disk. Call it last.
+    JobOutcome finish();
 
 private:
     Result<void> readFile(const QString &path, const QString &password);
     Result<void> readMessages(QIODevice &input, const QString &name, const QIODevice &file);
+    Result<void> readList(QIODevice &input, const QString &name, const QIODevice &file);
     Result<void> store(const QByteArray &record, const QString &position);
+    ImportedMessage originOf(const MessageDocument &document) const;
     void submitLast(Durability durability);
     void waitUntilPending(size_t count);
 
@@ -41,11 +53,16 @@ private:
     const JobControl &m_control;
     DocumentLineReader m_lines;
     JobOutcome m_outcome;
+    std::multimap<MessageId, ImportedMessage> m_known; ///< By import ID.
     qint64 m_bytesRead = 0; ///< Of the files that are finished.
     qint64 m_bytesInAll = 0;
-    // Each has its position in the input, for error messages.
-    std::optional<std::pair<QString, WriteBatch>> m_last; ///< Not submitted yet.
-    std::deque<std::pair<QString, CommitTicket>> m_pending;
+    struct Entry
+    {
+        QString position; ///< In the input, for error messages.
+        bool isForeign = false;
+    };
+    std::optional<std::pair<Entry, WriteBatch>> m_last; ///< Not submitted yet.
+    std::deque<std::pair<Entry, CommitTicket>> m_pending;
 };
 
 } // namespace millrace

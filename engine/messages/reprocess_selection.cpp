@@ -272,8 +272,17 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     if (!selected && selected.error().code == ErrorCode::NotFound)
         return selection; // The channel has never been deployed.
     RETURN_IF_ERROR(selected);
-    ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(*selected, control.stop));
-    plan.copies = std::ssize(*selected) - std::ssize(ids);
+    std::vector<MessageId> own = *selected;
+    if (request.recipients != ReprocessRequest::Recipients::All && !own.empty()) {
+        ASSIGN_OR_RETURN(const auto imported, reader.importedMessages(plan.channelId));
+        std::set<MessageId> importedIds;
+        for (const ImportedMessage &message : imported)
+            importedIds.insert(message.id);
+        plan.imported = qint64(
+            std::erase_if(own, [&](MessageId id) { return importedIds.contains(id); }));
+    }
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(own, control.stop));
+    plan.copies = std::ssize(own) - std::ssize(ids);
     if (!ids.empty()) {
         ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids.front(), control.stop));
     }

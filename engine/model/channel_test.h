@@ -130,6 +130,8 @@ struct HistoryDifference
     qint64 count = 0;
     QStringList parts = {}; ///< Where the field changed.
     std::vector<Example> examples = {};
+    /// For an ignored difference from an imported message, how the engines or their storage differ.
+    QString explanation = {};
 };
 
 /// Stored messages that were left out for the same reason.
@@ -141,10 +143,22 @@ struct UncheckedMessages
         Unfinished,
         Damaged,
         Blocked, ///< A script tried something that is not allowed.
+        TimedOut, ///< A script did not finish. After three in a row, the others are not run.
     };
     Reason reason = Reason::NoContent;
     qint64 count = 0;
     std::vector<MessageId> examples = {}; ///< At most HistoryDifference::maxExamples.
+    QString detail = {}; ///< What the first of them has tried, if known. It may quote the message.
+};
+
+/// Imported messages whose script has failed again, at the same place. Only this tells the place,
+/// because OIE counts the lines of a script that it has generated.
+struct RepeatedFailure
+{
+    MetaDataId connector = sourceMetaDataId;
+    SourceLocation location = {};
+    qint64 count = 0;
+    MessageId example = 0;
 };
 
 /// The result of a check against history.
@@ -157,6 +171,9 @@ struct HistoryCheckReport
     std::vector<HistoryDifference> differences = {}; ///< The most frequent first; ignored last.
     std::vector<UncheckedMessages> unchecked = {};
     QByteArray recording = {}; ///< See PreviewResult::recording.
+    /// Of those checked and not changed, the imported ones with a deliberate difference from OIE.
+    qint64 deliberate = 0;
+    std::vector<RepeatedFailure> failures = {};
 };
 
 } // namespace millrace

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/event.h"
+#include "engine/model/oie_error.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
@@ -34,8 +35,10 @@ QString reasonOfNack(const QString &error)
 QString errorSummary(const QString &error)
 {
     const QString what = error.section(QLatin1Char('\n'), 0, 0).trimmed();
-    const QString why = what.startsWith("NACK sent from receiver."_L1) ? reasonOfNack(error)
-                                                                       : errorMessageLine(error);
+    QString why = what.startsWith("NACK sent from receiver."_L1) ? reasonOfNack(error)
+                                                                 : oieScriptErrorDetails(error);
+    if (why.isEmpty() && !what.startsWith("NACK sent from receiver."_L1))
+        why = errorMessageLine(error);
     return why.isEmpty() || what.endsWith(why) ? what : what + QLatin1String(": ") + why;
 }
 

@@ -16,6 +16,7 @@ struct MessageDocument
     /// The raw content and source map of destinations derive from the source and are not written.
     Message message;
     std::vector<Attachment> attachments;
+    QString serverId = {}; ///< The OIE server that has processed it, if that is known. Not written.
 };
 
 /// Returns one line of JSON, without a line break.

@@ -96,6 +96,7 @@ struct ReprocessPlan
     qint64 notChosen = 0; ///< Their results are not chosen, or they are outdated.
     qint64 routed = 0; ///< A Channel Writer has failed, but its target has them.
     qint64 resolved = 0;
+    qint64 imported = 0; ///< Another engine has processed them. Only Recipients::All sends those.
     qint64 inProgress = 0;
     qint64 unreadable = 0; ///< Their raw content is missing or damaged.
     /// Those that an unfinished job has sent, or a running one is about to send. See
@@ -222,6 +223,9 @@ struct ExportRequest
     enum class Archive { None, Zip, TarGz, TarBz2 };
     Archive archive = Archive::None;
     QString password = {}; ///< Encrypts the files with AES-256. Requires Archive::Zip.
+    /// The format of complete messages. OIE's lacks the warnings and the send results.
+    enum class Format { Millrace, Oie };
+    Format format = Format::Millrace;
 };
 
 /// A destination queue whose messages have an address that the deployed channel no longer uses.
@@ -253,10 +257,11 @@ struct JobOutcome
     /// For reprocessing: how many of the `done` messages had an error again.
     qint64 endedInError = 0;
     MessageId lastMessageId = 0; ///< For reprocessing: the last resulting message, or zero.
-    qint64 skipped = 0; ///< For reprocessing: how many messages were left out on purpose.
+    qint64 skipped = 0; ///< How many were left out on purpose, or had been imported before.
     qint64 filtered = 0; ///< For reprocessing: how many of the `done` messages went nowhere.
     qint64 waiting = 0; ///< For reprocessing: how many of the `done` messages were queued.
     qint64 jobId = 0; ///< For reprocessing: the ReprocessJob, or zero if there was nothing to do.
+    qint64 foreign = 0; ///< For importing: how many of the `done` messages are of another channel.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

@@ -154,6 +154,7 @@ struct MessageSummary
     /// Of several routed messages that follow one connector, only the worst is here.
     std::vector<Continuation> continuations = {};
     QString resolutionNote = {}; ///< What the user who resolved its failures has written.
+    std::optional<MessageId> importId = {}; ///< See Message::importId.
 
     MessageOutcome outcome() const { return outcomeOf(connectors, processed, continuations); }
 };

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/net/openssl_objects.h"
+#include "engine/net/socket.h"
 
 #include <QRandomGenerator>
 #include <QRegularExpression>
@@ -130,6 +131,40 @@ Result<CertificateInfo> describeCertificates(const QString &alias, const Certifi
         info.validUntil = std::min(info.validUntil, fromAsn1Time(X509_get0_notAfter(each.get())));
     }
     return info;
+}
+
+Result<QByteArray> fetchServerCertificate(const QString &host, quint16 port)
+{
+    const StopSignal never;
+    ASSIGN_OR_RETURN(Socket socket,
+                     Socket::connectTo(host, port, {}, 0, tlsHandshakeTimeout, never));
+    const openssl::Owned<SSL_CTX> context(SSL_CTX_new(TLS_client_method()));
+    const std::unique_ptr<SSL, void (*)(SSL *)> session(context ? SSL_new(context.get()) : nullptr,
+                                                        SSL_free);
+    if (!session)
+        return Error{ErrorCode::Io, openssl::takeReason()};
+    BIO *input = BIO_new(BIO_s_mem());
+    BIO *output = BIO_new(BIO_s_mem());
+    SSL_set_bio(session.get(), input, output);
+    if (QByteArray name = host.toUtf8(); !openssl::isIpAddress(name))
+        SSL_ctrl(session.get(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
+                 name.data());
+
+    QByteArray buffer(16 << 10, Qt::Uninitialized);
+    for (;;) {
+        const int step = SSL_connect(session.get());
+        for (int size = 0; (size = BIO_read(output, buffer.data(), int(buffer.size()))) > 0;)
+            socket.send(buffer.first(size), tlsHandshakeTimeout, never);
+        if (const X509 *certificate = SSL_get0_peer_certificate(session.get());
+            step == 1 && certificate)
+            return openssl::toPem(certificate);
+        if (SSL_get_error(session.get(), step) != SSL_ERROR_WANT_READ)
+            return Error{ErrorCode::Io, u"The TLS handshake failed: "_s + openssl::takeReason()};
+        QByteArrayView received;
+        if (socket.receive(buffer, received, tlsHandshakeTimeout, never) != SocketOutcome::Done)
+            return Error{ErrorCode::Io, u"The server did not finish the TLS handshake"_s};
+        BIO_write(input, received.data(), int(received.size()));
+    }
 }
 
 } // namespace millrace

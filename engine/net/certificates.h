@@ -17,4 +17,8 @@ Result<CertificateBundle> createSelfSignedCertificate(const QStringList &hosts,
 /// Describes `bundle` under the name `alias`. Fails with Invalid if it has no valid certificate.
 Result<CertificateInfo> describeCertificates(const QString &alias, const CertificateBundle &bundle);
 
+/// Connects to a TLS server and returns its certificate as PEM, without verifying it or sending any
+/// data. Blocks for up to half a minute at each step. Fails with Timeout or Io.
+Result<QByteArray> fetchServerCertificate(const QString &host, quint16 port);
+
 } // namespace millrace

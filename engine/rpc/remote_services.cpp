@@ -4,6 +4,7 @@
 #include "engine/api/as4_service.h"
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
+#include "engine/api/server_service.h"
 #include "engine/base/shared_promise.h"
 #include "engine/rpc/connection.h"
 #include "engine/rpc/mirror.h"
@@ -665,6 +666,47 @@ public:
     }
 };
 
+class RemoteServerService final : public ServerService, private Proxy
+{
+public:
+    explicit RemoteServerService(const Backend &backend) : Proxy(backend, "servers") {}
+
+    QFuture<Result<std::vector<ServerProfile>>> servers() override { return call(__func__); }
+    QFuture<Result<void>> addServer(const ServerProfile &profile) override
+    {
+        return call(__func__, profile);
+    }
+    QFuture<Result<void>> changeServer(const ServerProfile &profile) override
+    {
+        return call(__func__, profile);
+    }
+    QFuture<Result<void>> removeServer(const QString &name) override
+    {
+        return call(__func__, name);
+    }
+    QFuture<Result<ServerCertificate>> readCertificate(const QString &url) override
+    {
+        return call(__func__, url);
+    }
+    QFuture<Result<ServerOverview>> overview(const QString &name) override
+    {
+        return call(__func__, name);
+    }
+    QFuture<Result<PullOutcome>> pull(const PullRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<std::vector<PulledFailure>>> pulledFailures(const QString &name,
+                                                               const ChannelId &id) override
+    {
+        return call(__func__, name, id);
+    }
+    QFuture<Result<Proof>> prove(const ProofRequest &request) override
+    {
+        return call(__func__, request);
+    }
+};
+
 class RemoteTestPeerService final : public TestPeerService, private Proxy
 {
 public:
@@ -921,6 +963,7 @@ struct RemoteServices::Proxies
     RemoteBrokerService broker{backend};
     RemotePublisherService publisher{backend};
     RemoteAs4Service as4{backend};
+    RemoteServerService servers{backend};
 };
 
 RemoteServices::RemoteServices(const Backend &backend) : m_proxies(new Proxies{backend}) {}
@@ -932,7 +975,7 @@ EngineServices RemoteServices::all(const QString &dataDir, const SecretKey &reco
     Proxies &p = *m_proxies;
     return {p.channels,  p.deployment, p.messages, p.configuration, p.history,  p.folder,
             p.monitor,   p.storage,    p.preview,  p.tests,         p.testPeer, p.broker,
-            p.publisher, p.as4,        dataDir,    recoveryKey};
+            p.publisher, p.as4,        p.servers,  dataDir,         recoveryKey};
 }
 
 } // namespace millrace::rpc

@@ -4,6 +4,7 @@
 #include "engine/api/as4_service.h"
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
+#include "engine/api/server_service.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
 #include "engine/rpc/scalar_codecs.h"
@@ -318,6 +319,17 @@ Methods serviceMethods(const EngineServices &services)
     tests.add("recordTest", &TestService::recordTest);
     tests.add("runTest", &TestService::runTest);
     tests.add("checkHistory", &TestService::checkHistory);
+
+    const Table servers{methods, services.servers, u"servers."_s};
+    servers.add("servers", &ServerService::servers);
+    servers.add("addServer", &ServerService::addServer);
+    servers.add("changeServer", &ServerService::changeServer);
+    servers.add("removeServer", &ServerService::removeServer);
+    servers.add("readCertificate", &ServerService::readCertificate);
+    servers.add("overview", &ServerService::overview);
+    servers.add("pull", &ServerService::pull, Everything);
+    servers.add("pulledFailures", &ServerService::pulledFailures);
+    servers.add("prove", &ServerService::prove);
 
     const Table testPeer{methods, services.testPeer, u"testPeer."_s};
     testPeer.add("send", &TestPeerService::send);

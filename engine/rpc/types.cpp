@@ -6,6 +6,7 @@
 #include "engine/api/as4_service.h"
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
+#include "engine/api/server_service.h"
 #include "engine/rpc/protocol.h"
 #include "engine/rpc/scalar_codecs.h"
 
@@ -295,8 +296,18 @@ ENUM(TestProtocol, Mllp, Http);
 ENUM(TestReply::Kind, Ack, Nack, Reject, Text, Silence, Drop);
 ENUM(TraceGap::Kind, SenderNotStored, SenderRemoved, TargetNotStored, TargetMissing, ScriptTargets,
      TooMany);
-ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blocked);
+ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blocked, TimedOut);
+ENUM(ExportRequest::Format, Millrace, Oie);
 ENUM(Wanted, Present, Absent);
+ENUM(ServerProfile::Access, ReadOnly, ReadWrite);
+ENUM(SyncState, Same, ChangedHere, ChangedThere, ChangedBoth, OnlyHere, OnlyThere, Unreadable);
+ENUM(PushStage, None, Saving, Saved, Deploying, Deployed, RollingBack);
+ENUM(PullRequest::Content, Original, Deidentified);
+ENUM(PullRequest::ConfigurationMap, LeaveOut, Include);
+ENUM(PullRequest::LocalEdits, Keep, Overwrite);
+ENUM(ProofRequest::PatientData, LeaveOut, Include);
+ENUM(ChannelProof::Verdict, Equal, Deliberate, PartlyChecked, NotCheckable, Different);
+ENUM(ServerReprocessing::Outcome, Delivered, Skipped, Waiting, Failed);
 
 STRUCT(Error, code, message);
 STRUCT(Counters, received, filtered, sent, error, queued);
@@ -355,7 +366,7 @@ STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, se
        errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings, resolvedBy, error,
        cause, errorLocation, sendResult);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
-       originalId, origin, continuations, resolutionNote);
+       originalId, origin, continuations, resolutionNote, importId);
 STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
 STRUCT(NumberRange, from, to);
 STRUCT(ContentCondition, text, kind, types, wanted, field);
@@ -377,14 +388,14 @@ STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, impor
        connectorMessages, attachments, continuations);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
-       filtered, waiting, jobId);
+       filtered, waiting, jobId, foreign);
 STRUCT(MessageSelection, query, ids);
 STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
        keyColumn, outdated, ignored, alreadyResent);
 STRUCT(PlannedMessages, count, ids);
 STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, droppingDestinations,
-       groups, keyColumn, outdated, delivered, copies, notChosen, routed, resolved, inProgress,
-       unreadable, alreadyResent, unchanged, dropped, uncompared, differences,
+       groups, keyColumn, outdated, delivered, copies, notChosen, routed, resolved, imported,
+       inProgress, unreadable, alreadyResent, unchanged, dropped, uncompared, differences,
        isDeployScriptBlocked);
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
        total, results, messages);
@@ -406,7 +417,7 @@ STRUCT(FieldStatistics, messages, hasMore, unreadable, types, volume, baselineMe
 STRUCT(DeleteRequest, messages, connectors);
 STRUCT(DeleteAllRequest, channelId, whenRunning, clearStatistics);
 STRUCT(ExportRequest::SingleContent, type, connector, fileName);
-STRUCT(ExportRequest, messages, path, content, credentials, archive, password);
+STRUCT(ExportRequest, messages, path, content, credentials, archive, password, format);
 STRUCT(OutdatedQueue, channelId, metaDataId, destinationName, oldAddress, newAddress);
 STRUCT(ClearStatisticsRequest, channelId, statuses, connectors, channelTotals, includeLifetime);
 STRUCT(PrunerSettings, enabled, schedule, blockSize, archives, archiveFolder, eventDays);
@@ -503,10 +514,11 @@ STRUCT(TestRecording, obstacle, results, proposedRules, calls);
 STRUCT(TestDifference, part, field, expected, actual, isIgnored);
 STRUCT(TestOutcome, obstacle, differences, actual, milliseconds);
 STRUCT(HistoryDifference::Example, messageId, difference);
-STRUCT(HistoryDifference, field, isIgnored, count, parts, examples);
-STRUCT(UncheckedMessages, reason, count, examples);
+STRUCT(HistoryDifference, field, isIgnored, count, parts, examples, explanation);
+STRUCT(UncheckedMessages, reason, count, examples, detail);
+STRUCT(RepeatedFailure, connector, location, count, example);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
-       recording);
+       recording, deliberate, failures);
 STRUCT(HistoryCheckRequest, setup, count, ignored);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,
@@ -582,5 +594,20 @@ STRUCT(SharedState, channelGroups, channelTags, codeTemplateLibraries, configura
        certificates, alerts, globalScripts, workspaceSettings, folderStatus);
 STRUCT(Announcements, workspace, channelList, folder, channels, messages);
 STRUCT(StateUpdate, number, channelIds, snapshots, channels, shared, announcements);
+STRUCT(ServerProfile, name, url, user, password, certificate, access, isLoginRefused,
+       unfinishedPushes);
+STRUCT(ServerCertificate, info, isVerified);
+STRUCT(ServerChannel, id, name, sync, state, statistics, runsOtherVersion, pulledMessages, push);
+STRUCT(ServerOverview, version, channels, globalScripts);
+STRUCT(PullRequest, server, channels, messages, messagesPerSecond, content, configurationMap,
+       localEdits, accepted);
+STRUCT(PullOutcome, channels, messages, knownMessages, kept, warnings, problems, held);
+STRUCT(PulledFailure, id, serverId, receivedDate, connector, connectorName);
+STRUCT(ProofRequest, server, channels, patientData, ignored, allowed);
+STRUCT(ChannelProof, id, name, verdict, summary, notes, report);
+STRUCT(Proof, channels, html);
+STRUCT(PushDifference, title, lines);
+STRUCT(PushReview, differences, refusals, warnings, checks, token);
+STRUCT(ServerReprocessing, id, outcome, text);
 
 } // namespace millrace::rpc

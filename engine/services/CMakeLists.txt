@@ -7,6 +7,7 @@ millrace_add_module(millrace_services COLD UNITY_BATCH_SIZE 10
         millrace_runtime
         millrace_messages
         millrace_workspace_files
+        millrace_oie
         millrace_test_peer
         millrace_settings
     SOURCES
@@ -24,6 +25,7 @@ millrace_add_module(millrace_services COLD UNITY_BATCH_SIZE 10
         local_monitor_service.cpp
         local_preview_service.cpp
         local_publisher_service.cpp
+        local_server_service.cpp
         local_storage_service.cpp
         local_test_peer_service.cpp
         local_test_service.cpp

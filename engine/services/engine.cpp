@@ -56,6 +56,7 @@
 #include "engine/services/local_monitor_service.h"
 #include "engine/services/local_preview_service.h"
 #include "engine/services/local_publisher_service.h"
+#include "engine/services/local_server_service.h"
 #include "engine/services/local_storage_service.h"
 #include "engine/services/local_test_peer_service.h"
 #include "engine/services/local_test_service.h"
@@ -377,11 +378,28 @@ struct Engine::Components
          {documents, publisherService, as4Handler.configuration(), as4Handler.msh(), as4Service}},
         events,
         options.dataDir};
-    const EngineServices services{
-        channelService,   deploymentService, messageService,  configurationService,
-        historyService,   folderService,     monitorService,  storageService,
-        previewService,   testService,       testPeerService, brokerService,
-        publisherService, as4Service,        options.dataDir, recoveryKeyOf(store->key())};
+    LocalServerService serverService{runner,
+                                     store->configuration(),
+                                     {channelService, configurationService, testService, *store,
+                                      messageFiles,
+                                      std::bind_front(&PreviewRunner::open, &previews)}};
+    const EngineServices services{channelService,
+                                  deploymentService,
+                                  messageService,
+                                  configurationService,
+                                  historyService,
+                                  folderService,
+                                  monitorService,
+                                  storageService,
+                                  previewService,
+                                  testService,
+                                  testPeerService,
+                                  brokerService,
+                                  publisherService,
+                                  as4Service,
+                                  serverService,
+                                  options.dataDir,
+                                  recoveryKeyOf(store->key())};
     ChangeNotifier notifier{services,
                             [this] {
                                 return configurationService.version() + pruner.version()

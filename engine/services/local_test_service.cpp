@@ -20,7 +20,27 @@ namespace millrace {
 
 namespace {
 
-// Returns the latest IDs in ascending order.
+// A later import can bring older messages, and a script may depend on those before it.
+Result<void> putImportsInOriginalOrder(MessageReader &reader, const ChannelId &id,
+                                       std::vector<MessageId> &ascendingIds)
+{
+    ASSIGN_OR_RETURN(const std::vector<ImportedMessage> imported, reader.importedMessages(id));
+    std::vector<MessageId> ordered;
+    std::vector<size_t> places;
+    for (const ImportedMessage &message : imported) {
+        if (const auto found = std::ranges::lower_bound(ascendingIds, message.id);
+            found != ascendingIds.end() && *found == message.id) {
+            ordered.push_back(message.id);
+            places.push_back(size_t(found - ascendingIds.begin()));
+        }
+    }
+    std::ranges::sort(places);
+    for (size_t at = 0; at < places.size(); ++at)
+        ascendingIds[places[at]] = ordered[at];
+    return {};
+}
+
+// Returns the latest IDs in the order in which their messages were processed.
 Result<std::vector<MessageId>> latestIds(MessageReader &reader, const ChannelId &id, int count)
 {
     constexpr int idsAtOnce = 10'000;
@@ -38,6 +58,8 @@ Result<std::vector<MessageId>> latestIds(MessageReader &reader, const ChannelId 
         query.before = page->back();
     }
     std::ranges::reverse(ids);
+    if (!ids.empty())
+        RETURN_IF_ERROR(putImportsInOriginalOrder(reader, id, ids));
     return ids;
 }
 

@@ -174,7 +174,10 @@ Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
 {
     ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::InsertMessage));
     sql->bind(1, operation.messageId);
-    sql->bindText(2, m_serverId);
+    const QByteArray server = operation.importServerId.isEmpty()
+        ? m_serverId
+        : operation.importServerId.toUtf8();
+    sql->bindText(2, server);
     sql->bind(3, operation.receivedDate);
     sql->bind(4, qint64(operation.processed));
     bindOptional(*sql, 5, operation.originalId);
@@ -276,8 +279,9 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
         const int reset,
         m_connection.change(
             u"UPDATE d_m%1 SET processed = FALSE, import_id = NULL, import_channel_id = "
-            "NULL WHERE id = %2 AND processed = TRUE"_s.arg(m_local)
+            "NULL, server_id = '%3' WHERE id = %2 AND processed = TRUE"_s.arg(m_local)
                 .arg(operation.messageId)
+                .arg(QString::fromUtf8(m_serverId).replace(u'\'', u"''"_s))
                 .toUtf8()));
     if (reset == 0)
         return Error{ErrorCode::NotFound,

@@ -146,10 +146,15 @@ QString isFailedConnector()
     return u"status = 'E' AND coalesce(send_result, 0) <> %1"_s.arg(int(SendResult::Routed));
 }
 
+QString isOwnMessage(LocalChannelId local)
+{
+    return u"message_id NOT IN (SELECT id FROM d_m%1 WHERE import_id IS NOT NULL)"_s.arg(local);
+}
+
 QString failedConnectorMessages(LocalChannelId local)
 {
-    return u"SELECT message_id FROM d_mm%1 WHERE %2 AND resolved_by IS NULL"_s.arg(
-        QString::number(local), isFailedConnector());
+    return u"SELECT message_id FROM d_mm%1 WHERE %2 AND resolved_by IS NULL AND %3"_s.arg(
+        QString::number(local), isFailedConnector(), isOwnMessage(local));
 }
 
 QString pathEntryMessages(LocalChannelId local, const QString &condition)

@@ -26,7 +26,10 @@ Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const Message
 /// Returns the condition that a connector message has failed, whether or not that is resolved. It
 /// is part of that of an index.
 QString isFailedConnector();
-/// Returns a query for the IDs of the messages that have a connector with isOpenFailure().
+/// Returns the condition that the message of a connector message was not imported. An imported
+/// message has failed or succeeded elsewhere, so it says nothing about this engine.
+QString isOwnMessage(LocalChannelId local);
+/// Returns a query for the IDs of the own messages that have a connector with isOpenFailure().
 QString failedConnectorMessages(LocalChannelId local);
 /// Returns a query for the IDs of the messages that have a path entry, aliased t, with `condition`.
 QString pathEntryMessages(LocalChannelId local, const QString &condition);

@@ -356,7 +356,8 @@ Result<std::vector<MessageSummary>> outlines(const ChannelRows &channel, const Q
                 row.origin = MessageOrigin{messages.value(3).toString(),
                                            messages.value(4).toLongLong(),
                                            messages.value(5).toInt()};
-            if (messages.isNull(7)) // The original of an imported message is in another store.
+            row.importId = optionalNumber(messages.value(7));
+            if (!row.importId) // The original of an imported message is in another store.
                 row.originalId = optionalNumber(messages.value(6));
         }
     }

@@ -77,8 +77,10 @@ QStringList seedQueries(LocalChannelId local, MessageOutcome outcome)
 {
     const QString indexed =
         u"SELECT message_id FROM d_mm%1 WHERE status IN ('E', 'F', 'P', 'Q') AND "_s.arg(local);
-    if (outcome == MessageOutcome::Failed)
-        return {failedConnectorMessages(local)};
+    if (outcome == MessageOutcome::Failed) { // Imported messages are found too.
+        return {u"SELECT message_id FROM d_mm%1 WHERE %2 AND resolved_by IS NULL"_s.arg(
+            QString::number(local), isFailedConnector())};
+    }
     if (outcome == MessageOutcome::Resolved)
         return {indexed + u"status = 'E'"_s};
     return {indexed + u"status IN ('P', 'Q')"_s,

@@ -88,6 +88,16 @@ struct UserResolution
     std::optional<QString> note; ///< Unset to take it back.
 };
 
+/// Where a stored message was imported from.
+struct ImportedMessage
+{
+    MessageId id = 0;
+    MessageId importId = 0;
+    Timestamp receivedDate = 0;
+    ChannelId channelId = {}; ///< Empty if it is the channel that has it now.
+    QString serverId = {}; ///< Empty if it is unknown.
+};
+
 /// An inclusive range of message IDs.
 struct IdRange
 {
@@ -138,6 +148,11 @@ public:
     /// Returns up to `limit` IDs in ascending order, starting at `since`.
     virtual Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since,
                                                int limit) = 0;
+    /// Returns the imported messages in the order in which they were first received.
+    virtual Result<std::vector<ImportedMessage>> importedMessages(const ChannelId &)
+    {
+        return std::vector<ImportedMessage>();
+    }
     /// Counts the stored messages. Takes time proportional to their number.
     virtual Result<qint64> count(const ChannelId &channelId) = 0;
     /// Returns the highest stored message ID, or 0 if there is none.

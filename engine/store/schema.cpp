@@ -96,6 +96,11 @@ CREATE INDEX IF NOT EXISTS d_mm@_failed ON d_mm@ (message_id)
 )sql";
 static_assert(int(SendResult::Routed) == 4);
 
+// Added in version 11.
+constexpr const char *importIndex = R"sql(
+CREATE INDEX IF NOT EXISTS d_m@_imported ON d_m@ (import_id) WHERE import_id IS NOT NULL;
+)sql";
+
 constexpr const char *workspaceTables = R"sql(
 CREATE TABLE schema_version (version INT NOT NULL, key_id TEXT);
 CREATE TABLE d_channels (local_channel_id KEY PRIMARY KEY, channel_id VARCHAR(36) NOT NULL UNIQUE);
@@ -465,6 +470,15 @@ Result<void> alterToVersion10(SqlConnection &connection)
     return convertEarlierPaths(connection);
 }
 
+Result<void> alterToVersion11(SqlConnection &connection)
+{
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
+    QByteArray sql;
+    for (const auto &[id, local] : channels)
+        sql += QByteArray(importIndex).replace('@', QByteArray::number(local));
+    return connection.execute(sql + "UPDATE schema_version SET version = 11;");
+}
+
 Result<void> createFailedTransferTable(SqlConnection &connection)
 {
     return connection.execute(withTypes(version7Tables, connection.dialect()));
@@ -543,7 +557,7 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
             return inserted.error();
     }
     QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes
-        + repairIndex + failureIndex;
+        + repairIndex + failureIndex + importIndex;
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing.has_value() && !disableCompression.isEmpty()) {
         for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})

@@ -30,6 +30,27 @@ Result<std::vector<SearchGap>> SqlMessageReader::searchGaps(const MessageQuery &
     return SearchQueries::gaps(channel, query);
 }
 
+Result<std::vector<ImportedMessage>> SqlMessageReader::importedMessages(const ChannelId &channelId)
+{
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId, Recent::Optional));
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT id, import_id, received_date, import_channel_id, server_id FROM d_m%1"
+            " WHERE import_id IS NOT NULL"_s.arg(channel.local)));
+    std::vector<ImportedMessage> messages;
+    while (rows.next()) {
+        const QString server = rows.value(4).toString();
+        messages.push_back({rows.value(0).toLongLong(), rows.value(1).toLongLong(),
+                            rows.value(2).toLongLong(), rows.value(3).toString(),
+                            server == channel.serverId ? QString() : server});
+    }
+    std::ranges::sort(messages, {}, [](const ImportedMessage &message) {
+        return std::tuple(message.receivedDate, message.importId, message.id);
+    });
+    return messages;
+}
+
 Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &channelId,
                                                              std::optional<Timestamp> from,
                                                              std::optional<Timestamp> before)

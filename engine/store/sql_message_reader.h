@@ -42,6 +42,7 @@ public:
     Result<MessagePage> find(const MessageQuery &query) override;
     Result<std::vector<MessageId>> findIds(const MessageQuery &query) override;
     Result<std::vector<SearchGap>> searchGaps(const MessageQuery &query) override;
+    Result<std::vector<ImportedMessage>> importedMessages(const ChannelId &channelId) override;
     Result<std::optional<IdRange>> idsReceived(const ChannelId &channelId,
                                                std::optional<Timestamp> from,
                                                std::optional<Timestamp> before) override;

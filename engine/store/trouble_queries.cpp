@@ -33,7 +33,9 @@ Result<std::array<qint64, count>> firstRowNumbers(SqlConnection &connection, con
 Result<void> readRecovery(SqlConnection &connection, LocalChannelId local, MessageId highest,
                           ConnectorFailures &failures)
 {
-    const QString rows = u"FROM d_mm%1 WHERE id = %2"_s.arg(local).arg(failures.metaDataId);
+    const QString rows = u"FROM d_mm%1 WHERE id = %2 AND %3"_s.arg(local)
+                             .arg(failures.metaDataId)
+                             .arg(isOwnMessage(local));
     // A Channel Writer has done its work even if its target then fails.
     const QString successes = rows
         + (failures.metaDataId == sourceMetaDataId
@@ -76,10 +78,10 @@ Result<void> addFailureGroups(SqlConnection &connection, const ChannelId &id, Lo
 {
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
-        connection.query(
-            u"SELECT id, count(*), min(received_date), max(received_date),"
-            " max(message_id) FROM d_mm%1 WHERE %2 AND resolved_by IS NULL"
-            " GROUP BY id ORDER BY id"_s.arg(QString::number(local), isFailedConnector())));
+        connection.query(u"SELECT id, count(*), min(received_date), max(received_date),"
+                         " max(message_id) FROM d_mm%1 WHERE %2 AND resolved_by IS NULL"
+                         " AND %3 GROUP BY id ORDER BY id"_s.arg(
+                             QString::number(local), isFailedConnector(), isOwnMessage(local))));
     while (rows.next()) {
         ConnectorFailures failures{id,
                                    rows.value(0).toInt(),
@@ -176,9 +178,9 @@ Result<StoredTrouble> readStoredTrouble(SqlConnection &connection,
     for (const auto &[id, local] : channels) {
         ASSIGN_OR_RETURN(
             const auto newest,
-            firstRowNumbers<2>(
-                connection,
-                u"SELECT id, received_date FROM d_m%1 ORDER BY id DESC LIMIT 1"_s.arg(local)));
+            firstRowNumbers<2>(connection,
+                               u"SELECT id, received_date FROM d_m%1 WHERE import_id IS NULL"
+                               " ORDER BY id DESC LIMIT 1"_s.arg(local)));
         if (newest[0] == 0)
             continue;
         trouble.lastMessages[id] = newest[1];

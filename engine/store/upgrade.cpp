@@ -184,6 +184,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = Schema::alterToVersion9(connection);
     if (state && version >= 1 && version <= 9)
         state = Schema::alterToVersion10(connection);
+    if (state && version >= 1 && version <= 10)
+        state = Schema::alterToVersion11(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

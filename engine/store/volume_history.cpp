@@ -75,7 +75,8 @@ Result<VolumeBuckets> countVolume(SqlConnection &connection, LocalChannelId loca
     const QString bucket = u"m.received_date / %1"_s.arg(volumeBucketMillis);
     const auto rows = [&](MessageId after, MessageId upTo) {
         return u"FROM d_mm%1 c CROSS JOIN d_m%1 m WHERE m.id = c.message_id AND c.message_id > %2"
-               " AND c.message_id <= %3 AND m.received_date + 0 >= %4"_s.arg(local)
+               " AND c.message_id <= %3 AND m.received_date + 0 >= %4 AND m.import_id IS NULL"_s
+                   .arg(local)
                    .arg(after)
                    .arg(upTo)
                    .arg(earliest);
@@ -236,8 +237,8 @@ Result<std::vector<VolumeSeries>> VolumeHistory::read(
         ASSIGN_OR_RETURN(VolumeParts parts, storedVolume(m_connection, id, request));
         ASSIGN_OR_RETURN(
             QSqlQuery newest,
-            m_connection.query(
-                u"SELECT id, received_date FROM d_m%1 ORDER BY id DESC LIMIT 1"_s.arg(local)));
+            m_connection.query(u"SELECT id, received_date FROM d_m%1 WHERE import_id IS NULL"
+                               " ORDER BY id DESC LIMIT 1"_s.arg(local)));
         const bool hasMessages = newest.next();
         if (const MessageId highest = hasMessages ? newest.value(0).toLongLong() : 0;
             highest > positions[id].errors) {

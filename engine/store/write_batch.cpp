@@ -169,12 +169,19 @@ void WriteBatch::resolveFailures(ResolveFailures operation)
 }
 
 void WriteBatch::importMessage(const Message &message, const std::vector<Attachment> &attachments,
-                               MessageId importId, const ChannelId &importChannelId)
+                               MessageId importId, const ChannelId &importChannelId,
+                               const QString &importServerId)
 {
     if (!m_settings.enabled)
         return;
-    m_operations.push_back(InsertMessage{message.messageId, message.receivedDate, true,
-                                         message.originalId, importId, importChannelId});
+    m_operations.push_back(InsertMessage{message.messageId,
+                                         message.receivedDate,
+                                         true,
+                                         message.originalId,
+                                         importId,
+                                         importChannelId,
+                                         {},
+                                         importServerId});
     for (const ConnectorMessage &row : message.connectorMessages) {
         const bool isFinal = isCompleted(row.status) || row.status == MessageStatus::Error;
         m_operations.push_back(

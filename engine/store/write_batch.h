@@ -78,10 +78,11 @@ public:
     };
     void resolveFailures(ResolveFailures operation);
     /// Inserts an exported message as processed, without counting it. Unfinished connector messages
-    /// become ERROR. The storage mode applies to content only. `importId` and `importChannelId`
-    /// record its origin.
+    /// become ERROR. The storage mode applies to content only. `importId`, `importChannelId` and
+    /// `importServerId` record its origin. The last two are empty for this channel and server.
     void importMessage(const Message &message, const std::vector<Attachment> &attachments,
-                       MessageId importId, const ChannelId &importChannelId);
+                       MessageId importId, const ChannelId &importChannelId,
+                       const QString &importServerId = {});
     /// Inserts a connector message with its current status and counts it as received.
     void insertConnectorMessage(const ConnectorMessage &message);
     /// Inserts or replaces one content row. A destination's Raw content is never stored.
@@ -168,6 +169,7 @@ public:
         std::optional<MessageId> importId;
         ChannelId importChannelId;
         std::optional<MessageOrigin> origin = {};
+        QString importServerId = {}; ///< The journal omits this, because imports bypass it.
     };
     struct ReplacedRow
     {

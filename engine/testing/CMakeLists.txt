@@ -7,6 +7,7 @@ millrace_add_module(millrace_testing COLD
         millrace_store
     PRIVATE_DEPENDS
         millrace_channel
+        millrace_channel_xml
         millrace_preview
         millrace_xml
     SOURCES
@@ -16,6 +17,7 @@ millrace_add_module(millrace_testing COLD
         history_tally.cpp
         hl7_xml_values.cpp
         ignore_rules.cpp
+        imported_results.cpp
         message_results.cpp
         output_comparison.cpp
         stored_input.cpp

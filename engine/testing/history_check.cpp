@@ -2,6 +2,7 @@
 #include "engine/testing/history_check.h"
 
 #include "engine/base/side_thread.h"
+#include "engine/model/imported_message.h"
 #include "engine/preview/channel_preview.h"
 #include "engine/testing/history_tally.h"
 #include "engine/testing/stored_input.h"
@@ -31,12 +32,24 @@ struct Rerun
     PreviewOutput output = {};
     TestObstacle obstacle = {};
     TimeSpan span = {};
+    bool hasTimedOut = false;
 };
+
+// Returns whether nothing is missing from the results, apart from those of queued messages.
+bool isFinished(Message &stored)
+{
+    if (!stored.importId)
+        return stored.processed;
+    std::ranges::for_each(stored.connectorMessages, restoreUnfinished);
+    return std::ranges::none_of(stored.connectorMessages, [](const ConnectorMessage &row) {
+        return row.status == MessageStatus::Received || row.status == MessageStatus::Pending;
+    });
+}
 
 // Makes each destination reply as it did, so that only the edit causes differences.
 ChannelPreview::Replay replayOf(const Message &stored)
 {
-    ChannelPreview::Replay replay{stored.messageId, {}, unusedNewContent};
+    ChannelPreview::Replay replay{stored.importId.value_or(stored.messageId), {}, unusedNewContent};
     for (const ConnectorMessage &connector : stored.connectorMessages) {
         if (connector.isSource())
             continue;
@@ -133,7 +146,7 @@ private:
             const MessageId id = *next++;
             Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_setup.channel)
                                               : stored.error();
-            if (input && stored->processed) {
+            if (input && isFinished(*stored)) {
                 bytes += input->content.size();
                 reruns.push_back({std::move(*stored), std::move(*input)});
                 continue;
@@ -142,7 +155,7 @@ private:
                                                                 : reasonFor(input.error());
             if (!reason)
                 return input.error();
-            m_observer.addUnchecked(id, *reason);
+            m_observer.addUnchecked(id, *reason, {});
             ++m_done;
         }
         return reruns;
@@ -172,15 +185,21 @@ private:
     }
 
     // Runs on m_thread.
-    void process(std::vector<Rerun> &reruns) const
+    void process(std::vector<Rerun> &reruns)
     {
+        constexpr int maxTimeoutsInARow = 3;
         for (Rerun &rerun : reruns) {
             if (m_stop.stop_requested())
                 return;
+            rerun.hasTimedOut = m_timeoutsInARow >= maxTimeoutsInARow;
+            if (rerun.hasTimedOut)
+                continue;
             rerun.span.from = QDateTime::currentMSecsSinceEpoch();
             rerun.output = m_preview->process(std::move(rerun.input), replayOf(rerun.stored));
             rerun.span.to = QDateTime::currentMSecsSinceEpoch();
             rerun.obstacle = takeObstacle(*m_preview);
+            rerun.hasTimedOut = rerun.span.to - rerun.span.from >= m_setup.timeout.count();
+            m_timeoutsInARow = rerun.hasTimedOut ? m_timeoutsInARow + 1 : 0;
         }
     }
 
@@ -194,8 +213,10 @@ private:
             const MessageId id = rerun.stored.messageId;
             m_blocked |= rerun.obstacle.blocked;
             m_unrecorded |= rerun.obstacle.unrecorded;
-            if (rerun.obstacle.blocked)
-                m_observer.addUnchecked(id, UncheckedReason::Blocked);
+            if (rerun.obstacle.blocked || !rerun.obstacle.text.isEmpty())
+                m_observer.addUnchecked(id, UncheckedReason::Blocked, rerun.obstacle.text);
+            else if (rerun.hasTimedOut)
+                m_observer.addUnchecked(id, UncheckedReason::TimedOut, {});
             else if (rerun.output.messages.empty())
                 m_observer.addRefused(id, rerun.output.error);
             else
@@ -215,6 +236,7 @@ private:
     SideEffects m_blocked;
     SideEffects m_unrecorded;
     qint64 m_done = 0;
+    int m_timeoutsInARow = 0; // Used on m_thread.
     std::unique_ptr<ChannelPreview> m_preview;
     std::deque<Batch> m_running;
     SideThread m_thread{u"History Check Preview Thread"_s};
@@ -226,9 +248,10 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                const std::vector<MessageId> &ids,
                                                MessageReader &reader, const OpenPreview &open,
                                                const std::stop_token &stop,
-                                               const std::function<void(qint64)> &progress)
+                                               const std::function<void(qint64)> &progress,
+                                               ChannelVersion version)
 {
-    HistoryTally tally(request.setup.channel, request.ignored);
+    HistoryTally tally(request.setup.channel, request.ignored, version);
     HistoryCheck check(request.setup, reader, tally, stop, progress);
     ASSIGN_OR_RETURN(const TestObstacle obstacle, check.run(ids, open));
     HistoryCheckReport report = tally.report();

@@ -2,23 +2,24 @@
 #pragma once
 
 #include "engine/store/message_store.h"
+#include "engine/testing/imported_results.h"
 #include "engine/testing/test_runner.h"
 
 namespace millrace {
 
 class ReplayObserver;
 
-/// Runs the stored messages `ids`, which must be in ascending order, through a preview and compares
+/// Runs the stored messages `ids`, in this order, through a preview and compares
 /// the results with the stored ones. See TestService::checkHistory().
 ///
 /// Blocks. This thread reads and compares while another one runs the channel. `progress` is called
 /// on this thread, at least every 50 ms of waiting, with the number of messages done. Fails with
 /// Stopped, or with the reader's error.
-Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &request,
-                                               const std::vector<MessageId> &ids,
-                                               MessageReader &reader, const OpenPreview &open,
-                                               const std::stop_token &stop,
-                                               const std::function<void(qint64)> &progress);
+Result<HistoryCheckReport> checkAgainstHistory(
+    const HistoryCheckRequest &request, const std::vector<MessageId> &ids, MessageReader &reader,
+    const OpenPreview &open, const std::stop_token &stop,
+    const std::function<void(qint64)> &progress,
+    ChannelVersion version = ChannelVersion::MayBeEdited);
 
 /// Like checkAgainstHistory(), but passes each message to `observer`. Returns the obstacle of the
 /// deployment; if that has a text, no message was run.

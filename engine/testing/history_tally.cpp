@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/testing/history_tally.h"
 
+#include "engine/model/imported_message.h"
+
 #include "engine/testing/message_results.h"
 
 namespace millrace {
@@ -71,13 +73,16 @@ QString groupName(const TestDifference &difference)
         .replace(index, u"[*]"_s);
 }
 
-HistoryTally::HistoryTally(const ChannelConfig &channel, const QStringList &ignored)
-    : m_channel(channel), m_rules(ignored)
+HistoryTally::HistoryTally(const ChannelConfig &channel, const QStringList &ignored,
+                           ChannelVersion version)
+    : m_channel(channel), m_rules(ignored), m_version(version)
 {}
 
 // A message does not say in which mode it was stored.
 bool HistoryTally::hasResults(const ConnectorMessage &source) const
 {
+    if (source.sourceMap.contains(deidentifiedKey))
+        return false;
     if (source.status == MessageStatus::Transformed)
         return source.encoded.has_value();
     return !source.channelMap.isEmpty()
@@ -99,6 +104,10 @@ void HistoryTally::compare(Message stored, Message rerun, const TimeSpan &span)
             removeResults(*was);
             removeResults(is);
         }
+        if (stored.importId) {
+            noteRepeatedFailure(*was, is);
+            alignWithImported(*was, is);
+        }
         alignWithStored(*was, is);
     }
 
@@ -108,12 +117,39 @@ void HistoryTally::compare(Message stored, Message rerun, const TimeSpan &span)
                                                              m_channel, m_rules);
     removeConsequences(differences);
     const TimeSpan storedSpan = processingSpan(stored);
+    const auto differsByTime = stored.importId ? differsByRunInAnyZone : differsByRun;
+    const QMap<QString, Explanation> explanations = stored.importId
+        ? explainDifferences(differences, m_channel, m_version)
+        : QMap<QString, Explanation>();
+    bool isDeliberate = false;
     for (TestDifference &difference : differences) {
         if (!difference.isIgnored && difference.expected && difference.actual)
-            difference.isIgnored = differsByRun(*difference.expected, storedSpan,
-                                                *difference.actual, span);
+            difference.isIgnored = differsByTime(*difference.expected, storedSpan,
+                                                 *difference.actual, span);
+        if (const auto explanation = explanations.find(difference.path());
+            explanation != explanations.end() && !difference.isIgnored) {
+            difference.isIgnored = true;
+            isDeliberate = isDeliberate || explanation->kind == Explanation::Kind::Deliberate;
+        }
     }
-    count(stored.messageId, differences);
+    m_report.deliberate += isDeliberate
+        && std::ranges::all_of(differences, &TestDifference::isIgnored);
+    count(stored.messageId, differences, explanations);
+}
+
+void HistoryTally::noteRepeatedFailure(const ConnectorMessage &imported,
+                                       const ConnectorMessage &rerun)
+{
+    const SourceLocation location = rerun.errorLocations.value(ErrorKind::Processing);
+    if (imported.processingError.isEmpty() || location.line == 0)
+        return;
+    std::vector<RepeatedFailure> &all = m_report.failures;
+    auto same = std::ranges::find_if(all, [&](const RepeatedFailure &failure) {
+        return failure.connector == rerun.metaDataId && failure.location == location;
+    });
+    if (same == all.end())
+        same = all.insert(same, {rerun.metaDataId, location, 0, imported.messageId});
+    ++same->count;
 }
 
 void HistoryTally::addRefused(MessageId messageId, const QString &error)
@@ -121,7 +157,8 @@ void HistoryTally::addRefused(MessageId messageId, const QString &error)
     count(messageId, {{u"refused"_s, {}, {}, error}});
 }
 
-void HistoryTally::count(MessageId messageId, const std::vector<TestDifference> &differences)
+void HistoryTally::count(MessageId messageId, const std::vector<TestDifference> &differences,
+                         const QMap<QString, Explanation> &explanations)
 {
     constexpr size_t maxGroups = 1000; // The names of JSON members can be data.
     ++m_report.checked;
@@ -135,6 +172,8 @@ void HistoryTally::count(MessageId messageId, const std::vector<TestDifference> 
         Group &group = m_groups[key];
         HistoryDifference &found = group.difference;
         found.isIgnored = difference.isIgnored;
+        if (explanations.contains(difference.path()))
+            found.explanation = explanations[difference.path()].text;
         if (name.size() > found.field.size())
             found.field = name;
         if (!found.parts.contains(difference.part) && size_t(found.parts.size()) < maxGroups)
@@ -147,12 +186,13 @@ void HistoryTally::count(MessageId messageId, const std::vector<TestDifference> 
     }
 }
 
-void HistoryTally::addUnchecked(MessageId messageId, UncheckedMessages::Reason reason)
+void HistoryTally::addUnchecked(MessageId messageId, UncheckedMessages::Reason reason,
+                                const QString &detail)
 {
     std::vector<UncheckedMessages> &all = m_report.unchecked;
     auto same = std::ranges::find(all, reason, &UncheckedMessages::reason);
     if (same == all.end())
-        same = all.insert(same, {reason});
+        same = all.insert(same, {reason, 0, {}, detail});
     ++same->count;
     if (same->examples.size() < HistoryDifference::maxExamples)
         same->examples.push_back(messageId);

@@ -4,6 +4,7 @@
 #include "engine/model/channel_test.h"
 #include "engine/testing/changing_values.h"
 #include "engine/testing/ignore_rules.h"
+#include "engine/testing/imported_results.h"
 
 namespace millrace {
 
@@ -17,8 +18,9 @@ public:
     virtual void compare(Message stored, Message rerun, const TimeSpan &span) = 0;
     /// Takes a message that the channel now refuses with `error`.
     virtual void addRefused(MessageId messageId, const QString &error) = 0;
-    /// Takes a message that could not be run.
-    virtual void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason) = 0;
+    /// Takes a message that could not be run. See UncheckedMessages for `detail`.
+    virtual void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason,
+                              const QString &detail) = 0;
 };
 
 /// Returns the time during which a stored message was processed.
@@ -33,11 +35,12 @@ class HistoryTally final : public ReplayObserver
 {
 public:
     /// `channel` must outlive this object.
-    HistoryTally(const ChannelConfig &channel, const QStringList &ignored);
+    HistoryTally(const ChannelConfig &channel, const QStringList &ignored, ChannelVersion version);
 
     void compare(Message stored, Message rerun, const TimeSpan &span) override;
     void addRefused(MessageId messageId, const QString &error) override;
-    void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason) override;
+    void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason,
+                      const QString &detail) override;
     /// Returns the report on all messages so far.
     HistoryCheckReport report() const;
 
@@ -49,10 +52,14 @@ private:
     };
 
     bool hasResults(const ConnectorMessage &source) const;
-    void count(MessageId messageId, const std::vector<TestDifference> &differences);
+    void noteRepeatedFailure(const ConnectorMessage &imported, const ConnectorMessage &rerun);
+    /// `explanations` has some of the ignored differences, by their path.
+    void count(MessageId messageId, const std::vector<TestDifference> &differences,
+               const QMap<QString, Explanation> &explanations = {});
 
     const ChannelConfig &m_channel;
     const IgnoreRules m_rules;
+    const ChannelVersion m_version;
     HistoryCheckReport m_report;
     std::map<std::pair<QString, bool>, Group> m_groups; ///< By field and whether it is ignored.
 };

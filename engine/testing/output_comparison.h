@@ -35,7 +35,7 @@ public:
 
     void compare(Message stored, Message rerun, const TimeSpan &span) override;
     void addRefused(MessageId messageId, const QString &) override { m_unknown.insert(messageId); }
-    void addUnchecked(MessageId messageId, UncheckedMessages::Reason) override
+    void addUnchecked(MessageId messageId, UncheckedMessages::Reason, const QString &) override
     {
         m_unknown.insert(messageId);
     }

@@ -48,7 +48,7 @@ def an_imported_response_without_a_status_has_that_of_its_connector(box):
     )
     texts = failed.replace("&lt;status>SENT&lt;/status>", ""), failed.replace(
         "&lt;response>", "plain text"
-    )
+    ).replace("<messageId>41", "<messageId>42")
     run(box, "import-messages", "--channel", "a", *box.files(texts))
     run(box, "export-messages", "--channel", "a", "--all", box.folder / "out")
     lines = (box.folder / "out").read_text().splitlines()
@@ -160,6 +160,7 @@ def a_streamed_attachment_is_imported_whole_or_not_at_all(box):
         run(box, "export-messages", "--channel", "a", "--id", 1, *options, out)
         run(box, "import-messages", "--channel", "a", out)
         assert last_attachment(box) == content
+        run(box, "delete-messages", "--channel", "a", "--since", 2)  # Or it would be skipped.
     lines = out.read_text().splitlines(keepends=True)
     for missing in range(len(lines)):
         run(

@@ -296,6 +296,7 @@ NOT_FUZZED = re.compile(
     r"storage\.(backUp|restore|exportKey)|folder\.|testPeer\.|export(Messages|Events|SourceMessage)|importMessages"
     r"|createFolder|createFile|sendTestEmail|checkDestinations|runConnectorAction|goOnline|broker\.setSettings|saveConnection"
     r"|saveChannel$|setPrunerSettings|removeChannel|saveResources|as4\.save$|publisher\.publish"
+    r"|servers\.(readCertificate|addServer)"
 )
 ODD = [
     None,

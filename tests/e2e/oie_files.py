@@ -308,12 +308,13 @@ def parts_go_into_a_channel(w):
 def messages_are_imported(w):
     message = (TESTS / "engine/channel_xml" / "data" / "message.xml").read_text()
     encrypted = message.replace("<encrypted>false", "<encrypted>true")
+    later = message.replace("<time>1", "<time>2")  # Another message with the same ID.
     with w.running_xml(channel("lab")) as engine:
         said = w.run(
             "import-messages",
             "--channel",
             "lab",
-            w.file("\ufeff" + message + message[:300] + "\n" + encrypted + message),
+            w.file("\ufeff" + message + message[:300] + "\n" + encrypted + later),
             code=1,
         ).stdout
         assert f"line {len(message.splitlines()) + 1}:" in said and "encrypted" in said, said

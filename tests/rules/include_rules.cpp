@@ -104,6 +104,7 @@ const std::vector<Module> modules = {
     {"engine/runtime/", {"engine/"}, {"QtCore"}},
     {"engine/messages/", {"engine/"}, {"QtCore"}},
     {"engine/workspace_files/", {"engine/"}, {"QtCore"}},
+    {"engine/oie/", {"engine/"}, {"QtCore"}},
     {"engine/services/", {"engine/"}, {"QtCore"}},
     uiModule("theme", ""),
     uiModule("widgets", "theme"),
@@ -139,6 +140,7 @@ const std::vector<Module> modules = {
     uiModule("as4",
              "theme widgets core review commands settings messages/viewer "
              "messages/browser admin"),
+    uiModule("servers", "theme widgets core review settings admin"),
     uiModule("history", "theme widgets core document review settings"),
     uiModule("search", "theme widgets core document code problems"),
     uiModule("start", "theme widgets core commands"),

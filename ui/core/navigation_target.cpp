@@ -33,6 +33,7 @@ constexpr std::array pageNames{"",
                                "scriptReference",
                                "broker",
                                "as4",
+                               "servers",
                                "connections",
                                "queues",
                                "globalMaps",
@@ -215,6 +216,7 @@ Place readPlace(PageId page, const QStringList &segments)
         return {};
     case PageId::Dashboard:
     case PageId::Search:
+    case PageId::Servers:
     case PageId::Alerts:
     case PageId::Settings:
     case PageId::Keys: return ItemPlace{first};

@@ -37,6 +37,7 @@ enum class PageId {
     ScriptReference,
     Broker, ///< TabPlace.
     As4, ///< TabPlace, possibly with a transfer.
+    Servers, ///< ItemPlace with a server's name.
     Connections,
     Queues,
     GlobalMaps,

@@ -166,6 +166,7 @@ void PreviewSession::schedule(int delay)
 
 void PreviewSession::setSample(PreviewSample sample)
 {
+    const bool debugsFailure = m_failureRound == m_sampleRound;
     ++m_sampleRound;
     m_hasDefaultSample = false;
     m_isLoadingSample = false;
@@ -175,6 +176,8 @@ void PreviewSession::setSample(PreviewSample sample)
     m_blocked.clear();
     invalidate(0);
     Q_EMIT resultChanged();
+    if (debugsFailure)
+        startDebugger({{{}, {}, Breakpoint::Kind::Exception}});
 }
 
 void PreviewSession::loadSample(MessageId id)
@@ -375,12 +378,26 @@ void PreviewSession::debug(DebugStep step, const std::optional<ScriptPosition> &
         m_debugger.resume(step, current());
         return;
     }
-    const std::optional<PreviewRequest> request = prepare();
-    if (!request)
-        return;
+    if (const std::shared_ptr<ChannelDocument> document = m_previews.document(m_channelId))
+        document->flush(); // Edits move the breakpoints.
     std::vector<Breakpoint> breakpoints = current();
     if (entry && (breakpoints.empty() || step != DebugStep::Continue))
         breakpoints.push_back({*entry});
+    startDebugger(breakpoints);
+}
+
+void PreviewSession::debugFailure(MessageId message)
+{
+    trust();
+    loadSample(message);
+    m_failureRound = m_sampleRound;
+}
+
+void PreviewSession::startDebugger(const std::vector<Breakpoint> &breakpoints)
+{
+    const std::optional<PreviewRequest> request = prepare();
+    if (!request)
+        return;
     m_debugged = *request;
     m_state = State::Debugging;
     m_debugger.start(*request, breakpoints);

@@ -88,6 +88,8 @@ public:
     /// Starts or resumes the debugger. A new session pauses at the breakpoints, and also at `entry`
     /// if there are none or `step` is not Continue.
     void debug(DebugStep step, const std::optional<ScriptPosition> &entry);
+    /// Trusts the channel, loads a stored message, and runs it up to the exception that fails it.
+    void debugFailure(MessageId message);
     Debugger &debugger() { return m_debugger; }
 
     State state() const { return m_state; }
@@ -130,6 +132,7 @@ private:
     void analyze(const PreviewRequest &request, const PreviewResult &result);
     void finish(Obstacle obstacle);
     void connectDebugger();
+    void startDebugger(const std::vector<Breakpoint> &breakpoints);
 
     Previews &m_previews;
     const ChannelId m_channelId;
@@ -138,6 +141,7 @@ private:
     PreviewSample m_sample;
     bool m_hasDefaultSample = true;
     bool m_isLoadingSample = false;
+    int m_failureRound = -1; ///< The m_sampleRound that debugFailure() is waiting for.
     int m_sampleRound = 0; ///< Identifies a stored message that is no longer wanted.
     std::vector<PreviewScriptError> m_storedErrors;
     std::map<MetaDataId, ReplyChoice> m_replies;

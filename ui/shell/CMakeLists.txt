@@ -27,6 +27,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_test_peer
         millrace_ui_broker
         millrace_ui_as4
+        millrace_ui_servers
         millrace_ui_history
         millrace_ui_search
         millrace_ui_start

@@ -38,6 +38,7 @@
 #include "ui/scripts/global_scripts_page.h"
 #include "ui/scripts/reference_page.h"
 #include "ui/search/search_page.h"
+#include "ui/servers/servers_page.h"
 #include "ui/settings/certificates_page.h"
 #include "ui/settings/configuration_page.h"
 #include "ui/settings/resources_page.h"
@@ -333,6 +334,18 @@ Page *makeAs4(const NavigationTarget &, const PageContext &context, QWidget *par
                        parent);
 }
 
+Page *makeServers(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    auto *page = new ServersPage(context.services.servers, context.services.configuration,
+                                 context.channels, context.hasUnsavedEdits, parent);
+    QObject::connect(page, &ServersPage::debuggingRequested, page,
+                     [&previews = context.previews](const QString &channel, MessageId message) {
+                         previews.setCurrentChannel(channel);
+                         previews.session(channel).debugFailure(message);
+                     });
+    return page;
+}
+
 Page *makeHistory(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
     if (!location.subject.isEmpty() && !context.channels.find(location.subject))
@@ -417,6 +430,7 @@ const std::vector<PageType> &pageTypes()
         {PageId::Events, makeEvents, [] { return EventsPage::tr("Events"); }},
         {PageId::Broker, makeBroker, [] { return BrokerPage::tr("Broker"); }},
         {PageId::As4, makeAs4, [] { return As4Page::tr("AS4"); }},
+        {PageId::Servers, makeServers, [] { return ServersPage::tr("Servers"); }},
         {PageId::TestPeer, makeTestPeer,
          [] { return TestPeerPage::tr("Test sender and listener"); }},
         {PageId::Trace, makeTrace},

@@ -19,6 +19,7 @@ const std::vector<RailGroup> &railGroups()
          "code",
          {CodeTemplates, GlobalScripts, Search, History, Files}},
         {[] { return PageRail::tr("Tests"); }, "flask", {Tests, TestPeer}},
+        {[] { return PageRail::tr("Servers"); }, "plug", {Servers}},
         {[] { return PageRail::tr("Broker"); }, "stack", {Broker}},
         {[] { return PageRail::tr("AS4"); }, "globe", {As4}},
         {[] { return PageRail::tr("Monitor"); },

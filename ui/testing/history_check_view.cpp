@@ -36,6 +36,7 @@ QString reasonText(UncheckedMessages::Reason reason)
     case Damaged: return HistoryCheckView::tr("The stored message is damaged");
     case Blocked:
         return HistoryCheckView::tr("A script made a call that is not recorded or not allowed");
+    case TimedOut: return HistoryCheckView::tr("A script did not finish in time");
     }
     return {};
 }
@@ -206,6 +207,9 @@ void HistoryCheckView::showSummary()
     if (report.statusesOnly > 0)
         notes += tr("For %n message(s), the storage mode kept only the statuses to compare.",
                     nullptr, int(report.statusesOnly));
+    if (report.deliberate > 0)
+        notes += tr("In %n message(s), Millrace deliberately differs from OIE.", nullptr,
+                    int(report.deliberate));
     if (report.checked == 0) {
         m_bar->show(MessageBar::Kind::Warning, tr("There are no stored messages to check."),
                     notes.join(u' '), std::move(links));
@@ -251,7 +255,10 @@ void HistoryCheckView::addDifference(const HistoryDifference &difference)
     setValueColumns(group, BeforeColumn, difference.examples.front().difference, m_shown);
     group->setData(FieldColumn, BoldRole, !difference.isIgnored);
     if (difference.isIgnored) {
-        group->setText(WhereColumn, tr("Ignored: %1").arg(group->text(WhereColumn)));
+        group->setText(WhereColumn,
+                       tr("Ignored: %1")
+                           .arg(difference.explanation.isEmpty() ? group->text(WhereColumn)
+                                                                 : difference.explanation));
         for (const int column : {FieldColumn, CountColumn, WhereColumn})
             group->setData(column, TextColorTokenRole, int(Token::Text2));
     }

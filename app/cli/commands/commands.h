@@ -34,6 +34,7 @@ void addBrokerCommands(CommandList &list);
 void addPublishCommands(CommandList &list);
 void addAs4Commands(CommandList &list);
 void addExampleCommands(CommandList &list);
+void addOieCommands(CommandList &list);
 void addAboutCommands(CommandList &list);
 
 } // namespace millrace::commands

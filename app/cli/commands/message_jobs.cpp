@@ -129,6 +129,7 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
                          {u"notChosen"_s, plan.notChosen},
                          {u"routed"_s, plan.routed},
                          {u"resolved"_s, plan.resolved},
+                         {u"imported"_s, plan.imported},
                          {u"inProgress"_s, plan.inProgress},
                          {u"unreadable"_s, plan.unreadable}}}};
 }
@@ -315,6 +316,7 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
          "out, and will no longer count as failed"_s);
     warn(plan.messages == 0 ? plan.delivered + plan.resolved : 0,
          u"%1 messages are already delivered or resolved; --resend sends them again"_s);
+    warn(plan.imported, u"%1 imported messages are left out; only --resend sends them"_s);
 }
 
 Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
@@ -497,10 +499,19 @@ Result<ExitCode> importMessages(const CommandLine &line, EngineAccess &engine)
     if (!password)
         return failed(password.error());
     ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+                     engine.open(Need::Write, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
-    return finishJob(services.messages.importMessages(channel, files, *password));
+    const auto job = services.messages.importMessages(channel, files, *password);
+    ASSIGN_OR_RETURN(const JobOutcome outcome, awaitResult(job));
+    if (outcome.skipped > 0)
+        printError(u"%1 messages had been imported before"_s.arg(outcome.skipped),
+                   LogLevel::Warning);
+    if (outcome.foreign > 0)
+        printError(u"%1 of the imported messages were exported from another channel"_s.arg(
+                       outcome.foreign),
+                   LogLevel::Warning);
+    return finishJob(job);
 }
 
 Result<ExitCode> clearStatistics(const CommandLine &line, EngineAccess &engine)
@@ -547,6 +558,12 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
     if (!password)
         return failed(password.error());
     request.password = *password;
+    const QString format = line.value(u"--format"_s, u"millrace"_s);
+    if (format == u"oie")
+        request.format = ExportRequest::Format::Oie;
+    else if (format != u"millrace")
+        return misused(
+            {ErrorCode::Invalid, u"--format takes millrace or oie, not \"%1\""_s.arg(format)});
     if (line.has(u"--include-credentials"_s))
         request.credentials = ExportRequest::Credentials::Included;
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
@@ -609,6 +626,8 @@ void addMessageJobCommands(CommandList &list)
         .choices("raw processedRaw transformed encoded sent response responseTransformed "
                  "processedResponse sourceMap channelMap connectorMap responseMap")
         .option("--name", "PATTERN", "With --content: the file name pattern")
+        .option("--format", "FORMAT", "For complete messages: millrace (the default) or oie")
+        .exclusive("--format", "--content")
         .option("--archive", "FORMAT", "Write an archive: zip, tar.gz or tar.bz2")
         .choices("zip tar.gz tar.bz2")
         .option("--password-file", "FILE", "With --archive zip: encrypt with this password")

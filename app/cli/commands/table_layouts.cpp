@@ -102,6 +102,13 @@ const std::vector<CommandTables> &commandTables()
         {"certificates", "", {{{
             {"ALIAS", "alias"}, {"STATUS", "status"}, {"VALID UNTIL", "validUntil", Time},
             {"KEY", "hasPrivateKey"}, {"SUBJECT", "subject"}, {"HOSTS", "hosts"}}}}},
+        {"oie", "servers", {{{
+            {"NAME", "name"}, {"URL", "url"}, {"USER", "user"}, {"ACCESS", "access"},
+            {"PROBLEM", "problem"}}}}},
+        {"oie", "status", {{{
+            {"CHANNEL", "name"}, {"COMPARED", "compared"}, {"STATE", "state"},
+            {"RECEIVED", "received", Number}, {"SENT", "sent", Number}, {"ERROR", "error", Number},
+            {"QUEUED", "queued", Number}, {"PULLED", "pulled", Number}, {"NOTE", "note"}}}}},
         {"resources", "", {{{
             {"NAME", "name"}, {"DIRECTORY", "directory"}, {"LIBRARIES", "libraries"}}}}},
         {"index", "list", {{{

@@ -8,6 +8,7 @@
 #include "app/cli/commands/script_check.h"
 #include "app/cli/commands/test_report.h"
 #include "app/cli/commands/test_updates.h"
+#include "engine/model/history_text.h"
 
 #include <QFileInfo>
 #include <QSaveFile>
@@ -170,19 +171,6 @@ Result<void> writeJunitFile(const QString &path, const std::vector<ChannelOutcom
     return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, file.errorString())};
 }
 
-QString uncheckedText(UncheckedMessages::Reason reason)
-{
-    using enum UncheckedMessages::Reason;
-    switch (reason) {
-    case NoContent: return u"the raw content was not stored, or was removed or pruned"_s;
-    case Attachments: return u"attachments cannot be put back into the input"_s;
-    case Unfinished: return u"processing has not finished"_s;
-    case Damaged: return u"the stored message is damaged"_s;
-    case Blocked: return u"a script made a call that is not recorded or not allowed"_s;
-    }
-    return {};
-}
-
 QString historyText(const HistoryCheckReport &report)
 {
     constexpr size_t shownExamples = 3;
@@ -192,6 +180,8 @@ QString historyText(const HistoryCheckReport &report)
             group.isIgnored ? u"IGNORED"_s : u"CHANGED"_s, group.field,
             QString::number(group.count), QString::number(report.checked),
             group.parts.join(u", "_s));
+        if (!group.explanation.isEmpty())
+            lines.last() += u" (%1)"_s.arg(group.explanation);
         for (size_t at = 0; !group.isIgnored && at < std::min(shownExamples, group.examples.size());
              ++at) {
             const auto &[id, difference] = group.examples[at];
@@ -204,6 +194,14 @@ QString historyText(const HistoryCheckReport &report)
         lines += u"NOT CHECKED %1, such as message %2: %3"_s.arg(unchecked.count)
                      .arg(unchecked.examples.front())
                      .arg(uncheckedText(unchecked.reason));
+        if (!unchecked.detail.isEmpty())
+            lines += u"  "_s + printable(unchecked.detail);
+    }
+    for (const RepeatedFailure &failure : report.failures) {
+        lines += u"FAILS AS BEFORE %1, such as message %2: connector %3, %4"_s.arg(failure.count)
+                     .arg(failure.example)
+                     .arg(failure.connector)
+                     .arg(printable(failure.location.toString()));
     }
     if (report.statusesOnly > 0)
         lines += u"STATUSES ONLY %1: the storage mode kept no results"_s.arg(report.statusesOnly);

@@ -599,12 +599,11 @@ void TestMessageJobs::exportRoundTrips()
     }
     // Of an import, the id it had first is kept.
     QCOMPARE(*m_engine->messages().exportMessages({named({5}), path}).result(), 1);
+    QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result()->skipped, 1);
+    QCOMPARE(*m_engine->messages().deleteMessages({named({5})}).result(), 1);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_id).result());
     QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result()->done, 1);
     QCOMPARE(load(6).importId, std::optional<MessageId>(2));
-
-    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_id).result());
-    QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result().error().code,
-             ErrorCode::Stopped);
 }
 
 void TestMessageJobs::importReportsErrors()
@@ -621,7 +620,8 @@ void TestMessageJobs::importReportsErrors()
     file.close();
     const auto outcome = m_engine->messages().importMessages(m_id, {path}).result();
     QVERIFY(outcome);
-    QCOMPARE(outcome->done, 2);
+    QCOMPARE(outcome->done, 1);
+    QCOMPARE(outcome->skipped, 1); // The last line repeats the second.
     QCOMPARE(outcome->failed, 2);
     QVERIFY(outcome->failures[0].reason.contains(u"line 1"_s));
     QVERIFY(outcome->failures[1].reason.contains(u"line 4"_s));

@@ -226,6 +226,9 @@ void TestStoredMessages::exportsAndImportsArchives()
     ExportRequest request{{everything(), std::vector<MessageId>{1, 2}},
                           m_folder->filePath(u"out"_s)};
     const auto import = [&](const QString &password = {}) {
+        MessageSelection earlier{everything()}; // These would keep it from importing them again.
+        earlier.query.importId.from = 1;
+        messages().deleteMessages({earlier}).waitForFinished();
         return *messages().importMessages(m_id, {request.path}, password).result();
     };
     for (const auto &[archive, magic] :

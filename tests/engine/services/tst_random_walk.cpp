@@ -291,7 +291,9 @@ void TestRandomWalk::exportAndImport()
     QCOMPARE(*exported, 1);
     const auto imported = m_engine->messages().importMessages(m_id, {request.path}).result();
     QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
-    QCOMPARE(imported->done, 1);
+    QCOMPARE(imported->done + imported->skipped, 1);
+    if (imported->skipped > 0)
+        return;
     const Rows now = rows();
     m_imported.insert(now.rbegin()->first.first); // the newest
 }

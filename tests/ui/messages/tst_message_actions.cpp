@@ -3,6 +3,7 @@
 // delete, saved searches and filter menus.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "engine/db/sql_connection.h"
 #include "engine/model/message_document.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
@@ -397,6 +398,10 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     }
     file.close();
     QCOMPARE(m_engine->messages().importMessages(m_channel, {file.fileName()}).result()->done, 6);
+    // A repair leaves out imported messages, so make them this engine's own.
+    const auto database = SqlConnection::open(m_engine->dataDir() + u"/millrace.db"_s,
+                                              DatabaseAccess::ReadWrite);
+    QVERIFY(database && (*database)->execute("UPDATE d_m1 SET import_id = NULL"));
     open();
     type(u"outcome:failed"_s);
     QVERIFY(waitForIdle());

@@ -46,7 +46,7 @@ constexpr double widestName = 200;
 enum Which { Selected, Matching, SameCause };
 enum How { NewMessages, Overwrite }; // Reprocessing.
 enum Resolution { Resolved, Reopened };
-enum ExportScope { WholeMessages, SingleContent }; // Export.
+enum ExportScope { WholeMessages, SingleContent, OieMessages }; // Export.
 
 QString asFileName(QString name)
 {
@@ -400,9 +400,10 @@ void JobPanel::addPath(const QString &label)
 
 void JobPanel::addExport()
 {
-    m_how = addChoices(
-        tr("Format"), u"how"_s,
-        {tr("Complete messages (can be imported)"), tr("One content type, one file per message")});
+    m_how = addChoices(tr("Format"), u"how"_s,
+                       {tr("Complete messages (can be imported)"),
+                        tr("One content type, one file per message"),
+                        tr("Complete messages for OIE")});
     m_content = new QComboBox;
     m_content->setObjectName(u"jobContent"_s);
     m_content->setAccessibleName(tr("Content"));
@@ -848,8 +849,8 @@ QString JobPanel::describeImport()
     m_start->setText(tr("Import"));
     const QString path = m_path->text().trimmed();
     m_start->setEnabled(!path.isEmpty());
-    return tr("Each message gets a new ID and records its previous one. Unfinished messages are "
-              "imported as errors.");
+    return tr("Each message is imported once, with a new ID beside its original one, and nothing "
+              "is sent. Unfinished messages are imported as errors.");
 }
 
 void JobPanel::setPath(const QString &path)
@@ -902,6 +903,8 @@ void JobPanel::start()
     case Job::Export: {
         ExportRequest request{selection(), path};
         request.archive = archive();
+        if (m_how->checkedId() == OieMessages)
+            request.format = ExportRequest::Format::Oie;
         request.password = password;
         if (m_includeCredentials->isChecked())
             request.credentials = ExportRequest::Credentials::Included;

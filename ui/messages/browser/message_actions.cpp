@@ -472,7 +472,14 @@ void MessageActions::importMessages(const QStringList &files, const QString &pas
 {
     run<JobOutcome>(tr("Importing…"), m_messageService.importMessages(m_channel, files, password),
                     [this](const JobOutcome &outcome) {
-                        showOutcome(tr("%1 imported.").arg(counted(outcome.done)), outcome);
+                        QStringList parts{tr("%1 imported.").arg(counted(outcome.done))};
+                        if (outcome.foreign > 0)
+                            parts += tr("From another channel: %1.").arg(grouped(outcome.foreign));
+                        if (outcome.skipped > 0)
+                            parts += tr("Imported before: %1.").arg(grouped(outcome.skipped));
+                        JobOutcome rest = outcome;
+                        rest.skipped = 0;
+                        showOutcome(parts.join(u' '), rest);
                     });
 }
 

@@ -277,6 +277,8 @@ QString MessageListModel::noteText(int row) const
 {
     const MessageSummary &message = *m_rows[size_t(row)].summary;
     QStringList parts;
+    if (message.importId)
+        parts += tr("Imported, originally %1").arg(grouped(*message.importId));
     if (message.originalId)
         parts += tr("Reprocessed from %1").arg(grouped(*message.originalId));
     parts += resolutionText(message);

@@ -53,6 +53,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
          ReprocessPlanTr::tr("%1 passed on to another channel, AS4 or the publisher")},
         {&ReprocessPlan::copies, ReprocessPlanTr::tr("%1 copies of selected messages")},
         {&ReprocessPlan::resolved, ReprocessPlanTr::tr("%1 resolved")},
+        {&ReprocessPlan::imported, ReprocessPlanTr::tr("%1 imported")},
         {&ReprocessPlan::inProgress, ReprocessPlanTr::tr("%1 still being processed")},
         {&ReprocessPlan::unreadable, ReprocessPlanTr::tr("%1 without readable raw content")}};
     for (const auto &[figure, pattern] : reasons) {

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/oie_server.h"
+
+#include <QFuture>
+
+namespace millrace {
+
+/// Works with OIE servers through their REST API. See docs/reference/servers.md.
+///
+/// Methods are thread-safe and do not block; see EngineServices. An unknown server or channel fails
+/// with NotFound. Those that connect also fail with Io or Timeout, or with Invalid if the server
+/// refuses the login or a request, or its answer is malformed. Jobs are as in MessageService.
+class ServerService
+{
+public:
+    virtual ~ServerService() = default;
+
+    /// Returns the profiles, sorted by name.
+    virtual QFuture<Result<std::vector<ServerProfile>>> servers() = 0;
+    /// Fails with Invalid if the name is taken, or something is missing or malformed.
+    virtual QFuture<Result<void>> addServer(const ServerProfile &profile) = 0;
+    /// Replaces the profile with this name. Another address, user or certificate needs a password,
+    /// so that the stored one cannot be sent elsewhere.
+    virtual QFuture<Result<void>> changeServer(const ServerProfile &profile) = 0;
+    /// Forgets a server. What was pulled from it stays.
+    virtual QFuture<Result<void>> removeServer(const QString &name) = 0;
+    /// Reads the certificate at an HTTPS address, without sending a request.
+    virtual QFuture<Result<ServerCertificate>> readCertificate(const QString &url) = 0;
+
+    /// Lists the channels of a server and of the workspace. Can be canceled.
+    virtual QFuture<Result<ServerOverview>> overview(const QString &name) = 0;
+    /// A job that imports channels and messages. Repeating it adds only what is missing.
+    virtual QFuture<Result<PullOutcome>> pull(const PullRequest &request) = 0;
+    /// Returns the latest 1,000 pulled messages of a channel that had failed, newest first.
+    virtual QFuture<Result<std::vector<PulledFailure>>> pulledFailures(const QString &name,
+                                                                       const ChannelId &id) = 0;
+    /// A job that replays pulled messages through the saved channels.
+    virtual QFuture<Result<Proof>> prove(const ProofRequest &request) = 0;
+};
+
+} // namespace millrace

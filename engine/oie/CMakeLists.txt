@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_oie COLD
+    DEPENDS
+        millrace_api
+        millrace_messages
+        millrace_net
+        millrace_testing
+    PRIVATE_DEPENDS
+        millrace_authoring
+        millrace_channel_xml
+    SOURCES
+        message_sample.cpp
+        oie_client.cpp
+        proof.cpp
+        proof_report.cpp
+        pull.cpp
+        server_records.cpp
+        server_state.cpp
+        versions.cpp
+)

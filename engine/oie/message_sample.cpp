@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/oie/message_sample.h"
+
+#include "engine/channel_xml/message_xml.h"
+#include "engine/model/error_text.h"
+#include "engine/model/imported_message.h"
+#include "engine/testing/deidentification.h"
+
+namespace millrace::oie {
+namespace {
+
+// Adds the latest messages that match `filter`, until there are `count`. Pages follow the IDs,
+// because an offset would shift with each new message. They have no content, so they are small.
+Result<void> addLatest(Client &client, const ChannelId &id, const QByteArray &filter, size_t count,
+                       std::map<MessageId, ServerMessage> &found)
+{
+    constexpr size_t pageSize = 100;
+    for (MessageId below = 0; found.size() < count && below != 1;) {
+        const QByteArray path = channelPath(id) + "/messages?includeContent=false&offset=0&limit="
+            + QByteArray::number(qint64(std::min(pageSize, count))) + filter
+            + (below > 0 ? QByteArray("&maxMessageId=" + QByteArray::number(below - 1))
+                         : QByteArray());
+        ASSIGN_OR_RETURN(const PropertyTree page, client.get(path, "list"));
+        for (const PropertyTree &message : page.children) {
+            const MessageId messageId = message.number("messageId", 0);
+            if (messageId < 1 || (below > 0 && messageId >= below))
+                return client.malformed(path, u"the messages are not in descending order"_s);
+            below = messageId;
+            if (message.flag("processed", false) && found.size() < count)
+                found[messageId] = {messageId, message.number("receivedDate/time", 0),
+                                    message.trimmed("serverId").left(36)};
+        }
+        if (page.children.size() < std::min(pageSize, count))
+            break;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<MessageSample> selectSample(Client &client, const ChannelId &id, int count)
+{
+    std::map<MessageId, ServerMessage> found;
+    RETURN_IF_ERROR(addLatest(client, id, "&status=ERROR", size_t(count), found));
+    RETURN_IF_ERROR(addLatest(client, id, {}, size_t(count), found));
+    MessageSample sample{id};
+    if (found.empty())
+        return sample;
+    for (const auto &[messageId, message] : found)
+        sample.messages.push_back(message);
+    const QByteArray range = "&minMessageId=" + QByteArray::number(found.begin()->first)
+        + "&maxMessageId=" + QByteArray::number(found.rbegin()->first);
+    ASSIGN_OR_RETURN(
+        const PropertyTree any,
+        client.get(channelPath(id)
+                       + "/messages?includeContent=false&offset=0&limit=1&attachment=true" + range,
+                   "list"));
+    sample.hasAttachments = !any.children.empty();
+    return sample;
+}
+
+Result<MessageDocument> readMessage(Client &client, const ChannelId &id, MessageId messageId)
+{
+    ASSIGN_OR_RETURN(
+        const QByteArray xml,
+        client.send("GET", channelPath(id) + "/messages/" + QByteArray::number(messageId)));
+    if (xml.isEmpty())
+        return Error{ErrorCode::NotFound, u"the server does not have it"_s};
+    Result<MessageDocument> document = messageFromXml(xml);
+    if (document && document->message.messageId == messageId)
+        return document;
+    return Error{ErrorCode::Corrupt,
+                 document ? u"the server has sent another message"_s : document.error().message};
+}
+
+Result<std::vector<Attachment>> readAttachments(Client &client, const ChannelId &id,
+                                                MessageId messageId)
+{
+    ASSIGN_OR_RETURN(const PropertyTree list,
+                     client.get(channelPath(id) + "/messages/" + QByteArray::number(messageId)
+                                    + "/attachments?includeContent=true",
+                                "list"));
+    Result<std::vector<Attachment>> attachments = attachmentsFromXml(list);
+    return attachments ? std::move(attachments)
+                       : Error{ErrorCode::Corrupt, attachments.error().message};
+}
+
+// Only what is named here is copied, so that no new member of a message can leak.
+Result<MessageDocument> deidentified(const MessageDocument &document, quint64 seed,
+                                     QStringList &unverified)
+{
+    const Message &original = document.message;
+    const ConnectorMessage &source = original.connectorMessages.front();
+    if (!source.raw)
+        return Error{ErrorCode::Invalid, u"its raw content is not stored"_s};
+    TestDraft draft{{.input = source.raw->data, .sourceMap = source.sourceMap}};
+    for (const ConnectorMessage &row : original.connectorMessages) {
+        if (!row.isSource() && row.response)
+            draft.storedReplies[row.metaDataId] = row.response->message;
+    }
+    ASSIGN_OR_RETURN(Deidentified result, deidentify(draft, seed));
+    unverified += result.unverified;
+    unverified.removeDuplicates();
+
+    Message message{original.messageId,
+                    original.channelId,
+                    original.processed,
+                    original.receivedDate,
+                    original.originalId,
+                    original.importId,
+                    {},
+                    {}};
+    const auto category = [](const QString &error) {
+        const QString start = errorCategory(errorSummary(error));
+        return error.isEmpty() || !start.isEmpty() ? start : u"Error"_s;
+    };
+    for (const ConnectorMessage &row : original.connectorMessages) {
+        ConnectorMessage &copy = message.connectorMessages.emplace_back();
+        copy.metaDataId = row.metaDataId;
+        copy.connectorName = row.connectorName;
+        copy.status = row.status;
+        copy.chainId = row.chainId;
+        copy.orderId = row.orderId;
+        copy.sendAttempts = row.sendAttempts;
+        copy.sendResult = row.sendResult;
+        copy.receivedDate = row.receivedDate;
+        copy.processingError = category(row.processingError);
+        copy.postprocessorError = category(row.postprocessorError);
+        copy.responseError = category(row.responseError);
+        if (row.isSource()) {
+            copy.raw = Content{result.draft.test.input, source.raw->dataType};
+            copy.sourceMap = result.draft.test.sourceMap;
+            copy.sourceMap.insert(deidentifiedKey, true);
+        } else if (row.response) {
+            copy.response = Response{row.response->status,
+                                     result.draft.storedReplies[row.metaDataId],
+                                     {},
+                                     category(row.response->error)};
+            copy.responseDataType = row.responseDataType;
+        }
+    }
+    return MessageDocument{std::move(message), {}, document.serverId};
+}
+
+} // namespace millrace::oie

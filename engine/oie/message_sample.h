@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Selects and reads the messages of a server. The functions block, and fail like Client.
+
+#include "engine/model/message_document.h"
+#include "engine/oie/oie_client.h"
+
+namespace millrace::oie {
+
+/// A message in a list of the server.
+struct ServerMessage
+{
+    MessageId id = 0;
+    Timestamp receivedDate = 0;
+    QString serverId = {};
+};
+
+/// The messages to pull from one channel.
+struct MessageSample
+{
+    ChannelId channelId = {};
+    std::vector<ServerMessage> messages = {}; ///< Oldest first.
+    bool hasAttachments = false; ///< If false, none of them has any.
+};
+
+/// Selects up to `count` processed messages: the latest that have failed, then the latest others.
+Result<MessageSample> selectSample(Client &client, const ChannelId &id, int count);
+
+/// Reads a message without its attachments. Fails with NotFound if it is gone, and with Corrupt if
+/// it cannot be imported. Unlike a list, this has all connectors, and content in clear text.
+Result<MessageDocument> readMessage(Client &client, const ChannelId &id, MessageId messageId);
+/// Fails with Corrupt if one cannot be imported.
+Result<std::vector<Attachment>> readAttachments(Client &client, const ChannelId &id,
+                                                MessageId messageId);
+
+/// Returns what is left of a message once nothing identifies its patient: its de-identified input
+/// and replies, and its statuses. Adds the fields with free text to `unverified`. Fails like
+/// deidentify(). Does no I/O.
+Result<MessageDocument> deidentified(const MessageDocument &document, quint64 seed,
+                                     QStringList &unverified);
+
+} // namespace millrace::oie

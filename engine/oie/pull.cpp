@@ -1,0 +1,401 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/oie/pull.h"
+
+#include "engine/base/stoppable_sleep.h"
+#include "engine/channel_xml/elements.h"
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/messages/message_import.h"
+#include "engine/model/imported_message.h"
+#include "engine/oie/message_sample.h"
+#include "engine/oie/server_state.h"
+
+#include <QRandomGenerator>
+
+namespace millrace::oie {
+namespace {
+
+// Imports channels with their groups and shared code, as one file.
+class ConfigurationPull
+{
+public:
+    ConfigurationPull(const PullRequest &request, const ServerState &server, Comparison before,
+                      PullOutcome &outcome)
+        : m_request(request), m_server(server), m_before(std::move(before)), m_outcome(outcome)
+    {}
+
+    // Returns the channels that the workspace now has, and whose messages can therefore be pulled.
+    Result<std::vector<ChannelId>> run(Client &client, ServerRecords &records,
+                                       const Workbench &workbench)
+    {
+        RETURN_IF_ERROR(addChannels());
+        addLibraries();
+        if (takes(Inventory::globalScriptsKey, u"The global scripts were"_s))
+            add("globalScripts", m_server.globalScriptMap.children);
+        RETURN_IF_ERROR(addGroups(client));
+        if (m_request.configurationMap == PullRequest::ConfigurationMap::Include) {
+            ASSIGN_OR_RETURN(const PropertyTree map, client.get("/server/configurationMap", "map"));
+            add("configurationMap", map.children);
+        }
+
+        std::vector<ChannelId> imported;
+        if (!m_file.children.empty()) {
+            ASSIGN_OR_RETURN(
+                const ImportOutcome outcome,
+                workbench.channels.importUntrusted(writeProperties(m_file), m_request.accepted)
+                    .result());
+            imported = outcome.channels;
+            m_outcome.channels = std::ssize(imported);
+            m_outcome.warnings += outcome.warnings;
+            m_outcome.held = outcome.held;
+            if (outcome.skipped > 0)
+                m_outcome.problems += u"%1 items could not be imported; see the warnings"_s.arg(
+                    outcome.skipped);
+        }
+        const Inventory now = workspaceInventory(workbench);
+        RETURN_IF_ERROR(records.update(
+            client.name(), [&](ServerRecord &record) { noteVersions(record, now, imported); }));
+        std::erase_if(m_selected,
+                      [&now](const ChannelId &id) { return !now.fingerprints.contains(id); });
+        return m_selected;
+    }
+
+private:
+    void add(const QByteArray &name, std::vector<PropertyTree> items)
+    {
+        if (!items.empty())
+            m_file.children.push_back({name, {}, {}, std::move(items)});
+    }
+
+    // Returns whether the server's version of an item is to replace the workspace's.
+    bool takes(const QString &key, const QString &subject)
+    {
+        const SyncState state = m_before.stateOf(key);
+        const bool isEdited = state == SyncState::ChangedHere || state == SyncState::ChangedBoth;
+        if (!isEdited || m_request.localEdits == PullRequest::LocalEdits::Overwrite)
+            return state != SyncState::Same;
+        m_outcome.kept += state == SyncState::ChangedHere
+            ? u"%1 changed here, and not replaced."_s.arg(subject)
+            : u"%1 changed both here and on the server, and not replaced."_s.arg(subject);
+        return false;
+    }
+
+    Result<void> addChannels()
+    {
+        for (const ChannelId &id : m_request.channels) {
+            if (!m_server.channel(id))
+                return Error{ErrorCode::NotFound,
+                             u"The server has no channel with the ID %1"_s.arg(id)};
+        }
+        std::vector<PropertyTree> taken;
+        for (const PropertyTree &channel : m_server.channels) {
+            const ChannelId id = channel.trimmed("id");
+            const QString subject = u"Channel \"%1\" was"_s.arg(channel.string("name"));
+            if (!m_request.channels.empty() && std::ranges::count(m_request.channels, id) == 0)
+                continue;
+            if (isStub(channel)) {
+                m_outcome.problems += subject
+                    + u" not pulled, because the server cannot load it. It may lack an extension"_s;
+                continue;
+            }
+            m_selected.push_back(id);
+            if (takes(id, subject))
+                taken.push_back(channel);
+        }
+        add("channels", std::move(taken));
+        return {};
+    }
+
+    // An import keeps the templates that a library lacks, so the edited ones are just left out.
+    void addLibraries()
+    {
+        std::vector<PropertyTree> taken;
+        for (CodeTemplateLibrary library : m_server.libraries) {
+            const auto isUser = [&library](const ChannelId &id) {
+                return library.isEnabledFor(id);
+            };
+            if (!m_request.channels.empty() && std::ranges::none_of(m_selected, isUser))
+                continue;
+            std::erase_if(library.templates, [this](const CodeTemplate &code) {
+                return !takes(code.id, u"Code template \"%1\" was"_s.arg(code.name));
+            });
+            const auto known = std::ranges::find(m_before.here.libraries, library.id,
+                                                 &CodeTemplateLibrary::id);
+            const auto isNewUser = [&](const ChannelId &id) {
+                return isUser(id) && !known->isEnabledFor(id);
+            };
+            if (known == m_before.here.libraries.end() || !library.templates.empty()
+                || std::ranges::any_of(m_selected, isNewUser))
+                taken.push_back(writeCodeTemplateLibrary(library));
+        }
+        add("codeTemplateLibraries", std::move(taken));
+    }
+
+    // Only new channels are put into groups, because the user may have moved the others.
+    Result<void> addGroups(Client &client)
+    {
+        const auto isNew = [this](const ChannelId &id) {
+            return std::ranges::count(m_selected, id) > 0
+                && m_before.stateOf(id) == SyncState::OnlyThere;
+        };
+        if (std::ranges::none_of(m_selected, isNew))
+            return {};
+        ASSIGN_OR_RETURN(PropertyTree groups, client.get("/channelgroups", "list"));
+        for (PropertyTree &group : groups.children)
+            std::erase_if(ensureElement(group, "channels").children,
+                          [&](const PropertyTree &member) { return !isNew(member.trimmed("id")); });
+        std::erase_if(groups.children, [](const PropertyTree &group) {
+            return childrenOf(group, "channels").empty();
+        });
+        add("channelGroups", std::move(groups.children));
+        return {};
+    }
+
+    void noteVersions(ServerRecord &record, const Inventory &now,
+                      const std::vector<ChannelId> &imported) const
+    {
+        record.version = m_server.version;
+        const QMap<QString, QString> &theirs = m_before.there.fingerprints;
+        for (auto item = theirs.begin(); item != theirs.end(); ++item) {
+            const QString ours = now.fingerprints.value(item.key());
+            if (ours == item.value() || std::ranges::count(imported, item.key()) > 0)
+                record.base.insert(item.key(), {ours, item.value()});
+        }
+        for (const ChannelId &id : m_selected) {
+            const ChannelStatus status = m_server.statuses.value(id);
+            record.pulled.insert(id,
+                                 {status.runsOtherVersion(record.pushes.value(id),
+                                                          record.base.value(id), theirs.value(id)),
+                                  status.deployed, m_before.there.sharedCodeOf(id),
+                                  theirs.value(id)});
+        }
+    }
+
+    const PullRequest &m_request;
+    const ServerState &m_server;
+    const Comparison m_before;
+    PullOutcome &m_outcome;
+    std::vector<ChannelId> m_selected;
+    PropertyTree m_file{"serverConfiguration", {{"version", m_server.version.toUtf8()}}, {}, {}};
+};
+
+// Reads one message at a time, so that neither side needs memory for more.
+class MessagePull
+{
+public:
+    MessagePull(const PullRequest &request, Client &client, const Workbench &workbench,
+                const JobControl &control, PullOutcome &outcome)
+        : m_request(request), m_client(client), m_workbench(workbench), m_control(control),
+          m_outcome(outcome)
+    {}
+
+    Result<void> run(const std::vector<ChannelId> &channels, ServerRecords &records)
+    {
+        std::vector<MessageSample> samples;
+        QStringList serverIds;
+        for (const ChannelId &id : channels) {
+            Result<MessageSample> sample = selectSample(m_client, id, m_request.messages);
+            if (!sample && sample.error().code == ErrorCode::Invalid) {
+                m_outcome.problems += aboutChannel(id, sample.error().message);
+                continue;
+            }
+            RETURN_IF_ERROR(sample);
+            for (const ServerMessage &message : sample->messages)
+                serverIds += message.serverId;
+            serverIds.removeDuplicates();
+            m_total += std::ssize(sample->messages);
+            if (!sample->messages.empty())
+                samples.push_back(std::move(*sample));
+        }
+        RETURN_IF_ERROR(records.update(m_client.name(), [&serverIds](ServerRecord &record) {
+            record.serverIds += serverIds;
+            record.serverIds.removeDuplicates();
+        }));
+        for (const MessageSample &sample : samples)
+            RETURN_IF_ERROR(pullSample(sample));
+        if (!m_unverified.isEmpty())
+            m_outcome.warnings +=
+                u"These fields have free text, which may still identify someone: "_s
+                + m_unverified.join(u", "_s);
+        return {};
+    }
+
+private:
+    QString aboutChannel(const ChannelId &id, const QString &text) const
+    {
+        const Result<ChannelConfig> channel = m_workbench.channels.channelConfig(id);
+        return u"Channel \"%1\": %2"_s.arg(channel ? channel->name : id, text);
+    }
+
+    Result<void> pullSample(const MessageSample &sample)
+    {
+        QMap<QString, QStringList> leftOut; // The IDs by reason.
+        const Result<JobOutcome> stored = m_workbench.messageFiles.importWith(
+            sample.channelId, m_control, [&](MessageImport &import) -> Result<void> {
+                for (const ServerMessage &message : sample.messages) {
+                    if (!m_control.checkpoint(m_done++, m_total))
+                        return Error{ErrorCode::Stopped, JobControl::reason()};
+                    MessageDocument known{
+                        {message.id, sample.channelId, true, message.receivedDate, {}, {}, {}, {}},
+                        {},
+                        message.serverId};
+                    if (import.contains(known)) {
+                        ++m_outcome.knownMessages;
+                        continue;
+                    }
+                    Result<MessageDocument> document = read(sample, message.id);
+                    if (document)
+                        RETURN_IF_ERROR(
+                            import.add(std::move(*document), u"message %1: "_s.arg(message.id)));
+                    else if (concernsOneMessage(document.error().code))
+                        leftOut[document.error().message] += QString::number(message.id);
+                    else if (document.error().code
+                             != ErrorCode::NotFound) // It may have been pruned.
+                        return document.error();
+                }
+                return {};
+            });
+        if (!stored && stored.error().code == ErrorCode::Invalid) { // The channel stores nothing.
+            m_outcome.problems += stored.error().message;
+            return {};
+        }
+        RETURN_IF_ERROR(stored);
+        m_control.setCount(m_outcome.messages += stored->done);
+        for (const MessageFailure &failure : stored->failures)
+            m_outcome.problems += aboutChannel(sample.channelId, failure.reason);
+        for (auto entry = leftOut.begin(); entry != leftOut.end(); ++entry)
+            m_outcome.problems += aboutChannel(
+                sample.channelId,
+                u"%1 messages, such as %2, were left out: %3"_s.arg(entry->size())
+                    .arg(entry->first(), entry.key()));
+        return {};
+    }
+
+    static bool concernsOneMessage(ErrorCode code)
+    {
+        return code == ErrorCode::Corrupt || code == ErrorCode::Exhausted;
+    }
+
+    Result<MessageDocument> read(const MessageSample &sample, MessageId id)
+    {
+        using namespace std::chrono;
+        sleepUnlessStopped(ceil<milliseconds>(m_nextRequest - steady_clock::now()), m_control.stop);
+        m_nextRequest = steady_clock::now() + microseconds(1'000'000 / m_request.messagesPerSecond);
+
+        Result<MessageDocument> document = readMessage(m_client, sample.channelId, id);
+        if (!document) // The reason of a refusal could quote the message.
+            return document.error().code == ErrorCode::Invalid
+                ? Error{ErrorCode::Corrupt, u"the server has refused to send them"_s}
+                : document.error();
+        document->message.importId.reset(); // Its ID on this server is the one to keep.
+        if (m_request.content == PullRequest::Content::Deidentified) {
+            document = deidentified(*document, m_seed, m_unverified);
+            if (!document)
+                return Error{ErrorCode::Corrupt,
+                             u"only HL7 v2 messages in UTF-8 can be de-identified"_s};
+        } else if (sample.hasAttachments) {
+            ASSIGN_OR_RETURN(document->attachments,
+                             readAttachments(m_client, sample.channelId, id));
+        }
+        return document;
+    }
+
+    const PullRequest &m_request;
+    Client &m_client;
+    const Workbench &m_workbench;
+    const JobControl &m_control;
+    PullOutcome &m_outcome;
+    const quint64 m_seed = QRandomGenerator::system()->generate64();
+    QStringList m_unverified;
+    std::chrono::steady_clock::time_point m_nextRequest = std::chrono::steady_clock::now();
+    qint64 m_done = 0;
+    qint64 m_total = 0;
+};
+
+} // namespace
+
+Result<ServerOverview> readOverview(Client &client, const ServerRecords &records,
+                                    const Workbench &workbench)
+{
+    ASSIGN_OR_RETURN(const ServerState server, readServerState(client));
+    ASSIGN_OR_RETURN(const ServerRecord record, records.read(client.name()));
+    const Comparison comparison = compare(server, record, workbench);
+    ServerOverview overview{server.version, {}, comparison.stateOf(Inventory::globalScriptsKey)};
+    for (const PropertyTree &channel : server.channels)
+        overview.channels.push_back({channel.trimmed("id"), channel.string("name"),
+                                     isStub(channel) ? SyncState::Unreadable : SyncState::Same});
+    for (const ChannelSnapshot &snapshot : workbench.channels.snapshots()) {
+        if (!server.channel(snapshot.id))
+            overview.channels.push_back({snapshot.id, snapshot.name});
+    }
+    const std::unique_ptr<MessageReader> reader = workbench.store.openReader();
+    for (ServerChannel &channel : overview.channels) {
+        const ChannelStatus status = server.statuses.value(channel.id);
+        if (channel.sync != SyncState::Unreadable)
+            channel.sync = comparison.channelState(channel.id);
+        channel.state = status.state;
+        channel.statistics = status.statistics;
+        channel.runsOtherVersion = status.runsOtherVersion(record.pushes.value(channel.id),
+                                                           record.base.value(channel.id),
+                                                           comparison.versionsOf(channel.id).there);
+        channel.push = record.pushes.contains(channel.id) ? record.pushes[channel.id].stage
+                                                          : PushStage::None;
+        ASSIGN_OR_RETURN(const auto pulled, pulledMessages(*reader, record, channel.id));
+        channel.pulledMessages = std::ssize(pulled);
+    }
+    std::ranges::stable_sort(overview.channels, {}, [](const ServerChannel &channel) {
+        return channel.name.toCaseFolded();
+    });
+    return overview;
+}
+
+Result<PullOutcome> pull(const PullRequest &request, Client &client, ServerRecords &records,
+                         const Workbench &workbench, const JobControl &control)
+{
+    if (request.messages < 0 || request.messagesPerSecond < 1)
+        return Error{ErrorCode::Invalid, u"The number of messages or their rate is too low"_s};
+    ASSIGN_OR_RETURN(const ServerState server, readServerState(client));
+    ASSIGN_OR_RETURN(const ServerRecord record, records.read(client.name()));
+    PullOutcome outcome;
+    ConfigurationPull configuration(request, server, compare(server, record, workbench), outcome);
+    ASSIGN_OR_RETURN(const std::vector<ChannelId> channels,
+                     configuration.run(client, records, workbench));
+    control.annotate(u"channelIds"_s, QStringList(channels.begin(), channels.end()).join(u','));
+    if (request.messages > 0)
+        RETURN_IF_ERROR(
+            MessagePull(request, client, workbench, control, outcome).run(channels, records));
+    return outcome;
+}
+
+Result<std::vector<PulledFailure>> pulledFailures(const ServerRecord &record, const ChannelId &id,
+                                                  const Workbench &workbench)
+{
+    const std::unique_ptr<MessageReader> reader = workbench.store.openReader();
+    ASSIGN_OR_RETURN(const std::vector<ImportedMessage> pulled,
+                     pulledMessages(*reader, record, id));
+    std::vector<PulledFailure> failures;
+    if (pulled.empty())
+        return failures;
+    std::set<MessageId> ids;
+    for (const ImportedMessage &message : pulled)
+        ids.insert(message.id);
+    MessageQuery query;
+    query.channelId = id;
+    query.statuses = {MessageStatus::Error};
+    query.importId.from = 1;
+    query.limit = 1000;
+    ASSIGN_OR_RETURN(const MessagePage page, reader->find(query));
+    for (const MessageSummary &message : page.messages) {
+        const auto failed = std::ranges::find_if(
+            message.connectors, [](const ConnectorSummary &row) {
+                return row.status == MessageStatus::Error && !row.error.startsWith(unfinishedLabel);
+            });
+        if (ids.contains(message.messageId) && message.importId
+            && failed != message.connectors.end())
+            failures.push_back({message.messageId, *message.importId, message.receivedDate,
+                                failed->metaDataId, failed->connectorName});
+    }
+    std::ranges::sort(failures, std::greater(), &PulledFailure::serverId);
+    return failures;
+}
+
+} // namespace millrace::oie

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/oie/versions.h"
+#include "engine/store/configuration_store.h"
+
+#include <QUrl>
+
+#include <functional>
+#include <mutex>
+
+namespace millrace::oie {
+
+/// What was known of a channel's deployment when its messages were last pulled.
+struct PulledChannel
+{
+    bool ranOtherVersion = false; ///< See ServerChannel::runsOtherVersion.
+    Timestamp deployed = 0; ///< Zero if it was not deployed.
+    QString sharedCode = {}; ///< See Inventory::sharedCodeOf().
+    QString fingerprint = {}; ///< Of the server's saved version.
+};
+
+/// A channel or code template that a push replaces.
+struct PushedItem
+{
+    QString id;
+    QString name;
+    QByteArray before; ///< The XML to roll back to. Empty if the server did not have the item.
+    QByteArray after;
+    QString replaced; ///< The fingerprint that was reviewed. Not `before` after an undeployed push.
+};
+
+/// All that is needed to finish or undo the last push of a channel. It is stored before each step.
+struct PushRecord
+{
+    PushStage stage = PushStage::Saving;
+    PushedItem channel = {};
+    std::vector<PushedItem> templates = {};
+    Timestamp deployedBefore = 0; ///< When the server had last deployed the channel, or zero.
+    /// The state to restore. Undeployed, unless a deployment has begun and is not verified yet.
+    ChannelState stateToKeep = ChannelState::Undeployed;
+    /// The revision that was written but has not been read back, or zero.
+    qint64 unverifiedRevision = 0;
+    Timestamp stamp = 0; ///< The date that was written with that revision.
+    /// A deployment that is known to run the saved version, although the revisions differ.
+    Timestamp currentDeployment = 0;
+};
+
+/// Everything that the workspace keeps about one server.
+struct ServerRecord
+{
+    ServerProfile profile = {}; ///< With its password.
+    QString version = {}; ///< As of the last pull, like the next two.
+    QStringList serverIds = {}; ///< Those in its messages. Each node of a cluster has its own.
+    QMap<ChannelId, PulledChannel> pulled = {};
+    QMap<QString, Versions> base = {}; ///< See Comparison.
+    QMap<ChannelId, PushRecord> pushes = {};
+};
+
+/// Returns the address of the API for that of a server. Fails with Invalid unless it is HTTPS, or
+/// HTTP to this machine, as through an SSH tunnel. Thread-safe.
+Result<QUrl> apiUrl(const QString &address);
+
+/// Keeps a ServerRecord for each server in the workspace's encrypted settings. Methods block, and
+/// fail like those of ConfigurationStore and ServerService. Thread-safe.
+class ServerRecords
+{
+public:
+    /// `store` must outlive this object.
+    explicit ServerRecords(ConfigurationStore &store) : m_store(store) {}
+
+    /// Returns the profiles without their passwords.
+    Result<std::vector<ServerProfile>> list() const;
+    Result<ServerRecord> read(const QString &name) const;
+    Result<void> add(const ServerProfile &profile);
+    Result<void> change(const ServerProfile &profile);
+    Result<void> remove(const QString &name);
+    /// Applies `edit`, which must not block, to the stored record.
+    Result<void> update(const QString &name, const std::function<void(ServerRecord &)> &edit);
+
+private:
+    Result<void> write(const ServerRecord &record);
+
+    ConfigurationStore &m_store;
+    std::mutex m_mutex; ///< Serializes changes.
+};
+
+} // namespace millrace::oie

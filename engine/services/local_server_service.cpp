@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_server_service.h"
+
+#include "engine/oie/proof.h"
+#include "engine/oie/pull.h"
+#include "engine/services/local_preview_service.h"
+#include "engine/services/request_runner.h"
+
+#include <QUrl>
+
+namespace millrace {
+namespace {
+
+RequestRunner::Audit serverAudit(const QString &event, const QString &server,
+                                 const ChannelId &channel = {})
+{
+    RequestRunner::Audit audit{event, {{u"server"_s, server}}};
+    if (!channel.isEmpty())
+        audit.attributes.insert(u"channelId"_s, channel);
+    return audit;
+}
+
+RequestRunner::Audit profileAudit(const QString &event, const ServerProfile &profile)
+{
+    RequestRunner::Audit audit = serverAudit(event, profile.name);
+    audit.attributes.insert(u"url"_s,
+                            QUrl(profile.url).toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery));
+    audit.attributes.insert(u"access"_s,
+                            profile.access == ServerProfile::Access::ReadOnly ? u"read-only"_s
+                                                                              : u"read-write"_s);
+    return audit;
+}
+
+// Cancellation shows only when progress is reported, so a request that waits repeats the last one.
+struct PolledJob
+{
+    explicit PolledJob(const JobControl &job) : control(job)
+    {
+        control.report = [this, report = job.report](qint64 done, qint64 total) {
+            last = {done, total};
+            report(done, total);
+        };
+    }
+    Cancellation cancellation()
+    {
+        return {control.stop, [this] { return !control.checkpoint(last.first, last.second); }};
+    }
+
+    JobControl control;
+    std::pair<qint64, qint64> last = {};
+};
+
+} // namespace
+
+LocalServerService::LocalServerService(RequestRunner &runner, ConfigurationStore &settings,
+                                       oie::Workbench workbench)
+    : m_runner(runner), m_records(settings), m_workbench(std::move(workbench))
+{}
+
+LocalServerService::~LocalServerService()
+{
+    while (!m_sessions.empty())
+        logOut(QString(m_sessions.begin()->first));
+}
+
+Result<oie::Client> LocalServerService::connect(const QString &name, Cancellation cancellation)
+{
+    const std::lock_guard lock(m_mutex);
+    std::shared_ptr<oie::Session> &session = m_sessions[name];
+    if (!session)
+        session = std::make_shared<oie::Session>();
+    return oie::Client::open(m_records, name, session, std::move(cancellation));
+}
+
+void LocalServerService::logOut(const QString &name)
+{
+    Result<oie::Client> client = connect(name, {});
+    if (client)
+        client->logOut();
+    const std::lock_guard lock(m_mutex);
+    m_sessions.erase(name);
+}
+
+QFuture<Result<std::vector<ServerProfile>>> LocalServerService::servers()
+{
+    return m_runner.run([this] { return m_records.list(); });
+}
+
+QFuture<Result<void>> LocalServerService::addServer(const ServerProfile &profile)
+{
+    return m_runner.change(u"servers"_s, profileAudit(u"Add server"_s, profile),
+                           [this, profile] { return m_records.add(profile); });
+}
+
+QFuture<Result<void>> LocalServerService::changeServer(const ServerProfile &profile)
+{
+    return m_runner.change(u"servers"_s, profileAudit(u"Change server"_s, profile),
+                           [this, profile] {
+                               if (!profile.password.isEmpty())
+                                   logOut(profile.name);
+                               return m_records.change(profile);
+                           });
+}
+
+QFuture<Result<void>> LocalServerService::removeServer(const QString &name)
+{
+    return m_runner.change(u"servers"_s, serverAudit(u"Remove server"_s, name), [this, name] {
+        logOut(name);
+        return m_records.remove(name);
+    });
+}
+
+QFuture<Result<ServerCertificate>> LocalServerService::readCertificate(const QString &url)
+{
+    return m_runner.run([url] { return oie::readServerCertificate(url); });
+}
+
+QFuture<Result<ServerOverview>> LocalServerService::overview(const QString &name)
+{
+    return m_runner.runCancelable(std::nullopt,
+                                  [this, name](std::stop_token stop) -> Result<ServerOverview> {
+                                      ASSIGN_OR_RETURN(oie::Client client, connect(name, {stop}));
+                                      return oie::readOverview(client, m_records, m_workbench);
+                                  });
+}
+
+QFuture<Result<PullOutcome>> LocalServerService::pull(const PullRequest &request)
+{
+    return m_runner.job(u"Server Pull Thread"_s, serverAudit(u"Pull from server"_s, request.server),
+                        [this, request](const JobControl &control) -> Result<PullOutcome> {
+                            PolledJob job(control);
+                            ASSIGN_OR_RETURN(oie::Client client,
+                                             connect(request.server, job.cancellation()));
+                            return oie::pull(request, client, m_records, m_workbench, job.control);
+                        });
+}
+
+QFuture<Result<std::vector<PulledFailure>>> LocalServerService::pulledFailures(const QString &name,
+                                                                               const ChannelId &id)
+{
+    return m_runner.run([this, name, id]() -> Result<std::vector<PulledFailure>> {
+        ASSIGN_OR_RETURN(const oie::ServerRecord record, m_records.read(name));
+        return oie::pulledFailures(record, id, m_workbench);
+    });
+}
+
+QFuture<Result<Proof>> LocalServerService::prove(const ProofRequest &request)
+{
+    auditSideEffects(m_runner, {.channel = {}, .allowed = request.allowed});
+    RequestRunner::Audit audit = serverAudit(u"Prove against server"_s, request.server);
+    if (request.patientData == ProofRequest::PatientData::Include)
+        audit.attributes.insert(u"patientData"_s, u"included"_s);
+    return m_runner.job(u"Server Proof Thread"_s, audit,
+                        [this, request](const JobControl &control) -> Result<Proof> {
+                            ASSIGN_OR_RETURN(const oie::ServerRecord record,
+                                             m_records.read(request.server));
+                            return oie::prove(request, record, m_workbench, control);
+                        });
+}
+
+} // namespace millrace

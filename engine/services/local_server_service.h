@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/server_service.h"
+#include "engine/oie/oie_client.h"
+#include "engine/oie/server_records.h"
+#include "engine/oie/workbench.h"
+
+namespace millrace {
+
+class RequestRunner;
+
+/// Implements ServerService in the engine's process.
+class LocalServerService final : public ServerService
+{
+public:
+    /// The arguments, and what `workbench` refers to, must outlive this object.
+    LocalServerService(RequestRunner &runner, ConfigurationStore &settings,
+                       oie::Workbench workbench);
+    /// Logs out of the servers, waiting a few seconds for each at most.
+    ~LocalServerService() override;
+
+    QFuture<Result<std::vector<ServerProfile>>> servers() override;
+    QFuture<Result<void>> addServer(const ServerProfile &profile) override;
+    QFuture<Result<void>> changeServer(const ServerProfile &profile) override;
+    QFuture<Result<void>> removeServer(const QString &name) override;
+    QFuture<Result<ServerCertificate>> readCertificate(const QString &url) override;
+    QFuture<Result<ServerOverview>> overview(const QString &name) override;
+    QFuture<Result<PullOutcome>> pull(const PullRequest &request) override;
+    QFuture<Result<std::vector<PulledFailure>>> pulledFailures(const QString &name,
+                                                               const ChannelId &id) override;
+    QFuture<Result<Proof>> prove(const ProofRequest &request) override;
+
+private:
+    Result<oie::Client> connect(const QString &name, Cancellation cancellation);
+    void logOut(const QString &name);
+
+    RequestRunner &m_runner;
+    oie::ServerRecords m_records;
+    const oie::Workbench m_workbench;
+    std::mutex m_mutex;
+    std::map<QString, std::shared_ptr<oie::Session>> m_sessions; ///< Guarded by m_mutex.
+};
+
+} // namespace millrace

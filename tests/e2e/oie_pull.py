@@ -1,0 +1,241 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Pulls channels and messages from an OIE server, and proves them. See support/oie_sandbox.py."""
+
+import json
+import pathlib
+import sys
+import xml.etree.ElementTree as ET
+
+sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "support"))
+from driver import adt
+from fake_oie import FakeOie
+from harness import check, expect, main
+from oie_admin import OieAdmin
+from oie_sandbox import PASSWORD, SCRIPT, STEP, OieSandbox
+
+FAST = "--rate", 1000
+
+
+def logins(box):
+    return sum(target == "/users/_login" for _, target in box.front.requests)
+
+
+@check
+def a_sample_is_pulled_once_and_nothing_runs(box):
+    box.run_on_server("bad", "one", "two", "three")
+    box.add_server()
+    expect(box.status()["compared"], "only-there")
+    box.do("pull", "--messages", 2, *FAST)
+    expect([message["importId"] for message in box.stored()], [1, 4])
+    assert '"pulledBefore":2' in box.do("pull", *FAST).replace(" ", "")
+    expect([message["importId"] for message in box.stored()], [1, 4, 2, 3])
+    row = box.status()
+    expect(
+        [row[key] for key in ("compared", "state", "error", "pulled")], ["same", "STARTED", 1, 4]
+    )
+    assert "no ward" in box.output("errors", "--channel", box.name)
+    assert f"EQUAL {box.name}: 4 equal" in box.do("prove")
+    expect(box.changes_sent(), [])
+    assert not any("limit=-" in target for _, target in box.front.requests)
+    events = box.output("events")
+    assert "Pull from server" in events and "Prove against server" in events
+
+    box.serve()
+    expect(box.json("status")[0]["channels"][0]["state"], "UNDEPLOYED")
+    box.run("deploy", "--channel", box.name)
+    box.serve()
+    expect(box.engine.statistics(box.name)["sent"], 0)
+    assert (
+        "imported messages are left out"
+        in box.run("reprocess", "--channel", box.name, "--all").stderr.decode()
+    )
+    expect(len(box.stored()), 4)
+
+
+@check
+def a_proof_finds_changes_and_shows_no_patient_data(box):
+    box.run_on_server('{"Smithers": 1}', "bad")
+    box.add_server()
+    box.do("pull", *FAST)
+    assert "1 failed on the server and here, such as message 2: Source, step 1" in box.do("prove")
+    box.edit_here(SCRIPT, STEP.replace("ward", "bed") + "msg = msg.replace('1', '2');")
+    said = box.do("prove", code=1)
+    assert "2 different" in said and "source/error" in said and "differs from the one" in said, said
+    report = (box.folder / "proof.html").read_text()
+    assert "Different" in report and "Smithers" not in report + said + box.output("events")
+    box.do("prove", "--patient-data", code=1)
+    assert "Smithers" in (box.folder / "proof.html").read_text()
+    box.edit_here(SCRIPT, "FileUtil.read('/etc/hostname');")
+    assert f"NOT CHECKABLE {box.name}: 2 not checked" in box.do("prove", code=1)
+
+
+@check
+def a_pull_keeps_local_edits(box):
+    box.save_template("function ward() { return 1; }")
+    box.run_on_server()
+    box.add_server()
+    box.do("pull")
+    expect(box.status()["compared"], "same")
+    box.edit_template_here("return 1;", "return 2;")
+    expect(box.status()["compared"], "changed-here")
+    assert '"ward" was changed here' in box.do("pull", "--accept", "all")
+    box.edit_there("description", "theirs")
+    expect(
+        [box.status()[key] for key in ("compared", "note")],
+        ["changed-both", "runs an earlier version"],
+    )
+    box.do("pull")
+    box.edit_here("description", "ours")
+    box.edit_there("description", "theirs again")
+    assert "both here and on the server" in box.do("pull")
+    exported = box.output("export", "--channel", box.name)
+    assert "ours" in exported and "return 2;" in exported
+    box.do("pull", "--overwrite", "--accept", "code-templates")
+    expect(box.status()["compared"], "same")
+    box.edit_there("description", "third")
+    expect(box.status()["compared"], "changed-there")
+
+
+@check
+def global_scripts_and_the_configuration_map_need_consent(box):
+    for path, entry in [
+        ("/server/globalScripts", "<string>Deploy</string><string>globalMap.put('a', 1);</string>"),
+        (
+            "/server/configurationMap",
+            "<string>site</string><com.mirth.connect.util.ConfigurationProperty><value>north</value>"
+            "</com.mirth.connect.util.ConfigurationProperty>",
+        ),
+    ]:
+        box.callback(box.oie.call, "PUT", path, box.oie.call("GET", path))
+        box.oie.call("PUT", path, f"<map><entry>{entry}</entry></map>")
+    box.run_on_server("one")
+    box.add_server()
+    assert "--accept global-scripts" in box.do("pull")
+    assert "global scripts differ" in box.do("prove")
+    assert not any("onfiguration" in target for _, target in box.front.requests)
+    box.do("pull", "--accept", "global-scripts", "--configuration-map")
+    assert "global scripts differ" not in box.do("prove")
+    assert "north" in box.output("export", "--all")
+
+
+@check
+def an_invalid_channel_is_not_pulled(box):
+    box.oie.save(box.channel_xml().replace("vm.VmDispatcherProperties", "missing.Plugin"))
+    box.add_server()
+    expect(box.status()["compared"], "invalid")
+    assert "cannot load it" in box.do("pull", code=1)
+    box.run("export", "--channel", box.name, code=1)
+
+
+@check
+def two_servers_keep_their_messages_apart(box):
+    box.run_on_server("one")
+    other = box.listen(FakeOie().answer)
+    admin = OieAdmin(other.url, "admin", "admin")
+    admin.save(box.channel_xml())
+    admin.deploy(box.name)
+    for text in "uno", "due":
+        admin.send(box.name, text, [1])
+    box.add_server()
+    box.add_server(name="test", url=other.url, password="admin")
+    box.do("pull")
+    box.run("oie", "pull", "test")
+    expect(
+        [(each["messageId"], each["importId"]) for each in box.stored()], [(1, 1), (2, 1), (3, 2)]
+    )
+    expect([box.status()["pulled"], box.status("test")["pulled"]], [1, 2])
+    assert "1 equal" in box.do("prove")
+
+
+@check
+def a_deidentified_pull_stores_no_patient(box):
+    message = adt(b"1").decode().split("\rPID")[0] + "\rPID|1||4711007||Smithers^Waylon\r"
+    box.run_on_server(message, "Smithers")
+    box.add_server()
+    assert "only HL7 v2" in box.do("pull", "--deidentify", *FAST, code=1)
+    box.run(
+        "export-messages", "--channel", box.name, "--all", "--format", "oie", box.folder / "all"
+    )
+    stored = (box.folder / "all").read_text()
+    assert "PID|1" in stored and not any(each in stored for each in ("Smithers", "4711007"))
+    assert "PARTLY CHECKED" in box.do("prove")
+
+
+@check
+def an_interrupted_pull_resumes(box):
+    box.run_on_server(*"abcde")
+    box.add_server()
+    box.front.intercept = lambda _, target, forward: None if "/messages/4" in target else forward()
+    assert "connection" in box.do("pull", *FAST, code=1)
+    box.front.intercept = None
+    box.do("pull", *FAST)
+    expect([message["importId"] for message in box.stored()], [1, 2, 3, 4, 5])
+    expect(sum(target.endswith("/messages/1") for _, target in box.front.requests), 1)
+
+
+@check
+def a_refused_login_is_not_repeated(box):
+    box.add_server(password="hunter2")
+    for expected in "Incorrect username or password", "Enter the password again":
+        assert expected in box.run("oie", "status", "prod", code=1).stderr.decode()
+    expect(logins(box), 1)
+    assert b"password again" in box.run("oie", "set", "prod", "--user", "root", code=1).stderr
+    assert "hunter2" not in box.output("oie", "servers") + box.output("events")
+    assert not any(b"hunter2" in file.read_bytes() for file in box.data.glob("*") if file.is_file())
+    box.run("oie", "set", "prod", "--password-file", "-", stdin=PASSWORD.encode())
+    box.run("oie", "status", "prod")
+    expect(logins(box), 2)
+
+
+@check
+def only_the_trusted_certificate_gets_the_password(box):
+    login = "--user", "admin", "--password-file", "-"
+    for url, expected in (box.front.url, box.fingerprint), ("http://example.org", "https://"):
+        said = box.run("oie", "add", "prod", "--url", url, *login, stdin=b"x", code=1).stderr
+        assert expected in said.decode(), said
+    box.add_server()
+    box.front.tls = box.new_certificate()
+    said = box.run("oie", "status", "prod", code=1).stderr.decode()
+    assert "has changed" in said and box.fingerprint in said, said
+    expect(box.front.requests, [])
+    box.run("oie", "set", "prod", *login, "--fingerprint", box.fingerprint, stdin=PASSWORD.encode())
+    box.run("oie", "status", "prod")
+
+
+@check
+def an_expired_login_is_renewed_once(box):
+    box.run_on_server()
+    box.add_server()
+    refusals = [(401, "<html>Unauthorized</html>")]
+
+    def expire(_, target, forward):
+        return refusals.pop() if refusals and target == "/channels" else forward()
+
+    box.front.intercept = expire
+    box.status()
+    expect(logins(box), 2)
+    refusals += [(401, "")] * 9
+    assert b"has expired" in box.run("oie", "status", "prod", code=1).stderr
+    expect(logins(box), 4)
+
+
+@check
+def malformed_answers_are_errors(box):
+    box.run_on_server("one")
+    box.add_server()
+    for path, answer, expected in [
+        ("/users/_login", (200, "<html>Welcome</html>"), "malformed"),
+        ("/channels", (200, "<list><channel>"), "line 1"),
+        ("/channels", (200, ""), "malformed"),
+        ("/channels", (200, json.dumps({"list": None})), "malformed"),
+        ("/channels", (403, ""), "403"),
+        ("/channels", (500, ET.tostring(ET.Element("e", a="x" * 330_000)).decode()), "500"),
+        (box.path + "/messages/1", (200, "<message>"), "left out"),
+    ]:
+        box.front.intercept = lambda _, target, forward: answer if target == path else forward()
+        said = box.do("pull", code=1)
+        assert expected in said and len(said) < 1000, said
+
+
+sys.exit(main(__doc__, OieSandbox))

@@ -1,0 +1,138 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A Sandbox with an OIE server. It is a FakeOie, unless OIE_URL and OIE_PASSWORD name a real server
+on this machine, whose user is admin. Its code templates and global scripts are then replaced."""
+
+import http.client
+import os
+import ssl
+import time
+import urllib.parse
+import uuid
+import xml.etree.ElementTree as ET
+
+from certificates import openssl
+from fake_oie import THROW, FakeOie, Front
+from harness import SOURCE, Sandbox
+from oie_admin import OieAdmin
+
+STEP = f"if (msg == 'bad') {THROW};"
+SCRIPT = SOURCE + "transformer//script"
+REAL_URL = os.environ.get("OIE_URL")
+PASSWORD = os.environ.get("OIE_PASSWORD", "admin") if REAL_URL else "admin"
+
+
+def ask_real_server(method, target, headers, body):
+    tls = ssl.create_default_context()
+    tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
+    connection = http.client.HTTPSConnection(urllib.parse.urlsplit(REAL_URL).netloc, context=tls)
+    passed = {name: value for name, value in headers.items() if name != "Accept-Encoding"}
+    connection.request(method, target, body, passed)
+    reply = connection.getresponse()
+    cookie = reply.getheader("Set-Cookie")
+    return reply.status, reply.read().decode(), {"Set-Cookie": cookie} if cookie else {}
+
+
+class OieSandbox(Sandbox):
+    """Millrace knows the server as "prod" and reaches it through `front`. `oie` goes directly."""
+
+    def __init__(self, options):
+        super().__init__(options)
+        backend = ask_real_server if REAL_URL else FakeOie().answer
+        self.front = self.listen(backend, self.new_certificate())
+        self.oie = OieAdmin(REAL_URL or self.listen(backend).url, "admin", PASSWORD)
+        self.name = "c" + uuid.uuid4().hex[:8]
+        self.path = "/channels/" + self.name
+        self.callback(self.oie.remove, self.name)
+
+    def listen(self, backend, tls=None):
+        front = Front(backend, tls)
+        self.callback(front.close)
+        return front
+
+    def new_certificate(self):
+        """Returns the SSLContext of a new certificate, and sets `fingerprint`."""
+        pem = self.folder / "server.pem"
+        key = "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", pem
+        openssl("req", "-x509", *key, "-subj", "/CN=oie", "-out", self.folder / "server.crt")
+        said = openssl("x509", "-in", self.folder / "server.crt", "-fingerprint", "-sha256")
+        self.fingerprint = os.fsdecode(said).split("=")[1].split()[0]
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(self.folder / "server.crt", pem)
+        return tls
+
+    def add_server(self, *options, password=PASSWORD, name="prod", url=None):
+        login = "--user", "admin", "--password-file", "-", "--fingerprint", self.fingerprint
+        url = url or self.front.url
+        self.run("oie", "add", name, "--url", url, *login, *options, stdin=password.encode())
+
+    def channel_xml(self, step=STEP, **settings):
+        return self.channel(self.name, step=step, settings=settings).read_text()
+
+    def run_on_server(self, *messages, xml=None):
+        """Saves and deploys the channel there, and sends it these texts."""
+        self.oie.save(xml or self.channel_xml())
+        self.oie.deploy(self.name)
+        for message in messages:
+            self.oie.send(self.name, message, [1])
+
+    def edit_there(self, path, text):
+        """Saves an edit as OIE's Administrator does, with a later date."""
+        channel = self.oie.tree(self.path)
+        channel.find(path).text = text
+        metadata = channel.find("exportData/metadata")
+        metadata[:] = [child for child in metadata if child.tag != "lastModified"]
+        date = f"<time>{int(time.time() * 1000) + 2000}</time><timezone>UTC</timezone>"
+        metadata.append(ET.fromstring(f"<lastModified>{date}</lastModified>"))
+        self.oie.save(ET.tostring(channel))
+
+    def edit_here(self, path, text, change=None):
+        channel = ET.fromstring(self.output("export", "--channel", self.name))
+        channel.find(path).text = text
+        if change:
+            change(channel)
+        self.run("import", "--replace", "-", stdin=ET.tostring(channel))
+
+    def save_template(self, code):
+        """Gives all channels of the server a code template, through Include New Channels."""
+        template = (
+            "<codeTemplate version='4.5.2'><id>t1</id><name>ward</name><revision>1</revision>"
+            "<contextSet><delegate><contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate>"
+            "</contextSet><properties class='com.mirth.connect.model.codetemplates."
+            f"BasicCodeTemplateProperties'><type>FUNCTION</type><code>{code}</code></properties>"
+            "</codeTemplate>"
+        )
+        libraries = (
+            "<list><codeTemplateLibrary version='4.5.2'><id>l1</id><name>wards</name>"
+            "<revision>1</revision><description/><includeNewChannels>true</includeNewChannels>"
+            f"<enabledChannelIds/><disabledChannelIds/><codeTemplates>{template}</codeTemplates>"
+            "</codeTemplateLibrary></list>"
+        )
+        path = "/codeTemplateLibraries?override=true"
+        self.callback(self.oie.call, "PUT", path, self.oie.call("GET", "/codeTemplateLibraries"))
+        self.oie.call("PUT", path, libraries)
+        self.oie.call("PUT", "/codeTemplates/t1?override=true", template)
+
+    def edit_template_here(self, old, new):
+        channel = self.output("export", "--channel", self.name)
+        assert old in channel, channel
+        accept = "--accept", "code-templates"
+        self.run("import", "--replace", *accept, "-", stdin=channel.replace(old, new).encode())
+
+    def do(self, action, *options, code=0):
+        """Runs an action on the channel, and returns all that it prints."""
+        arguments = "oie", action, "prod", "--channel", self.name, *options
+        done = self.run(*arguments, code=code, cwd=self.folder)
+        return (done.stdout + done.stderr).decode()
+
+    def status(self, server="prod"):
+        return next(row for row in self.json("oie", "status", server) if row["id"] == self.name)
+
+    def stored(self):
+        return self.json("messages", "--channel", self.name)
+
+    def changes_sent(self):
+        """Returns the requests so far that could change something."""
+        harmless = "/users/_login", "/users/_logout"
+        return [
+            each for each in self.front.requests if each[0] != "GET" and each[1] not in harmless
+        ]

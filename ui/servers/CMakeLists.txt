@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_servers AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_api
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_review
+        millrace_ui_settings
+        millrace_ui_admin
+    SOURCES
+        server_channel_table.cpp
+        server_dialogs.cpp
+        servers_page.cpp
+)

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The dialogs of the Servers page. They delete themselves when closed. UI thread only.
+
+#include "engine/api/server_service.h"
+
+#include <functional>
+
+class QWidget;
+
+namespace millrace::ui {
+
+/// Edits a profile, or adds one if `profile` has no name. `saved` gets it with the password that
+/// was entered, if any. `service` must outlive `parent`.
+void openServerDialog(ServerService &service, const ServerProfile &profile, QWidget *parent,
+                      const std::function<void(const ServerProfile &)> &saved);
+
+/// Asks what to pull. The channels of `request` are offered as an alternative to all.
+void openPullDialog(const PullRequest &request, QWidget *parent,
+                    const std::function<void(const PullRequest &)> &chosen);
+
+} // namespace millrace::ui

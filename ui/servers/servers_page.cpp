@@ -1,0 +1,473 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/servers/servers_page.h"
+
+#include "engine/api/configuration_service.h"
+#include "engine/base/when_ready.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/write_file.h"
+#include "ui/review/import_review_dialog.h"
+#include "ui/servers/server_channel_table.h"
+#include "ui/servers/server_dialogs.h"
+#include "ui/settings/tool_command.h"
+#include "ui/theme/fonts.h"
+#include "ui/widgets/compact_row.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/widgets/text.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QFileDialog>
+#include <QFutureWatcher>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QProgressBar>
+
+namespace millrace::ui {
+
+using BarKind = MessageBar::Kind;
+
+ServersPage::ServersPage(ServerService &service, const ConfigurationService &configuration,
+                         const ChannelList &channels, HasUnsavedEdits hasUnsavedEdits,
+                         QWidget *parent)
+    : Page(parent), m_service(service), m_hasUnsavedEdits(std::move(hasUnsavedEdits)),
+      m_server(new QComboBox(this)), m_status(new QLabel(this)),
+      m_table(new ServerChannelTable(this)), m_details(new QPlainTextEdit(this)),
+      m_progress(new QProgressBar(this)), m_bar(new MessageBar(this))
+{
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    m_bar->setObjectName(u"serversBar"_s);
+    m_bar->setRole(MessageBar::Role::Content);
+    m_details->setObjectName(u"serverDetails"_s);
+    m_details->setAccessibleName(tr("Details"));
+    m_details->setReadOnly(true);
+    m_details->setMaximumHeight(scaled(150, this));
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setTextVisible(false);
+    m_progress->setFixedHeight(scaled(6, this));
+    m_progress->hide();
+
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(makeServerRow());
+    layout->addWidget(makeChannelRow());
+    layout->addWidget(m_bar);
+    layout->addWidget(m_progress);
+    layout->addWidget(m_table, 1);
+    layout->addWidget(m_details);
+
+    connect(m_table, &QTreeWidget::itemSelectionChanged, this, &ServersPage::showSelection);
+    connect(m_table, &QTreeWidget::itemActivated, this, [this] {
+        if (const auto channel = m_table->selectedChannel();
+            channel && channel->sync != SyncState::OnlyThere)
+            Q_EMIT navigationRequested({PageId::Channel, channel->id});
+    });
+    connect(&channels, &ChannelList::listChanged, this, &ServersPage::forgetProof);
+    connect(&configuration, &ConfigurationService::workspaceChanged, this,
+            &ServersPage::forgetProof);
+    showSelection();
+}
+
+ServersPage::~ServersPage()
+{
+    m_job.cancel();
+    m_reading.cancel();
+    m_table->disconnect(this);
+}
+
+CompactRow *ServersPage::makeServerRow()
+{
+    CompactRow *row = makeToolRow(this);
+    m_server->setObjectName(u"server"_s);
+    m_server->setAccessibleName(tr("Server"));
+    m_server->setMinimumWidth(scaled(180, this));
+    row->layout()->addWidget(m_server);
+    QAction *reload = addToolCommand(row, u"servers.refresh"_s, tr("Refresh"), u"refresh"_s);
+    m_add = addToolCommand(row, u"servers.add"_s, tr("Add server…"), u"plus"_s);
+    QAction *edit = addToolCommand(row, u"servers.edit"_s, tr("Edit…"), u"settings"_s);
+    QAction *remove = addToolCommand(row, u"servers.remove"_s, tr("Remove"), u"trash"_s);
+    m_status->setObjectName(u"serverStatus"_s);
+    m_status->setTextFormat(Qt::PlainText);
+    m_status->setForegroundRole(QPalette::PlaceholderText);
+    row->layout()->addWidget(m_status);
+    m_serverActions += {reload, edit, remove};
+
+    connect(m_server, &QComboBox::activated, this, [this] {
+        m_bar->dismiss();
+        loadProfiles(m_server->currentText());
+    });
+    connect(reload, &QAction::triggered, this, [this] {
+        m_bar->dismiss();
+        loadProfiles(m_server->currentText());
+    });
+    connect(m_add, &QAction::triggered, this, [this] { editProfile({}); });
+    connect(edit, &QAction::triggered, this, [this] { editProfile(*profile()); });
+    connect(remove, &QAction::triggered, this, &ServersPage::confirmRemoval);
+    return row;
+}
+
+CompactRow *ServersPage::makeChannelRow()
+{
+    CompactRow *row = makeToolRow(this);
+    QAction *pullAction = addToolCommand(row, u"servers.pull"_s, tr("Pull…"), u"import"_s);
+    QAction *proveAction = addToolCommand(row, u"servers.prove"_s, tr("Prove"), u"flask"_s);
+    m_messages = addToolCommand(row, u"servers.messages"_s, tr("Messages"), u"search"_s);
+    m_debug = addToolCommand(row, u"servers.debug"_s, tr("Debug failure"), u"debug"_s);
+    m_serverActions += {pullAction, proveAction};
+
+    connect(pullAction, &QAction::triggered, this, [this] {
+        openPullDialog({profile()->name, m_table->selectedIds()}, this,
+                       std::bind_front(&ServersPage::pull, this));
+    });
+    connect(proveAction, &QAction::triggered, this, &ServersPage::prove);
+    connect(m_messages, &QAction::triggered, this, [this] {
+        Q_EMIT navigationRequested({PageId::Messages, m_table->selectedChannel()->id});
+    });
+    connect(m_debug, &QAction::triggered, this, [this] { debugFailure(m_table->selectedIds()); });
+    return row;
+}
+
+NavigationTarget ServersPage::location() const
+{
+    return profile() ? NavigationTarget{PageId::Servers, {}, ItemPlace{profile()->name}}
+                     : NavigationTarget{PageId::Servers};
+}
+
+void ServersPage::goTo(const NavigationTarget &location)
+{
+    if (!m_isBusy)
+        loadProfiles(location.item().isEmpty() ? m_server->currentText() : location.item());
+    m_table->setFocus(Qt::OtherFocusReason);
+}
+
+QString ServersPage::title() const
+{
+    return tr("Servers");
+}
+
+QString ServersPage::iconName() const
+{
+    return u"plug"_s;
+}
+
+QString ServersPage::helpKeyword() const
+{
+    return u"OIE servers"_s;
+}
+
+const ServerProfile *ServersPage::profile() const
+{
+    const auto found = std::ranges::find(m_profiles, m_current, &ServerProfile::name);
+    return found == m_profiles.end() ? nullptr : &*found;
+}
+
+void ServersPage::loadProfiles(const QString &current)
+{
+    whenReady(
+        this, m_service.servers(),
+        [this, current, round = ++m_round](const Result<std::vector<ServerProfile>> &profiles) {
+            if (round != m_round)
+                return;
+            if (!profiles)
+                return m_bar->show(BarKind::Error, tr("The servers can't be listed."),
+                                   profiles.error().message);
+            m_profiles = *profiles;
+            m_server->clear();
+            for (const ServerProfile &each : m_profiles)
+                m_server->addItem(each.name);
+            m_server->setCurrentIndex(std::max(0, m_server->findText(current)));
+            if (std::exchange(m_current, m_server->currentText()) != m_server->currentText()) {
+                m_overview = {};
+                m_proofs.clear();
+                m_pullNotes.clear();
+            }
+            showChannels();
+            refresh();
+        });
+}
+
+void ServersPage::refresh()
+{
+    m_reading.cancel();
+    m_status->clear();
+    if (!profile()) {
+        return m_bar->show(
+            BarKind::Info, tr("Work on the channels of an OIE or Mirth Connect server."),
+            tr("Pull them with a sample of their messages, debug and test them here, and push them "
+               "back. Nothing on the server changes until you allow it."),
+            {{tr("Add a server"), [this] { editProfile({}); }}});
+    }
+    m_status->setText(tr("Connecting…"));
+    const auto reading = m_service.overview(profile()->name);
+    m_reading = QFuture<void>(reading);
+    whenReady(this, reading, [this, round = m_round](const Result<ServerOverview> &overview) {
+        if (round != m_round)
+            return;
+        m_overview = overview ? *overview : ServerOverview();
+        QStringList parts{overview ? tr("Version %1").arg(overview->version) : tr("Not connected")};
+        if (profile()->access == ServerProfile::Access::ReadOnly)
+            parts += tr("Read-only");
+        if (m_overview.globalScripts != SyncState::Same)
+            parts += tr("Global scripts: %1")
+                         .arg(ServerChannelTable::syncText(m_overview.globalScripts));
+        m_status->setText(parts.join(u" · "_s));
+        showChannels();
+        // The error of a job says more than that of the refresh after it.
+        if (!overview && !(m_bar->hasMessage() && m_bar->kind() == BarKind::Error)) {
+            m_bar->show(BarKind::Error, tr("The server can't be read."), overview.error().message,
+                        {{tr("Edit the server"), [this] { editProfile(*profile()); }}});
+        }
+    });
+}
+
+void ServersPage::editProfile(const ServerProfile &original)
+{
+    openServerDialog(m_service, original, this, [this](const ServerProfile &saved) {
+        m_bar->dismiss();
+        if (saved.password.isEmpty() || !saved.url.startsWith(u"https"_s, Qt::CaseInsensitive))
+            loadProfiles(saved.name);
+        else
+            checkCertificate(saved);
+    });
+}
+
+void ServersPage::checkCertificate(const ServerProfile &saved)
+{
+    m_bar->show(BarKind::Info, tr("Connecting…"));
+    whenReady(this, m_service.readCertificate(saved.url),
+              [this, saved](const Result<ServerCertificate> &presented) {
+                  const auto pin = [this, saved](const QByteArray &certificate) {
+                      ServerProfile pinned = saved;
+                      pinned.certificate = certificate;
+                      whenReady(this, m_service.changeServer(pinned),
+                                [this, name = saved.name](const Result<void> &changed) {
+                                    if (!changed)
+                                        return m_bar->show(BarKind::Error,
+                                                           tr("The server was not saved."),
+                                                           changed.error().message);
+                                    m_bar->dismiss();
+                                    loadProfiles(name);
+                                });
+                  };
+                  if (!presented || presented->info.pem == saved.certificate
+                      || (presented->isVerified && saved.certificate.isEmpty())) {
+                      m_bar->dismiss();
+                      return loadProfiles(saved.name);
+                  }
+                  const CertificateInfo &info = presented->info;
+                  m_bar->show(
+                      BarKind::Warning,
+                      saved.certificate.isEmpty()
+                          ? tr("No authority vouches for the certificate of %1.").arg(saved.name)
+                          : tr("The certificate of %1 has changed.").arg(saved.name),
+                      tr("Compare it with the server's before your password is sent.")
+                          + u"\n%1\nSHA-256 %2"_s.arg(info.subject,
+                                                      QString::fromLatin1(info.fingerprint)),
+                      {{tr("Trust this certificate"),
+                        std::bind_front(pin, presented->isVerified ? QByteArray() : info.pem)}});
+              });
+}
+
+void ServersPage::confirmRemoval()
+{
+    const auto remove = [this, name = profile()->name] {
+        whenReady(this, m_service.removeServer(name), [this](const Result<void> &removed) {
+            if (!removed)
+                return m_bar->show(BarKind::Error, tr("The server was not removed."),
+                                   removed.error().message);
+            m_bar->dismiss();
+            loadProfiles({});
+        });
+    };
+    m_bar->show(BarKind::Warning, tr("Remove the server %1?").arg(profile()->name),
+                tr("What was pulled stays. A push can no longer be finished or rolled back."),
+                {{tr("Remove"), remove}});
+}
+
+template<typename T>
+void ServersPage::runJob(const QString &activity, const QFuture<Result<T>> &job,
+                         const std::function<void(const T &)> &done)
+{
+    auto *watcher = new QFutureWatcher<Result<T>>(this);
+    connect(watcher, &QFutureWatcherBase::progressRangeChanged, m_progress,
+            &QProgressBar::setRange);
+    connect(watcher, &QFutureWatcherBase::progressValueChanged, m_progress,
+            &QProgressBar::setValue);
+    connect(watcher, &QFutureWatcherBase::finished, this, [this, watcher, done] {
+        watcher->deleteLater();
+        m_progress->hide();
+        m_isBusy = false;
+        if (watcher->future().resultCount() == 0)
+            m_bar->show(BarKind::Info, tr("Canceled."), tr("What was pulled so far stays."));
+        else if (const Result<T> result = watcher->result())
+            done(*result);
+        else
+            m_bar->show(BarKind::Error, tr("That did not finish."), result.error().message);
+        loadProfiles(m_current);
+    });
+    m_job = QFuture<void>(job);
+    m_isBusy = true;
+    m_progress->setRange(0, 0);
+    m_progress->show();
+    m_bar->show(BarKind::Info, activity, {}, {{tr("Cancel"), [this] { m_job.cancel(); }}});
+    watcher->setFuture(job);
+    showSelection();
+}
+
+void ServersPage::pull(const PullRequest &request)
+{
+    m_proofs.clear();
+    runJob<PullOutcome>(tr("Pulling…"), m_service.pull(request),
+                        std::bind_front(&ServersPage::showPulled, this, request));
+}
+
+void ServersPage::showPulled(const PullRequest &request, const PullOutcome &outcome)
+{
+    m_pullNotes = outcome.problems + outcome.kept + outcome.warnings;
+    std::vector<MessageBar::Link> links;
+    QStringList notes;
+    if (!outcome.problems.isEmpty() || !outcome.kept.isEmpty())
+        notes += tr("Some things were not pulled; see below.");
+    if (!outcome.held.empty()) {
+        notes += tr(
+            "Shared code or settings were held back, because they can affect other channels.");
+        links.push_back({tr("Review"), [this, request, held = outcome.held] {
+                             auto *dialog = new ImportReviewDialog(request.server, held, this);
+                             dialog->setAttribute(Qt::WA_DeleteOnClose);
+                             connect(dialog, &QDialog::accepted, this,
+                                     [this, dialog, again = request]() mutable {
+                                         again.messages = 0;
+                                         again.accepted.insert(dialog->chosenParts().begin(),
+                                                               dialog->chosenParts().end());
+                                         pull(again);
+                                     });
+                             dialog->open();
+                         }});
+    }
+    std::vector<ChannelId> failing;
+    for (const ServerChannel &channel : m_overview.channels) {
+        if (channel.statistics.error > 0
+            && (request.channels.empty() || std::ranges::count(request.channels, channel.id) > 0))
+            failing.push_back(channel.id);
+    }
+    if (!failing.empty())
+        links.push_back({tr("Debug a failed message"), [this, failing] { debugFailure(failing); }});
+    links.push_back({tr("Prove"), [this] { prove(); }});
+    m_bar->show(notes.isEmpty() ? BarKind::Good : BarKind::Warning,
+                tr("New or changed channels: %1. New messages: %2.")
+                    .arg(grouped(outcome.channels), grouped(outcome.messages)),
+                notes.join(u' '), std::move(links));
+}
+
+void ServersPage::prove()
+{
+    const ProofRequest request{m_current};
+    runJob<Proof>(
+        tr("Replaying the pulled messages…"), m_service.prove(request),
+        [this, request](const Proof &proof) {
+            using enum ChannelProof::Verdict;
+            m_proofs = proof.channels;
+            m_pullNotes.clear();
+            const auto count = [this](ChannelProof::Verdict verdict) {
+                return qint64(std::ranges::count(m_proofs, verdict, &ChannelProof::verdict));
+            };
+            const qint64 others = std::ssize(m_proofs) - count(Equal) - count(Different);
+            const bool hasUnsaved = std::ranges::any_of(m_proofs, m_hasUnsavedEdits,
+                                                        &ChannelProof::id);
+            const auto saveWithData = [this, request] {
+                ProofRequest withData = request;
+                withData.patientData = ProofRequest::PatientData::Include;
+                runJob<Proof>(tr("Replaying the pulled messages…"), m_service.prove(withData),
+                              [this](const Proof &full) {
+                                  m_bar->dismiss();
+                                  saveReport(full.html);
+                              });
+            };
+            m_bar->show(count(Different) > 0           ? BarKind::Error
+                            : others > 0 || hasUnsaved ? BarKind::Warning
+                                                       : BarKind::Good,
+                        tr("Equal channels: %1. Different: %2. Others: %3.")
+                            .arg(count(Equal))
+                            .arg(count(Different))
+                            .arg(others),
+                        hasUnsaved ? tr("Unsaved changes were not included.") : QString(),
+                        {{tr("Save report…"), [this, html = proof.html] { saveReport(html); }},
+                         {tr("With patient data…"), saveWithData}});
+        });
+}
+
+void ServersPage::saveReport(const QByteArray &html)
+{
+    const QString fileName = QFileDialog::getSaveFileName(this, tr("Save report"), u"proof.html"_s);
+    if (const QString problem = fileName.isEmpty() ? QString() : writeFile(fileName, html);
+        !problem.isEmpty())
+        m_bar->show(BarKind::Error, tr("The report was not saved."), problem);
+}
+
+// Debugs the latest failure of the first candidate that has one.
+void ServersPage::debugFailure(std::vector<ChannelId> candidates)
+{
+    if (candidates.empty())
+        return m_bar->show(BarKind::Info, tr("None of the pulled messages has failed."));
+    const ChannelId id = candidates.front();
+    candidates.erase(candidates.begin());
+    whenReady(this, m_service.pulledFailures(m_current, id),
+              [this, id, candidates](const Result<std::vector<PulledFailure>> &failures) {
+                  if (!failures)
+                      return m_bar->show(BarKind::Error, tr("The messages can't be read."),
+                                         failures.error().message);
+                  if (failures->empty())
+                      return debugFailure(candidates);
+                  Q_EMIT navigationRequested(
+                      {PageId::Steps, id, StepPlace{failures->front().connector}});
+                  Q_EMIT debuggingRequested(id, failures->front().id);
+              });
+}
+
+// A verdict is about the versions that were replayed.
+void ServersPage::forgetProof()
+{
+    if (m_proofs.empty())
+        return;
+    m_proofs.clear();
+    if (!m_isBusy)
+        m_bar->dismiss();
+    showChannels();
+}
+
+void ServersPage::showChannels()
+{
+    m_table->setChannels(m_overview.channels, m_proofs);
+}
+
+void ServersPage::showSelection()
+{
+    const std::optional<ServerChannel> channel = m_table->selectedChannel();
+    m_server->setEnabled(!m_isBusy && profile());
+    m_add->setEnabled(!m_isBusy);
+    for (QAction *action : std::as_const(m_serverActions))
+        action->setEnabled(!m_isBusy && profile());
+    m_messages->setEnabled(channel && channel->pulledMessages > 0);
+    m_debug->setEnabled(m_messages->isEnabled());
+
+    QStringList lines = m_pullNotes;
+    const auto proof = std::ranges::find(m_proofs, channel ? channel->id : ChannelId(),
+                                         &ChannelProof::id);
+    if (proof != m_proofs.end()) {
+        lines = {u"%1: %2"_s.arg(proof->name, proof->summary)};
+        for (const HistoryDifference &difference : proof->report.differences) {
+            if (!difference.isIgnored || !difference.explanation.isEmpty())
+                lines += u"%1 (%2) %3"_s.arg(difference.field, grouped(difference.count),
+                                             difference.explanation);
+        }
+        lines += proof->notes;
+    }
+    m_details->setPlainText(lines.join(u'\n'));
+    m_details->setVisible(!lines.isEmpty());
+}
+
+} // namespace millrace::ui
+
+#include "moc_servers_page.cpp"

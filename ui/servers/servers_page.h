@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/server_service.h"
+#include "ui/core/page.h"
+
+#include <functional>
+
+class QComboBox;
+class QLabel;
+class QPlainTextEdit;
+class QProgressBar;
+
+namespace millrace {
+class ConfigurationService;
+}
+
+namespace millrace::ui {
+
+class ChannelList;
+class CompactRow;
+class MessageBar;
+class ServerChannelTable;
+
+/// The page "servers", which shows the channels of an OIE server, and pulls and proves them. It
+/// connects only when it is opened or asked to. UI thread only.
+class ServersPage : public Page
+{
+    Q_OBJECT
+
+public:
+    using HasUnsavedEdits = std::function<bool(const ChannelId &)>;
+    /// The services and `channels` must outlive this object.
+    ServersPage(ServerService &service, const ConfigurationService &configuration,
+                const ChannelList &channels, HasUnsavedEdits hasUnsavedEdits,
+                QWidget *parent = nullptr);
+    /// Cancels a pull or a proof.
+    ~ServersPage() override;
+
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
+    QString title() const override;
+    QString iconName() const override;
+    QString helpKeyword() const override;
+
+Q_SIGNALS:
+    /// The user wants to see where a stored message fails. The channel's editor has been opened.
+    void debuggingRequested(const QString &channelId, qint64 messageId);
+
+private:
+    CompactRow *makeServerRow();
+    CompactRow *makeChannelRow();
+    const ServerProfile *profile() const;
+    void loadProfiles(const QString &current);
+    void refresh();
+    void editProfile(const ServerProfile &profile);
+    void checkCertificate(const ServerProfile &profile);
+    void confirmRemoval();
+    template<typename T>
+    void runJob(const QString &activity, const QFuture<Result<T>> &job,
+                const std::function<void(const T &)> &done);
+    void pull(const PullRequest &request);
+    void showPulled(const PullRequest &request, const PullOutcome &outcome);
+    void prove();
+    void saveReport(const QByteArray &html);
+    void debugFailure(std::vector<ChannelId> candidates);
+    void forgetProof();
+    void showChannels();
+    void showSelection();
+
+    ServerService &m_service;
+    const HasUnsavedEdits m_hasUnsavedEdits;
+    std::vector<ServerProfile> m_profiles;
+    QString m_current; ///< The name of the server that is shown.
+    ServerOverview m_overview;
+    std::vector<ChannelProof> m_proofs;
+    QStringList m_pullNotes; ///< The details of the last pull.
+    QFuture<void> m_job;
+    QFuture<void> m_reading;
+    bool m_isBusy = false;
+    int m_round = 0; ///< Identifies late answers.
+
+    QComboBox *m_server;
+    QLabel *m_status;
+    ServerChannelTable *m_table;
+    QPlainTextEdit *m_details;
+    QProgressBar *m_progress;
+    MessageBar *m_bar;
+    QList<QAction *> m_serverActions; ///< Those that need a server.
+    QAction *m_add = nullptr;
+    QAction *m_debug = nullptr;
+    QAction *m_messages = nullptr;
+};
+
+} // namespace millrace::ui
