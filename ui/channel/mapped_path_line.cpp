@@ -7,13 +7,34 @@
 #include "ui/widgets/link_button.h"
 
 #include <QHBoxLayout>
+#include <QPainter>
 
 namespace millrace::ui {
+
+namespace {
+
+// Mapped paths begin alike, so their end must stay visible.
+class MiddleElidedLabel : public ElidedLabel
+{
+public:
+    using ElidedLabel::ElidedLabel;
+
+protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        painter.setPen(palette().color(foregroundRole()));
+        painter.drawText(contentsRect(), int(alignment()),
+                         fontMetrics().elidedText(text(), Qt::ElideMiddle, contentsRect().width()));
+    }
+};
+
+} // namespace
 
 MappedPathLine::MappedPathLine(const ChannelDocument &document, MetaDataId connector,
                                const QByteArray &key, const PathMappings &mappings, QWidget *parent)
     : QWidget(parent), m_document(document), m_connector(connector), m_key(key),
-      m_mappings(mappings), m_local(new ElidedLabel(this)),
+      m_mappings(mappings), m_local(new MiddleElidedLabel(this)),
       m_map(new LinkButton(tr("Map Windows paths"), this))
 {
     m_local->setObjectName(u"local."_s + QString::fromUtf8(key));
