@@ -80,6 +80,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         validation/name_check.cpp
         validation/problem_report.cpp
         validation/setting_check.cpp
+        validation/template_index.cpp
         validation/variable_uses.cpp
         wait_graph.cpp
         work_list.cpp

@@ -157,12 +157,14 @@ private:
     }
 
     std::unique_ptr<DataType> dataType(const ConnectorConfig &connector,
-                                       const DataTypeConfig &config, const QString &where)
+                                       const DataTypeConfig &config, const QByteArray &field,
+                                       const QString &where)
     {
         auto type = m_services.dataTypes.create(config.name, config.properties);
         if (type)
             return std::move(*type);
-        m_report.error(ProblemKind::DataType, {connector.metaDataId, ProblemPart::DataTypes}, where,
+        m_report.error(ProblemKind::DataType,
+                       {connector.metaDataId, ProblemPart::DataTypes, {}, 0, field}, where,
                        type.error().message);
         return {};
     }
@@ -176,9 +178,12 @@ private:
     {
         mapScriptFiles(filter.rules, paths());
         mapScriptFiles(transformer.steps, paths());
-        const auto inbound = dataType(connector, transformer.inbound,
+        const QByteArray element = part == ProblemPart::Transformer ? "transformer/"
+                                                                    : "responseTransformer/";
+        const auto inbound = dataType(connector, transformer.inbound, element + "inboundDataType",
                                       position.name + u", inbound data type"_s);
         const auto outbound = dataType(connector, transformer.outbound,
+                                       element + "outboundDataType",
                                        position.name + u", outbound data type"_s);
         const bool hasTypes = inbound && outbound;
         Result<std::unique_ptr<FilterTransformer>, CompileError> made = CompileError(Error());

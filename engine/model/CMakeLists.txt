@@ -33,6 +33,7 @@ millrace_add_module(millrace_model
         outline.cpp
         outside_call.cpp
         preview.cpp
+        problem_subject.cpp
         property_tree.cpp
         response.cpp
         response_xml.cpp

@@ -120,7 +120,9 @@ ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
 std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) const
 {
     const ChannelServices services = servicesFor(config);
-    std::vector<ChannelProblem> problems = checkChannel(config, services, contextFor(config.id));
+    ValidationContext context = contextFor(config.id);
+    context.libraries = m_workspace.libraries();
+    std::vector<ChannelProblem> problems = checkChannel(config, services, context);
     std::ranges::move(checkMissingSecrets(config, services.connectors),
                       std::back_inserter(problems));
     std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));

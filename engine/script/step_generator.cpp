@@ -94,6 +94,8 @@ QList<QByteArray> values(const ScriptElement &element)
 Result<QByteArray> fileText(const ScriptElement &element)
 {
     const QString path = element.properties.trimmed("scriptPath");
+    if (path.isEmpty())
+        return Error{ErrorCode::Invalid, u"the script path is empty"_s};
     // A mapped path has been replaced by now.
     if (const Result<QString> local = PathMap().toLocal(path); !local)
         return Error{ErrorCode::NotFound, local.error().message};

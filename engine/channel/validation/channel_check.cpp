@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/channel_dependencies.h"
+#include "engine/model/problem_subject.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -118,10 +119,14 @@ private:
                            "Choose another port, or stop that channel."_s.arg(name)
                                .arg(use.use.port));
         } else {
-            m_report.warning(ProblemKind::PortClash, use.location(), use.where(),
-                             u"the channel \"%1\" listens on port %2 too, so only one of them can "
-                             "run. Choose another port, or disable one."_s.arg(name)
-                                 .arg(use.use.port));
+            QString text = u"the channel \"%1\" listens on port %2 too, so only one of them can "
+                           "run. Choose another port, or disable one."_s.arg(name)
+                               .arg(use.use.port);
+            if (m_config.initialState == InitialState::Started
+                && otherChannel.config->initialState == InitialState::Started)
+                text += u" %1."_s.arg(
+                    ProblemSubject{ProblemSubject::Kind::StartingChannel, name}.phrase());
+            m_report.warning(ProblemKind::PortClash, use.location(), use.where(), text);
         }
     }
 

@@ -24,6 +24,8 @@ struct OtherChannel
 struct ValidationContext
 {
     std::vector<OtherChannel> otherChannels;
+    /// Also those that are not enabled for the channel. Only warnings depend on them.
+    std::vector<CodeTemplateLibrary> libraries = {};
 };
 
 /// Returns all problems of a channel: build problems, conflicts with other channels and likely
@@ -38,8 +40,9 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
                                                   const ConnectorRegistry &connectors,
                                                   const ValidationContext &validation);
 
-/// Returns warnings about map variables, functions and destinations that are used but never
-/// defined.
+/// Returns warnings about map variables, configuration keys, globals, destinations and channels
+/// that are used but never defined, and about code templates that are not available where they are
+/// used.
 std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config,
                                            const ChannelServices &services,
                                            const ValidationContext &validation);

@@ -3,12 +3,16 @@
 // check gives up on computed keys, maps passed as values and sources with arbitrary source map
 // keys.
 #include "engine/base/literals.h"
+#include "engine/channel/setting_variables.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
+#include "engine/channel/validation/template_index.h"
 #include "engine/channel/validation/variable_uses.h"
+#include "engine/model/problem_subject.h"
 #include "engine/script/analysis/name_uses.h"
+#include "engine/script/script_reference.h"
 #include "engine/script/step_generator.h"
 #include "engine/settings/property_values.h"
 
@@ -26,7 +30,51 @@ struct Piece
     std::vector<NameUse> uses;
     bool hasLines = true; // False for generated code.
     std::vector<VariableUses::Read> reads = {};
+    CodeContext context = CodeContext::None; // None for a template.
+    // A setting that says where to connect, or as whom. Its variables rarely come from the message.
+    bool isConnectionSetting = false;
 };
+
+// A line of a Piece, from which a name is used directly or through code templates.
+struct UseSite
+{
+    ProblemLocation location;
+    QString where;
+    CodeContext context = CodeContext::None;
+
+    UseSite(const Piece &piece, int line)
+        : location(piece.location),
+          where(piece.hasLines ? u"%1, line %2"_s.arg(piece.where).arg(line) : piece.where),
+          context(piece.context)
+    {
+        location.line = piece.hasLines ? line : 0;
+    }
+};
+
+CodeContext contextOfScript(const ProblemLocation &location)
+{
+    const bool isSource = location.connector == sourceMetaDataId;
+    switch (location.part) {
+    case ProblemPart::Properties:
+        return isSource ? CodeContext::SourceReceiver : CodeContext::DestinationDispatcher;
+    case ProblemPart::Filter:
+    case ProblemPart::Transformer:
+        return isSource ? CodeContext::SourceFilterTransformer
+                        : CodeContext::DestinationFilterTransformer;
+    case ProblemPart::ResponseTransformer: return CodeContext::ResponseTransformer;
+    case ProblemPart::Attachments: return CodeContext::Attachment;
+    default:
+        return codeContextFromName(QByteArray("CHANNEL_" + location.item.toUpper().toLatin1()))
+            .value_or(CodeContext::None);
+    }
+}
+
+bool describesConnection(const PropertySpec &spec)
+{
+    const TemplateTarget target = targetOf(spec);
+    return isSecuritySetting(spec) || target == TemplateTarget::Host
+        || target == TemplateTarget::Port;
+}
 
 // Map keys that the engine sets.
 const std::set<QString> &engineKeys()
@@ -98,16 +146,27 @@ bool isKnownWord(const QString &word)
               "Math", "JSON",  "Intl", "Reflect",   "globalThis", "arguments", "Packages",
               "java", "javax", "com",  "org",       "net",        "edu",       "mapping"})
             words.insert(QLatin1String(fixed));
+        for (const char *builtIn :
+             {"AggregateError", "Float32Array", "Float64Array", "Int16Array", "Int32Array",
+              "InternalError", "JavaException", "Uint16Array", "Uint32Array", "Uint8ClampedArray"})
+            words.insert(QLatin1String(builtIn));
         return words;
     }();
     return known.contains(word) || isKnownFunction(word);
 }
 
-bool mentions(const PropertyTree &tree, const QByteArray &name)
+// Reads do not count: two channels that both have `${labHost}` do not supply it to each other.
+bool maySetVariable(const PropertyTree &tree, const QByteArray &name)
 {
-    return tree.text.contains(name)
-        || std::any_of(tree.children.begin(), tree.children.end(),
-                       [&](const PropertyTree &child) { return mentions(child, name); });
+    constexpr std::array reads{"${", "$!{", "$('", "$(\"", "$cfg('", "$cfg(\""};
+    const QByteArray &text = tree.text;
+    for (qsizetype at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
+        const QByteArrayView before = QByteArrayView(text).first(at);
+        if (std::ranges::none_of(reads, [&](const char *read) { return before.endsWith(read); }))
+            return true;
+    }
+    return std::ranges::any_of(
+        tree.children, [&](const PropertyTree &child) { return maySetVariable(child, name); });
 }
 
 class NameChecker
@@ -115,7 +174,8 @@ class NameChecker
 public:
     NameChecker(const ChannelConfig &config, const ChannelServices &services,
                 const ValidationContext &validation)
-        : m_config(config), m_services(services), m_around(validation), m_known(engineKeys())
+        : m_config(config), m_services(services), m_around(validation), m_known(engineKeys()),
+          m_templates(config.id, services.codeTemplates, validation.libraries)
     {
         for (const ConnectorConfig &destination : config.destinations) {
             m_destinations.insert(destination.name);
@@ -136,8 +196,8 @@ public:
         for (const Piece &piece : m_pieces) {
             std::set<QString> reported;
             for (const NameUse &use : piece.uses) {
-                if (isUnknown(use) && reported.insert(use.name).second)
-                    report(piece, use);
+                if (!reported.contains(use.name) && checkUse({piece, use.line}, use, piece))
+                    reported.insert(use.name);
             }
         }
         words();
@@ -148,21 +208,30 @@ public:
     }
 
 private:
-    // Collects the identifiers that a script declares or uses.
-    void collectWords(const QByteArray &text)
+    // Collects the identifiers that a script uses, and those that it declares for `contexts`.
+    void collectWords(const QByteArray &text,
+                      const std::set<CodeContext> &contexts = allCodeContexts())
     {
         const NameUses names = namesIn(text);
         m_words.insert(names.mentioned.begin(), names.mentioned.end());
-        m_declared.merge(variablesIn(text).declared);
+        declare(variablesIn(text).declared, contexts);
         for (const char *importer : {"importPackage", "importClass", "JavaImporter"})
             m_hasImports |= text.contains(importer); // Imports define unknown names.
+    }
+
+    void declare(const std::set<QString> &names, const std::set<CodeContext> &contexts)
+    {
+        for (const QString &name : names) {
+            for (const CodeContext context : contexts)
+                m_declared[name].insert(context);
+        }
     }
 
     void collectScripts()
     {
         for (const CodeTemplate &codeTemplate : m_services.codeTemplates) {
             m_names.add(namesIn(codeTemplate.code));
-            collectWords(codeTemplate.code);
+            collectWords(codeTemplate.code, codeTemplate.contexts);
         }
         for (const QString &global :
              {m_services.globalScripts.preprocessing, m_services.globalScripts.postprocessing,
@@ -189,10 +258,10 @@ private:
         NameUses names = namesIn(*script.text);
         m_names.add(names);
         VariableUses variables = variablesIn(*script.text);
-        m_declared.merge(variables.declared);
+        declare(variables.declared, allCodeContexts());
         m_pieces.push_back({script.location, script.where, std::move(names.uses),
                             !script.element || hasOwnScript(*script.element),
-                            std::move(variables.reads)});
+                            std::move(variables.reads), contextOfScript(script.location)});
     }
 
     // Collects expression fields and identifiers, including those inside Iterators.
@@ -222,9 +291,12 @@ private:
                                                                    connector->mode);
             if (!type)
                 continue;
+            const QByteArrayList startKeys = startVariableKeys(*type, connector->properties);
             for (const PropertySpec &spec :
                  effectiveSpecs(type->properties, connector->properties)) {
-                const PropertyTree *property = spec.use == PropertyUse::Template
+                const bool isForStart = startKeys.contains(spec.key)
+                    && isInUse(spec, *type, connector->properties);
+                const PropertyTree *property = spec.use == PropertyUse::Template || isForStart
                     ? connector->properties.find(spec.key)
                     : nullptr;
                 if (!property)
@@ -235,24 +307,29 @@ private:
                                          spec.label),
                     {},
                     spec.kind == PropertyKind::MultiLine};
-                collectTexts(*property, piece.uses);
+                piece.isConnectionSetting = describesConnection(spec)
+                    && isInUse(spec, *type, connector->properties);
+                collectTexts(*property, isForStart ? In::ConfigurationMap : In::AllMaps,
+                             piece.uses);
                 m_pieces.push_back(std::move(piece));
             }
         }
     }
 
-    static void collectTexts(const PropertyTree &property, std::vector<NameUse> &uses)
+    static void collectTexts(const PropertyTree &property, In in, std::vector<NameUse> &uses)
     {
         for (const QByteArray &name : TemplateText(property.text).variables()) {
             const qsizetype at = property.text.indexOf("${" + name);
-            uses.push_back({In::AllMaps, QString::fromUtf8(name),
-                            1 + int(property.text.left(at).count('\n'))});
+            if (at < 0 && in == In::ConfigurationMap)
+                continue; // A password such as "pa$word" is not a template.
+            uses.push_back(
+                {in, QString::fromUtf8(name), 1 + int(property.text.left(at).count('\n'))});
         }
         for (const PropertyTree &child : property.children)
-            collectTexts(child, uses);
+            collectTexts(child, in, uses);
     }
 
-    bool isUnknown(const NameUse &use) const
+    bool isUnknown(const NameUse &use, const Piece &piece) const
     {
         switch (use.in) {
         case In::Functions:
@@ -263,10 +340,25 @@ private:
         case In::ConnectorMap: return !isPut(use.name);
         case In::ResponseMap: return !isPut(use.name) && !m_destinations.contains(use.name);
         case In::AllMaps:
-            return !m_sourceMaySetAnyKey && !isPut(use.name) && !m_destinations.contains(use.name)
-                && !isDefinedExternally(use.name);
+            return (!m_sourceMaySetAnyKey || piece.isConnectionSetting) && !isPut(use.name)
+                && !m_destinations.contains(use.name) && !isDefinedExternally(use.name);
+        case In::ConfigurationMap:
+            if (piece.context == CodeContext::None) // A setting also reads the global maps.
+                return !isPut(use.name) && !isDefinedExternally(use.name);
+            return !m_services.configurationMap.current()->contains(use.name)
+                && !m_names.optionalKeys.contains(use.name);
+        case In::ChannelNames: return !hasChannel(&ChannelConfig::name, use.name);
+        case In::ChannelIds: return !hasChannel(&ChannelConfig::id, use.name);
         }
         return false;
+    }
+
+    bool hasChannel(QString ChannelConfig::*member, const QString &value) const
+    {
+        return m_config.*member == value
+            || std::ranges::any_of(m_around.otherChannels, [&](const OtherChannel &other) {
+                   return (*other.config).*member == value;
+               });
     }
 
     bool isPut(const QString &name) const
@@ -282,30 +374,121 @@ private:
         const QByteArray text = name.toUtf8();
         return std::any_of(m_around.otherChannels.begin(), m_around.otherChannels.end(),
                            [&](const OtherChannel &neighbor) {
-                               return mentions(neighbor.config->document, text);
+                               return maySetVariable(neighbor.config->document, text);
                            });
     }
 
-    void report(const Piece &piece, const NameUse &use)
+    void warn(ProblemKind kind, const UseSite &site, const QString &text)
     {
-        ProblemLocation location = piece.location;
-        location.line = piece.hasLines ? use.line : 0;
-        const QString where = piece.hasLines ? u"%1, line %2"_s.arg(piece.where).arg(use.line)
-                                             : piece.where;
-        if (use.in == In::Functions) {
-            m_report.warning(ProblemKind::Function, std::move(location), where,
-                             u"there is no function %1() in this channel or its code "
-                             "templates. Define it, or enable its library."_s.arg(use.name));
-        } else if (use.in == In::Destinations) {
-            m_report.warning(
-                ProblemKind::Destination, std::move(location), where,
-                u"no destination is named \"%1\". Names must match exactly."_s.arg(use.name));
-        } else {
-            m_report.warning(ProblemKind::Variable, std::move(location), where,
-                             u"nothing in this channel sets the variable \"%1\". Map "
-                             "it first, or correct the name."_s.arg(use.name));
-        }
+        m_report.warning(kind, site.location, site.where, text);
     }
+
+    // For what has one remedy, however many scripts it affects.
+    void warnOnce(ProblemKind kind, const UseSite &site, const QString &text)
+    {
+        if (m_saidOnce.insert(text).second)
+            warn(kind, site, text);
+    }
+
+    // Returns whether the name is missing.
+    bool checkUse(const UseSite &site, const NameUse &use, const Piece &piece)
+    {
+        if (use.in == In::Functions && isInUnavailableTemplate(site, use.name, piece))
+            return true;
+        if (!isUnknown(use, piece))
+            return false;
+        using Subject = ProblemSubject::Kind;
+        switch (use.in) {
+        case In::Functions:
+            warn(ProblemKind::Function, site,
+                 u"there is no function %1() in this channel or its code "
+                 "templates. Define it, or import its library."_s.arg(use.name));
+            break;
+        case In::Destinations:
+            warn(ProblemKind::Destination, site,
+                 u"no destination is named \"%1\". Names must match exactly."_s.arg(use.name));
+            break;
+        case In::ChannelNames:
+        case In::ChannelIds:
+            warn(ProblemKind::TargetChannel, site,
+                 u"there is no channel %1 \"%2\" to route to. Import it, or choose another."_s.arg(
+                     use.in == In::ChannelIds ? u"with the id"_s : u"named"_s, use.name));
+            break;
+        case In::ConfigurationMap:
+            warnOnce(ProblemKind::Variable, site,
+                     ProblemSubject{Subject::ConfigurationKey, use.name}.phrase()
+                         + u" Add it, or correct the name."_s);
+            break;
+        case In::AllMaps:
+            warn(ProblemKind::Variable, site,
+                 ProblemSubject{Subject::Variable, use.name}.phrase()
+                     + u" Map it first, add it to the configuration map, or correct the name."_s);
+            break;
+        case In::ChannelMap:
+        case In::ConnectorMap:
+        case In::ResponseMap:
+            warn(ProblemKind::Variable, site,
+                 u"no step or script sets the variable \"%1\". Map it first, or correct the "
+                 "name."_s.arg(use.name));
+            break;
+        }
+        return true;
+    }
+
+    // Warns and returns true if only a code template that the script does not get defines `name`.
+    // If the script gets it, checks what its function needs in turn.
+    bool isInUnavailableTemplate(const UseSite &site, const QString &name, const Piece &piece)
+    {
+        const TemplateIndex::Definition *definition = isKnownWord(name)
+            ? nullptr
+            : m_templates.find(name, site.context);
+        if (!definition)
+            return false;
+        const CodeTemplate &codeTemplate = *definition->codeTemplate;
+        if (codeTemplate.contexts.contains(site.context)) {
+            checkTemplateFunction(site, *definition, piece);
+            return false;
+        }
+        const auto declared = m_declared.find(name);
+        if ((declared != m_declared.end() && declared->second.contains(site.context))
+            || mayBeImported(name))
+            return false;
+        using Subject = ProblemSubject::Kind;
+        const QString reason = definition->disabledLibrary.isEmpty()
+            ? u"%1 \"%2\". Add that context to it"_s.arg(
+                  ProblemSubject{Subject::TemplateContext, codeTemplate.name}.phrase(),
+                  codeContextLabel(site.context))
+            : ProblemSubject{Subject::Library, definition->disabledLibrary}.phrase();
+        warnOnce(ProblemKind::Function, site,
+                 u"this script cannot use %1, because %2."_s.arg(name, reason));
+        return true;
+    }
+
+    void checkTemplateFunction(const UseSite &site, const TemplateIndex::Definition &definition,
+                               const Piece &piece)
+    {
+        constexpr int maxDepth = 50; // A generated template must not exhaust the stack.
+        if (m_templateDepth == maxDepth
+            || !m_checkedFunctions.emplace(&definition, site.context).second)
+            return;
+        ++m_templateDepth;
+        for (const NameUse &use : definition.uses) {
+            // Variables and destinations are left out: a shared function must cope with their
+            // absence.
+            if (use.in != In::Functions && use.in != In::ConfigurationMap
+                && use.in != In::ChannelNames && use.in != In::ChannelIds)
+                continue;
+            UseSite inner(piece, site.location.line);
+            inner.where += u", through line %1 of '%2'"_s.arg(use.line).arg(
+                definition.codeTemplate->name);
+            if (!m_missingInTemplates.contains(use.name) && checkUse(inner, use, piece))
+                m_missingInTemplates.insert(use.name);
+        }
+        --m_templateDepth;
+    }
+
+    // Imports define the names of classes.
+    bool mayBeImported(const QString &name) const { return m_hasImports && name.front().isUpper(); }
 
     // Unquoted text such as ADT^A01 is valid JavaScript and would fail only at run time.
     void words()
@@ -328,25 +511,24 @@ private:
         }
     }
 
-    // Capitalized names are left alone, because they may be classes.
     void undeclaredVariables()
     {
-        if (m_names.mayDefineAnything || m_hasImports)
-            return;
         // The scripts of a Database Reader and of the attachment handler get these.
-        m_declared.insert({u"results"_s, u"resultMap"_s, u"mirth_attachments"_s});
+        declare({u"results"_s, u"resultMap"_s, u"mirth_attachments"_s}, allCodeContexts());
         for (const Piece &piece : m_pieces) {
-            std::set<QString> reported;
+            std::set<QString> seen;
             for (const auto &[name, line] : piece.reads) {
-                if (!piece.hasLines || !name.front().isLower() || m_declared.contains(name)
-                    || isKnownWord(name) || !reported.insert(name).second)
+                const UseSite site(piece, line);
+                if (!seen.insert(name).second || isInUnavailableTemplate(site, name, piece)
+                    || m_names.mayDefineAnything || !piece.hasLines || mayBeImported(name)
+                    || m_declared.contains(name) || isKnownWord(name))
                     continue;
-                ProblemLocation location = piece.location;
-                location.line = line;
-                m_report.warning(ProblemKind::Word, std::move(location),
-                                 u"%1, line %2"_s.arg(piece.where).arg(line),
-                                 u"%1 is not declared in this channel or its code "
-                                 "templates."_s.arg(name));
+                const QString advice = name.front().isUpper()
+                    ? u" If a plugin of OIE defines it, it is not available here."_s
+                    : QString();
+                warn(ProblemKind::Word, site,
+                     u"%1 is not declared in this channel or its code templates.%2"_s.arg(name,
+                                                                                          advice));
             }
         }
     }
@@ -397,13 +579,18 @@ private:
     const ChannelServices &m_services;
     const ValidationContext &m_around;
     std::set<QString> m_known; // Predefined map keys.
+    TemplateIndex m_templates;
     std::set<QString> m_destinations;
     bool m_sourceMaySetAnyKey = false;
     NameUses m_names; // Collected from all scripts.
     std::vector<Piece> m_pieces;
     std::vector<FormValue> m_values;
     std::set<QString> m_words; // Identifiers that occur in scripts.
-    std::set<QString> m_declared;
+    std::map<QString, std::set<CodeContext>> m_declared;
+    std::set<std::pair<const TemplateIndex::Definition *, CodeContext>> m_checkedFunctions;
+    std::set<QString> m_missingInTemplates;
+    int m_templateDepth = 0;
+    std::set<QString> m_saidOnce;
     bool m_hasImports = false;
     ProblemReport m_report;
 };

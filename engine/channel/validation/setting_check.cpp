@@ -186,7 +186,8 @@ public:
     }
 
     void dataTypes(const ConnectorConfig &config, const TransformerConfig &transformer,
-                   const DataTypeRegistry &registry, const QString &where)
+                   const QByteArray &element, const DataTypeRegistry &registry,
+                   const QString &where)
     {
         for (const DataTypeConfig *side : {&transformer.inbound, &transformer.outbound}) {
             const DataTypeInfo *type = registry.find(side->name);
@@ -199,7 +200,10 @@ public:
             schema.properties(type->properties, side->properties);
             if (!isInbound || !SourceSettings::from(config.properties).processBatch)
                 schema.texts({"batchProperties/splitType"});
-            add(schema.check(side->properties), {config.metaDataId, ProblemPart::DataTypes},
+            const QByteArray field = element
+                + (isInbound ? "/inboundProperties" : "/outboundProperties");
+            add(schema.check(side->properties),
+                {config.metaDataId, ProblemPart::DataTypes, {}, 0, field},
                 where + (isInbound ? u", inbound data type"_s : u", outbound data type"_s));
         }
     }
@@ -273,12 +277,13 @@ std::vector<ChannelProblem> checkChannelSettings(const ChannelConfig &channel,
         const QString where = describeConnector(*connector);
         if (const ConnectorType *type = connectors.find(connector->transportName, connector->mode))
             report.properties(*connector, *type);
-        report.dataTypes(*connector, connector->transformer, dataTypes, where);
+        report.dataTypes(*connector, connector->transformer, "transformer", dataTypes, where);
         report.elements(connector->filter.rules, {id, ProblemPart::Filter}, where);
         report.elements(connector->transformer.steps, {id, ProblemPart::Transformer}, where);
         if (const auto &response = connector->responseTransformer) {
             const QString responseWhere = u"Response of "_s + where;
-            report.dataTypes(*connector, *response, dataTypes, responseWhere);
+            report.dataTypes(*connector, *response, "responseTransformer", dataTypes,
+                             responseWhere);
             report.elements(response->steps, {id, ProblemPart::ResponseTransformer}, responseWhere);
         }
     }

@@ -111,15 +111,20 @@ private:
 
     void name(size_t i)
     {
+        const QString text = QString::fromUtf8(m_tokens[i].text);
+        // Libraries export themselves as members of the global object.
+        if (m_tokens.is(i - 1, ".") && m_tokens.is(i + 1, "=")
+            && isOneOf(i - 2, {"this", "globalThis", "global", "root", "self", "window"}))
+            m_uses.declared.insert(text);
         if (isNoVariable(i))
             return;
-        const QString text = QString::fromUtf8(m_tokens[i].text);
         if (m_brackets.back().bindsNames || startsDeclarator(i)
             || isOneOf(i - 1, {"function", "class", "typeof"})
             || (m_tokens.is(i - 1, "*") && m_tokens.is(i - 2, "function"))
             || isOneOf(i + 1, {"=", "=>", "in", "of"}))
             m_uses.declared.insert(text);
-        else if (!m_brackets.back().isXmlFilter && !m_tokens.is(i + 1, "("))
+        else if (!m_brackets.back().isXmlFilter
+                 && (!m_tokens.is(i + 1, "(") || m_tokens.is(i - 1, "new")))
             m_uses.reads.push_back({text, m_line});
     }
 

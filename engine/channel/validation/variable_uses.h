@@ -18,7 +18,7 @@ struct VariableUses
         int line = 1; ///< 1-based.
     };
 
-    std::vector<Read> reads; ///< In source order. Calls are not included.
+    std::vector<Read> reads; ///< In source order. Calls are included only after `new`.
     /// Names that are declared, assigned or tested with `typeof`, or that may be.
     std::set<QString> declared;
 };

@@ -9,6 +9,7 @@
 #include "engine/db/jdbc_url.h"
 #include "engine/model/credentials.h"
 #include "engine/model/jdbc_paths.h"
+#include "engine/model/problem_subject.h"
 
 #include <QFileInfo>
 
@@ -208,8 +209,14 @@ Result<void> checkDatabaseSettings(const ConnectorContext &context)
     if (usesScript || text.isEmpty() || (hasJars && JdbcUrl::needsJdbcDriver(text)))
         return {};
     const Result<JdbcUrl> url = JdbcUrl::parse(text, properties.trimmed("driver"));
-    return url ? Result<void>()
-               : Result<void>(Error{ErrorCode::Invalid, u"url: %1"_s.arg(url.error().message)});
+    if (url)
+        return {};
+    QString message = u"url: %1"_s.arg(url.error().message);
+    if (JdbcUrl::needsJdbcDriver(text)) {
+        message += message.endsWith(u'.') ? u" "_s : u". "_s;
+        message += ProblemSubject{ProblemSubject::Kind::JdbcDriver, JdbcUrl::scheme(text)}.phrase();
+    }
+    return Error{ErrorCode::Invalid, message};
 }
 
 QString databaseSummary(const PropertyTree &properties)

@@ -28,7 +28,7 @@ constexpr std::array<MapName, 7> mapObjects{{{"channelMap", In::ChannelMap},
                                              {"globalMap", {}},
                                              {"globalChannelMap", {}},
                                              {"sourceMap", {}},
-                                             {"configurationMap", {}}}};
+                                             {"configurationMap", In::ConfigurationMap}}};
 constexpr std::array<MapName, 8> mapFunctions{{{"$", In::AllMaps},
                                                {"$c", In::ChannelMap},
                                                {"$co", In::ConnectorMap},
@@ -36,7 +36,7 @@ constexpr std::array<MapName, 8> mapFunctions{{{"$", In::AllMaps},
                                                {"$g", {}},
                                                {"$gc", {}},
                                                {"$s", {}},
-                                               {"$cfg", {}}}};
+                                               {"$cfg", In::ConfigurationMap}}};
 constexpr std::array mapGetters{"getChannelMap", "getConnectorMap", "getResponseMap",
                                 "getSourceMap"};
 
@@ -121,9 +121,11 @@ private:
         }
         const auto key = m_tokens.text(next + 3);
         const bool isWhole = key && (m_tokens.is(next + 4, ")") || m_tokens.is(next + 4, ","));
+        if (isWhole && reads == In::ConfigurationMap && method == "containsKey")
+            m_names.optionalKeys.insert(*key);
         if (method == "get") {
             if (isWhole && reads)
-                use(*reads, *key);
+                read(*reads, *key, next - 1, next + 4);
         } else if (method == "put" || method == "containsKey" || method == "putIfAbsent"
                    || method == "getOrDefault") {
             if (isWhole)
@@ -145,12 +147,31 @@ private:
         const auto key = m_tokens.text(open + 1);
         if (key && m_tokens.is(open + 2, ")")) {
             if (reads)
-                use(*reads, *key);
+                read(*reads, *key, open - 1, open + 2);
         } else if (key && m_tokens.is(open + 2, ",")) {
             m_names.put.insert(*key);
         } else if (hasTwoArguments(open)) {
             m_names.mayPutAnything = true;
         }
+    }
+
+    // `first` and `last` are the tokens with which the read begins and ends.
+    void read(In in, const QString &key, size_t first, size_t last)
+    {
+        if (in == In::ConfigurationMap && isTested(first, last))
+            m_names.optionalKeys.insert(key);
+        else
+            use(in, key);
+    }
+
+    // Recognizes a condition, a comparison or a default, as in `$cfg('timeout') || 30`.
+    bool isTested(size_t first, size_t last) const
+    {
+        constexpr std::array operators{"||", "??", "&&", "?", "==", "!=", "===", "!=="};
+        return std::ranges::any_of(operators,
+                                   [&](const char *text) { return m_tokens.is(last + 1, text); })
+            || m_tokens.is(first - 1, "!") || m_tokens.is(first - 1, "typeof")
+            || (m_tokens.is(first - 2, "if") && m_tokens.is(last + 1, ")"));
     }
 
     bool hasTwoArguments(size_t open) const
@@ -187,6 +208,10 @@ private:
         if (text == "put") {
             if (const auto key = m_tokens.text(i + 2); key && m_tokens.is(i + 1, "("))
                 m_names.put.insert(*key); // The map is unknown.
+        } else if (text == "routeMessage" || text == "routeMessageByChannelId") {
+            const auto target = m_tokens.text(i + 2);
+            if (target && m_tokens.is(i + 1, "(") && m_tokens.is(i + 3, ","))
+                use(text == "routeMessage" ? In::ChannelNames : In::ChannelIds, *target);
         } else if (std::any_of(mapGetters.begin(), mapGetters.end(), [&](const char *getter) {
                        return text == QByteArrayView(getter);
                    })) {
@@ -286,6 +311,7 @@ void addDeclaredFunction(QByteArrayView script, const ScriptTokens &tokens, size
 void NameUses::add(const NameUses &other)
 {
     put.insert(other.put.begin(), other.put.end());
+    optionalKeys.insert(other.optionalKeys.begin(), other.optionalKeys.end());
     mentioned.insert(other.mentioned.begin(), other.mentioned.end());
     mayPutAnything |= other.mayPutAnything;
     mayDefineAnything |= other.mayDefineAnything;

@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Finds the map variables, destinations and functions that a script refers to, from its tokens
-/// alone, so that validation can warn about undefined names. Thread-safe.
+/// Finds the map variables, destinations, channels and functions that a script refers to, from its
+/// tokens alone, so that validation can warn about undefined names. Thread-safe.
 
 #include "engine/model/script_symbols.h"
 
@@ -19,7 +19,17 @@ namespace millrace {
 struct NameUse
 {
     /// Where the name is looked up. AllMaps is `$('name')`.
-    enum class In { AllMaps, ChannelMap, ConnectorMap, ResponseMap, Destinations, Functions };
+    enum class In {
+        AllMaps,
+        ChannelMap,
+        ConnectorMap,
+        ResponseMap,
+        Destinations,
+        Functions,
+        ConfigurationMap,
+        ChannelNames,
+        ChannelIds
+    };
     In in = In::AllMaps;
     QString name;
     int line = 1; ///< 1-based.
@@ -32,6 +42,7 @@ struct NameUses
 {
     std::vector<NameUse> uses;
     std::set<QString> put; ///< Map keys that it sets or tests with containsKey().
+    std::set<QString> optionalKeys; ///< Configuration keys that it tests or has a default for.
     std::set<QString> mentioned; ///< Identifiers that occur other than in a call.
     bool mayPutAnything = false; ///< It computes a key or passes a map to other code.
     bool mayDefineAnything = false; ///< It uses `eval` or `with`, or cannot be tokenized.

@@ -558,6 +558,7 @@ void TestChannelCheck::finds_data()
             code.name = "codeTemplate";
             code.set("id", "template");
             code.set("name", "toIso");
+            code.set("contextSet/delegate/contextType", "SOURCE_FILTER_TRANSFORMER");
             code.set("properties/type", "FUNCTION");
             code.set("properties/code", "function toIso(date) { return date; }");
             c.set("exportData/codeTemplateLibraries/codeTemplateLibrary/codeTemplates", {});
