@@ -12,5 +12,6 @@ millrace_add_module(millrace_ui_problems AUTOMOC
     SOURCES
         problem_list.cpp
         problem_model.cpp
+        problem_remedy.cpp
         problems_panel.cpp
 )

@@ -2,6 +2,7 @@
 #include "ui/problems/problem_model.h"
 
 #include "engine/base/literals.h"
+#include "ui/problems/problem_remedy.h"
 #include "ui/widgets/cell_delegates.h"
 
 #include <algorithm>
@@ -17,6 +18,13 @@ QString beginningLarge(QString text)
     return text;
 }
 
+// Lines and the numbers of steps change while the user edits.
+bool isSameFinding(const ChannelProblem &a, const ChannelProblem &b)
+{
+    return a.kind == b.kind && a.text == b.text && a.location.connector == b.location.connector
+        && a.location.part == b.location.part;
+}
+
 } // namespace
 
 ProblemModel::ProblemModel(const ProblemList &problems, QObject *parent)
@@ -27,9 +35,44 @@ ProblemModel::ProblemModel(const ProblemList &problems, QObject *parent)
         refresh(id);
 }
 
+void ProblemModel::setChecklist(Checklist checklist)
+{
+    Checklist affected = std::exchange(m_checklist, checklist);
+    affected.merge(checklist);
+    for (const auto &[id, problems] : affected)
+        refresh(id);
+}
+
+// The problems of the checklist keep their order, and others follow.
+std::vector<ProblemModel::Row> ProblemModel::rowsOf(const ChannelId &id) const
+{
+    std::vector<ChannelProblem> open = m_problems.problemsOf(id);
+    std::vector<Row> rows;
+    const auto listed = m_checklist.find(id);
+    if (listed != m_checklist.end() && !m_problems.channelName(id).isEmpty()) {
+        const int shown = rowOf(id);
+        for (const ChannelProblem &problem : listed->second) {
+            const auto found = std::ranges::find_if(
+                open, [&](const ChannelProblem &other) { return isSameFinding(problem, other); });
+            if (found != open.end()) {
+                rows.push_back({*found});
+                open.erase(found);
+                continue;
+            }
+            // Only a finished validation can tell that a problem is gone.
+            const bool wasSolved = shown >= 0
+                && std::ranges::count(m_groups[size_t(shown)].rows, Row{problem, true}) > 0;
+            rows.push_back({problem, wasSolved || m_problems.isCurrent(id)});
+        }
+    }
+    for (const ChannelProblem &problem : open)
+        rows.push_back({problem});
+    return rows;
+}
+
 void ProblemModel::refresh(const ChannelId &id)
 {
-    const std::vector<ChannelProblem> &now = m_problems.problemsOf(id);
+    const std::vector<Row> now = rowsOf(id);
     const QString name = m_problems.channelName(id);
     int row = rowOf(id);
     // A new name may sort differently.
@@ -57,9 +100,9 @@ void ProblemModel::insert(Group group)
 }
 
 // Replaces only the rows between the common prefix and suffix.
-void ProblemModel::replace(int row, std::vector<ChannelProblem> now)
+void ProblemModel::replace(int row, std::vector<Row> now)
 {
-    std::vector<ChannelProblem> &shown = m_groups[size_t(row)].problems;
+    std::vector<Row> &shown = m_groups[size_t(row)].rows;
     if (shown == now)
         return;
     const QModelIndex group = index(row, 0);
@@ -111,7 +154,15 @@ NavigationTarget ProblemModel::targetAt(const QModelIndex &index) const
     if (isChannel(index))
         return {PageId::Channel, channelAt(index)};
     const Group &group = m_groups[size_t(rowOfKey(index.internalId()))];
-    return ProblemList::targetFor(group.id, group.problems[size_t(index.row())]);
+    return ProblemList::targetFor(group.id, group.rows[size_t(index.row())].problem);
+}
+
+const ChannelProblem *ProblemModel::openProblemAt(const QModelIndex &index) const
+{
+    if (!index.isValid() || isChannel(index))
+        return nullptr;
+    const Row &row = m_groups[size_t(rowOfKey(index.internalId()))].rows[size_t(index.row())];
+    return row.isSolved ? nullptr : &row.problem;
 }
 
 QModelIndex ProblemModel::index(int row, int column, const QModelIndex &parent) const
@@ -135,7 +186,7 @@ int ProblemModel::rowCount(const QModelIndex &parent) const
     if (!parent.isValid())
         return int(m_groups.size());
     return isChannel(parent) && parent.column() == 0
-        ? int(m_groups[size_t(parent.row())].problems.size())
+        ? int(m_groups[size_t(parent.row())].rows.size())
         : 0;
 }
 
@@ -151,15 +202,21 @@ QVariant ProblemModel::data(const QModelIndex &index, int role) const
     if (isChannel(index))
         return groupData(m_groups[size_t(index.row())], index.column(), role);
     const Group &group = m_groups[size_t(rowOfKey(index.internalId()))];
-    return problemData(group, group.problems[size_t(index.row())], index.column(), role);
+    return problemData(group, group.rows[size_t(index.row())], index.column(), role);
 }
 
 QVariant ProblemModel::groupData(const Group &group, int column, int role) const
 {
     switch (role) {
-    case Qt::DisplayRole:
-        return column == ProblemColumn ? group.name
-                                       : ProblemList::countText(m_problems.countOf(group.id));
+    case Qt::DisplayRole: {
+        if (column != WhereColumn)
+            return column == ProblemColumn ? group.name : QString();
+        if (!m_checklist.contains(group.id))
+            return ProblemList::countText(m_problems.countOf(group.id));
+        return tr("%1 of %2 solved")
+            .arg(std::ranges::count(group.rows, true, &Row::isSolved))
+            .arg(group.rows.size());
+    }
     case BoldRole: return column == ProblemColumn;
     case TextColorTokenRole: return int(column == ProblemColumn ? Token::Text : Token::Text2);
     case IconRole: return column == ProblemColumn ? u"channel"_s : QString();
@@ -168,25 +225,35 @@ QVariant ProblemModel::groupData(const Group &group, int column, int role) const
     }
 }
 
-QVariant ProblemModel::problemData(const Group &group, const ChannelProblem &problem, int column,
-                                   int role) const
+QVariant ProblemModel::problemData(const Group &group, const Row &row, int column, int role) const
 {
+    const ChannelProblem &problem = row.problem;
     const QString where = problem.where.isEmpty() ? tr("Channel") : problem.where;
+    const auto text = [&] {
+        if (column == RemedyColumn)
+            return row.isSolved ? tr("Solved") : ProblemRemedy::of(problem).label;
+        return column == ProblemColumn ? beginningLarge(problem.text) : where;
+    };
     switch (role) {
-    case Qt::DisplayRole: return column == ProblemColumn ? beginningLarge(problem.text) : where;
-    case Qt::ToolTipRole: return column == ProblemColumn ? beginningLarge(problem.text) : where;
-    case Qt::AccessibleTextRole: {
+    case Qt::DisplayRole:
+    case Qt::ToolTipRole: return text();
+    case Qt::AccessibleTextRole:
         if (column != ProblemColumn)
-            return where;
-        const QString text = beginningLarge(problem.text);
-        return problem.isError() ? tr("Error: %1").arg(text) : tr("Warning: %1").arg(text);
-    }
-    case TextColorTokenRole: return int(column == ProblemColumn ? Token::Text : Token::Text2);
+            return text();
+        if (row.isSolved)
+            return tr("Solved: %1").arg(text());
+        return problem.isError() ? tr("Error: %1").arg(text()) : tr("Warning: %1").arg(text());
+    case TextColorTokenRole:
+        if (row.isSolved || column == WhereColumn)
+            return int(Token::Text2);
+        return int(column == ProblemColumn ? Token::Text : Token::Accent);
     case IconRole:
         if (column != ProblemColumn)
             return {};
-        return problem.isError() ? u"error"_s : u"warning"_s;
-    case IconColorTokenRole: return int(problem.isError() ? Token::Error : Token::Warning);
+        return row.isSolved ? u"check"_s : problem.isError() ? u"error"_s : u"warning"_s;
+    case IconColorTokenRole:
+        return int(row.isSolved ? Token::Good : problem.isError() ? Token::Error : Token::Warning);
+    case IsSolvedRole: return row.isSolved;
     case IsErrorRole: return problem.isError();
     case ChannelIdRole: return group.id;
     case SearchRole: return group.name + QLatin1Char(' ') + where + QLatin1Char(' ') + problem.text;
@@ -198,7 +265,9 @@ QVariant ProblemModel::headerData(int section, Qt::Orientation orientation, int 
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    return section == ProblemColumn ? tr("Problem") : tr("Location");
+    return section == ProblemColumn ? tr("Problem")
+        : section == WhereColumn    ? tr("Location")
+                                    : tr("Remedy");
 }
 
 } // namespace millrace::ui

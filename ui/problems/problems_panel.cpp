@@ -16,6 +16,7 @@
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QHideEvent>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
@@ -29,9 +30,23 @@ namespace millrace::ui {
 
 namespace {
 
-const QString headerKey = u"problems/header1"_s;
+const QString headerKey = u"problems/header2"_s;
 
 enum Severity { Errors, Warnings };
+
+// A problem begins with what is wrong, and ends with advice that its remedy repeats.
+class ProblemTextDelegate : public TextDelegate
+{
+public:
+    using TextDelegate::TextDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        TextDelegate::initStyleOption(option, index);
+        option->textElideMode = Qt::ElideRight;
+    }
+};
 
 } // namespace
 
@@ -161,15 +176,22 @@ void ProblemsPanel::makeView()
     m_view->setExpandsOnDoubleClick(false);
     m_view->setMouseTracking(true);
     m_view->setItemDelegate(new TextDelegate(m_view));
+    m_view->setItemDelegateForColumn(ProblemModel::ProblemColumn, new ProblemTextDelegate(m_view));
     m_view->header()->setHighlightSections(false);
-    m_view->header()->setStretchLastSection(true);
+    m_view->header()->setStretchLastSection(false);
+    m_view->header()->setSectionResizeMode(ProblemModel::ProblemColumn, QHeaderView::Stretch);
     m_view->header()->resizeSection(
-        ProblemModel::ProblemColumn,
-        std::max(scaled(720, this), screen()->availableSize().width() * 11 / 20));
+        ProblemModel::WhereColumn,
+        std::max(scaled(340, this), screen()->availableSize().width() / 4));
+    m_view->header()->resizeSection(ProblemModel::RemedyColumn, scaled(170, this));
     restoreHeader(m_view->header(), headerKey);
     m_view->installEventFilter(this);
     connect(m_view, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
-        if (index.parent().isValid() && QGuiApplication::keyboardModifiers() == Qt::NoModifier)
+        if (!index.parent().isValid() || QGuiApplication::keyboardModifiers() != Qt::NoModifier)
+            return;
+        if (index.column() == ProblemModel::RemedyColumn)
+            requestRemedy(index);
+        else
             activate(index);
     });
     connect(m_view, &QAbstractItemView::doubleClicked, this, [this](const QModelIndex &index) {
@@ -198,10 +220,47 @@ void ProblemsPanel::makeView()
             checkDestinations();
             return;
         }
-        m_filter->clear();
-        for (const int severity : {Errors, Warnings})
-            m_severities->setOn(severity, true);
+        clearFilters();
     });
+}
+
+void ProblemsPanel::clearFilters()
+{
+    m_filter->clear();
+    for (const int severity : {Errors, Warnings})
+        m_severities->setOn(severity, true);
+}
+
+void ProblemsPanel::showChecklist(const ProblemModel::Checklist &checklist)
+{
+    clearFilters();
+    m_model->setChecklist(checklist);
+    refresh();
+    QModelIndex first;
+    for (int row = m_proxy->rowCount() - 1; row >= 0; --row) {
+        const QModelIndex channel = m_proxy->index(row, 0);
+        const bool isListed = checklist.contains(
+            channel.data(ProblemModel::ChannelIdRole).toString());
+        m_view->setExpanded(channel, isListed);
+        first = isListed ? channel : first;
+    }
+    m_view->scrollTo(first, QAbstractItemView::PositionAtTop);
+}
+
+void ProblemsPanel::hideEvent(QHideEvent *event)
+{
+    if (event->spontaneous() || !window()->isVisible()) // The whole window went away.
+        return;
+    m_model->setChecklist({});
+    refresh();
+}
+
+void ProblemsPanel::requestRemedy(const QModelIndex &index)
+{
+    const QModelIndex source = m_proxy->mapToSource(index);
+    // A copy, because the remedy may change the rows.
+    if (const ChannelProblem *problem = m_model->openProblemAt(source))
+        Q_EMIT remedyRequested(m_model->channelAt(source), ChannelProblem(*problem));
 }
 
 void ProblemsPanel::activate(const QModelIndex &index)
@@ -217,6 +276,11 @@ bool ProblemsPanel::eventFilter(QObject *watched, QEvent *event)
         const int key = static_cast<QKeyEvent *>(event)->key();
         if (key == Qt::Key_Return || key == Qt::Key_Enter) {
             activate(m_view->currentIndex());
+            return true;
+        }
+        if (key == Qt::Key_Space
+            && static_cast<QKeyEvent *>(event)->modifiers() == Qt::NoModifier) {
+            requestRemedy(m_view->currentIndex());
             return true;
         }
     }

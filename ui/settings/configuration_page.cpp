@@ -210,9 +210,22 @@ void ConfigurationPage::recover(const QJsonObject &state)
     change(map, tr("Recover edits"));
 }
 
-void ConfigurationPage::goTo(const NavigationTarget &)
+// An ItemPlace names a key whose value the user wants to enter. A missing key is added as an edit.
+void ConfigurationPage::goTo(const NavigationTarget &target)
 {
     m_view->setFocus(Qt::OtherFocusReason);
+    const QString key = target.item();
+    if (key.isEmpty())
+        return;
+    ConfigurationMap map = m_model->map();
+    const auto row = size_t(std::ranges::find(map, key, &ConfigurationEntry::key) - map.begin());
+    if (row == map.size()) {
+        map.push_back({key, {}, {}});
+        change(map, tr("Add value"));
+    }
+    const QModelIndex value = m_model->index(int(row), ConfigurationModel::Value);
+    m_view->setCurrentIndex(value);
+    m_view->edit(value);
 }
 
 QString ConfigurationPage::title() const

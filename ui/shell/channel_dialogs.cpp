@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/channel_dialogs.h"
 
-#include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/channel/bulk_storage_dialog.h"
@@ -12,6 +11,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/send/send_dialog.h"
+#include "ui/problems/problem_remedy.h"
 #include "ui/review/file_differences.h"
 #include "ui/review/import_review_dialog.h"
 #include "ui/widgets/message_bar.h"
@@ -28,20 +28,11 @@ namespace millrace::ui {
 
 namespace {
 
-// Returns the types of the channel's enabled connectors that this version does not have.
-QStringList unsupportedTypesOf(const ChannelSnapshot &channel,
-                               const std::vector<ConnectorTypeInfo> &types)
+// The engine's warnings about an import repeat some problems, for the command line.
+bool repeatsProblem(const QString &warning, const QString &channel, const ChannelProblem &problem)
 {
-    QStringList names;
-    for (const ConnectorSnapshot &connector : channel.connectors) {
-        const ConnectorMode mode = connector.metaDataId == sourceMetaDataId
-            ? ConnectorMode::Source
-            : ConnectorMode::Destination;
-        if (connector.enabled && !findConnectorType(types, connector.transportName, mode))
-            names << connector.transportName;
-    }
-    names.removeDuplicates();
-    return names;
+    return !problem.where.isEmpty() && warning.contains(u"Channel \"%1\""_s.arg(channel))
+        && warning.contains(QString(problem.where + u": "_s));
 }
 
 } // namespace
@@ -243,18 +234,53 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
         : names.size() <= 3              ? tr("Imported %1.").arg(names.join(tr(", ")))
         : outcome.channels.empty() ? tr("Imported %n workspace items.", nullptr, int(names.size()))
                                    : tr("Imported %n channels.", nullptr, int(names.size()));
-    QStringList warnings = outcome.warnings;
-    std::vector<ChannelId> deployable;
-    const std::vector<ConnectorTypeInfo> types = authoring::connectorTypes();
-    for (const ChannelId &id : outcome.channels) {
-        const ChannelSnapshot *channel = m_channels.find(id);
-        const QStringList missing = channel ? unsupportedTypesOf(*channel, types) : QStringList();
-        if (missing.isEmpty())
-            deployable.push_back(id);
-        else
-            warnings << tr("%1 can't be deployed, because %2 is not supported.")
-                            .arg(channel->name, missing.join(tr(", ")));
+    if (!outcome.channels.empty()) {
+        m_commands.setSelection({outcome.channels.front()});
+        Q_EMIT navigationRequested({PageId::Dashboard});
+        m_notice->show(MessageBar::Kind::Info, lead, tr("Checking…"));
     }
+    checkImport(outcome, lead, 0, {});
+}
+
+// Validates one channel at a time, from the one at `next` on.
+void ChannelDialogs::checkImport(const Importer::Outcome &outcome, const QString &lead, size_t next,
+                                 ProblemModel::Checklist problems)
+{
+    for (; next < outcome.channels.size(); ++next) {
+        const Result<ChannelConfig> channel = m_channelService.channelConfig(
+            outcome.channels[next]);
+        if (!channel)
+            continue;
+        whenReady(this, m_channelService.checkChannel(*channel),
+                  [this, outcome, lead, next, problems](const std::vector<ChannelProblem> &found) {
+                      ProblemModel::Checklist all = problems;
+                      if (!found.empty())
+                          all[outcome.channels[next]] = found;
+                      checkImport(outcome, lead, next + 1, std::move(all));
+                  });
+        return;
+    }
+    showCheckedImport(outcome, lead, problems);
+}
+
+void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const QString &lead,
+                                       const ProblemModel::Checklist &problems)
+{
+    QStringList warnings = outcome.warnings;
+    std::vector<ChannelId> deployable = outcome.channels;
+    ProblemList::Count count;
+    for (const auto &[id, found] : problems) {
+        const QString name = m_channels.name(id);
+        for (const ChannelProblem &problem : found) {
+            ++(problem.isError() ? count.errors : count.warnings);
+            warnings.removeIf(
+                [&](const QString &warning) { return repeatsProblem(warning, name, problem); });
+            if (problem.kind == ProblemKind::ConnectorType)
+                std::erase(deployable, id);
+        }
+    }
+    if (!problems.empty())
+        warnings.prepend(tr("Problems lists %1.").arg(ProblemList::countText(count)));
     std::vector<ChannelConfig> imported;
     for (const ChannelId &id : outcome.channels) {
         if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id))
@@ -264,8 +290,6 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
     const NavigationTarget dashboard{PageId::Dashboard};
     std::vector<MessageBar::Link> links;
     if (!outcome.channels.empty()) {
-        m_commands.setSelection({outcome.channels.front()});
-        Q_EMIT navigationRequested(dashboard);
         if (!paths.mappings.isEmpty())
             links.push_back({tr("Map Windows paths"),
                              [this, paths, deployable] { mapPaths(paths, deployable); }});
@@ -284,6 +308,38 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
                                                               : MessageBar::Kind::Good;
     m_notice->show(kind, lead, (outcome.problems + warnings).join(QLatin1Char('\n')),
                    std::move(links));
+    if (!problems.empty())
+        Q_EMIT problemsImported(problems);
+}
+
+void ChannelDialogs::applyRemedy(const ChannelId &id, const ChannelProblem &problem)
+{
+    const ProblemRemedy remedy = ProblemRemedy::of(problem);
+    NavigationTarget target = ProblemList::targetFor(id, problem);
+    switch (remedy.kind) {
+    case ProblemRemedy::Kind::OpenLocation: break;
+    case ProblemRemedy::Kind::MapPaths:
+        if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id)) {
+            const authoring::PathProposal paths = m_pathMappings.proposalFor({*channel});
+            if (!paths.mappings.isEmpty())
+                return mapPaths(paths, {id});
+        }
+        target = {PageId::Settings, {}, ItemPlace{u"pathMappings"_s}};
+        break;
+    case ProblemRemedy::Kind::AddKey:
+        target = {PageId::ConfigurationMap, {}, ItemPlace{remedy.name}};
+        break;
+    case ProblemRemedy::Kind::ChooseLibraries:
+        target = {PageId::Channel, id, SummaryPlace{u"libraries"_s}};
+        break;
+    case ProblemRemedy::Kind::OpenTemplate: {
+        const auto templates = codeTemplatesOf(id, m_configurationService.codeTemplateLibraries());
+        if (const auto code = findItemBy(templates, &CodeTemplate::name, remedy.name))
+            target = {PageId::CodeTemplates, {}, ScriptPlace{code->id}};
+        break;
+    }
+    }
+    Q_EMIT navigationRequested(target);
 }
 
 MessageBar::Link ChannelDialogs::deployLink(const std::vector<ChannelId> &ids)

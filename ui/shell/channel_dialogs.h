@@ -8,6 +8,7 @@
 #include "ui/commands/importer.h"
 #include "ui/core/navigation_target.h"
 #include "ui/core/path_mappings.h"
+#include "ui/problems/problem_model.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QPointer>
@@ -52,8 +53,12 @@ public:
     void chooseGroupExport(const QString &groupId);
     /// Shows an error with the headline `lead`.
     void showFailure(const QString &lead, const QString &reason);
+    /// Does what the ProblemRemedy of `problem` says.
+    void applyRemedy(const ChannelId &id, const ChannelProblem &problem);
 
 Q_SIGNALS:
+    /// Emitted after an import with the problems of its channels, if there are any.
+    void problemsImported(const millrace::ui::ProblemModel::Checklist &problems);
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 private:
@@ -64,6 +69,10 @@ private:
     void confirmReplace(const std::vector<ChannelId> &ids);
     void cancelImport();
     void showImport(const Importer::Outcome &outcome);
+    void checkImport(const Importer::Outcome &outcome, const QString &lead, size_t next,
+                     ProblemModel::Checklist problems);
+    void showCheckedImport(const Importer::Outcome &outcome, const QString &lead,
+                           const ProblemModel::Checklist &problems);
     void showMade(const ChannelId &id);
     void chooseExport(const std::vector<ChannelId> &ids);
     void chooseExportTarget(const std::vector<ChannelId> &ids);

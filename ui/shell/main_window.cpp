@@ -137,6 +137,13 @@ MainWindow::MainWindow(const EngineServices &services,
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
                                    m_previews, {services.configuration, services.dataDir},
                                    {m_notice, m_question, m_importQuestion}, this);
+    auto *problems = m_bottom->findChild<ProblemsPanel *>();
+    connect(problems, &ProblemsPanel::remedyRequested, m_dialogs, &ChannelDialogs::applyRemedy);
+    connect(m_dialogs, &ChannelDialogs::problemsImported, problems,
+            [this, problems](const ProblemModel::Checklist &checklist) {
+                m_bottom->setOpenPane(m_bottom->indexOf(problems));
+                problems->showChecklist(checklist);
+            });
     connectParts();
     connectNavigation();
     restoreLayout();

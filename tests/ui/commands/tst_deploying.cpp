@@ -3,6 +3,7 @@
 #include "tests/ui/window_fixture.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QAbstractItemView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenuBar>
@@ -151,8 +152,14 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         const auto *notice = window.find<MessageBar>("notice");
         QCOMPARE(notice->kind(), MessageBar::Kind::Warning);
-        QVERIFY2(notice->text().contains(u"Pigeon Listener is not supported"_s),
-                 qPrintable(notice->text()));
+        QVERIFY2(notice->text().contains(u"Problems lists 1 error"_s), qPrintable(notice->text()));
+        const auto *problems = window.find<QAbstractItemView>("problemsTree");
+        QVERIFY(problems->isVisible());
+        const QAbstractItemModel *rows = problems->model();
+        QVERIFY(rows->index(0, 0, rows->index(0, 0))
+                    .data()
+                    .toString()
+                    .contains(u"no connector named \"Pigeon Listener\""_s));
         QVERIFY(!window.clickLink(u"Deploy now"_s));
     }
 

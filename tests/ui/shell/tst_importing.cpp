@@ -4,9 +4,14 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
+#include "ui/problems/problem_model.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QFileInfo>
 #include <QLabel>
+#include <QLineEdit>
+#include <QTableView>
+#include <QTreeView>
 
 namespace tst_importing {
 
@@ -66,6 +71,61 @@ private Q_SLOTS:
         QVERIFY(open(window, writeProperties(channel)));
         QVERIFY(imported());
         QCOMPARE(imported()->scripts.deploy, u"start();"_s);
+    }
+
+    void listsWhatIsMissingAndTicksItOff()
+    {
+        ExampleWindow window({1280, 720});
+        ConfigurationService &configuration = window.engine().configuration();
+        CodeTemplateLibrary library;
+        library.id = library.name = u"Names"_s;
+        library.templates = {
+            {u"Format"_s, "function formatName() {}", {CodeContext::Undeploy}, u"t"_s}};
+        QVERIFY(await(configuration.saveCodeTemplateLibraries({library})).ok());
+        PropertyTree channel = *authoring::readElement(fileWriter(u"Bills"_s, u"c:\\hl7\\out"_s));
+        channel.set("deployScript",
+                    "logger.info($cfg('billing.facility'));\nformatName();\nnobody();");
+        QVERIFY(open(window, writeProperties(channel)));
+        QCOMPARE(window.find<MessageBar>("notice")->text().count(u"pathMappings"_s), 0);
+
+        auto *view = window.find<QTreeView>("problemsTree");
+        QVERIFY(view->isVisible());
+        const auto remedy = [view](int row) {
+            const QAbstractItemModel *model = view->model();
+            return model->index(row, ProblemModel::RemedyColumn, model->index(0, 0));
+        };
+        const auto remedies = [&] {
+            QStringList all;
+            for (int row = 0; remedy(row).isValid(); ++row)
+                all << remedy(row).data().toString();
+            return all.join(u", "_s);
+        };
+        const auto apply = [&](int row) {
+            view->scrollTo(remedy(row));
+            QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
+                              view->visualRect(remedy(row)).center());
+            return waitForIdle();
+        };
+        QCOMPARE(remedies(), u"Map Windows paths, Add key, Choose libraries, Open line 3"_s);
+        QVERIFY(apply(0) && apply(1));
+        auto *value = window.find<QTableView>("configurationTable")->findChild<QLineEdit *>();
+        QVERIFY(value);
+        QTest::keyClicks(value, u"North"_s);
+        QTest::keyClick(value, Qt::Key_Return);
+        QVERIFY(waitForIdle() && window.click(window.find("configurationSave")));
+        QVERIFY(configuration.configurationMap()
+                == (ConfigurationMap{{u"billing.facility"_s, u"North"_s, {}}}));
+        QCOMPARE(remedies(), u"Solved, Solved, Choose libraries, Open line 3"_s);
+
+        library.includeNewChannels = true;
+        QVERIFY(await(configuration.saveCodeTemplateLibraries({library})).ok() && waitForIdle());
+        QCOMPARE(remedies(), u"Solved, Solved, Solved, Open line 3, Choose contexts"_s);
+        QVERIFY(apply(4));
+        QCOMPARE(window.page()->location().at<ScriptPlace>()->script, u"t"_s);
+
+        QVERIFY(window.run(u"view.panel.problems"_s) && window.run(u"view.panel.problems"_s));
+        QCOMPARE(remedies(), u"Choose contexts, Open line 3"_s);
+        QVERIFY(QDir(window.engine().services().dataDir + u"-files"_s).removeRecursively());
     }
 
     void mapsWindowsPathsAfterAnImportAndAtTheField()

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/problems/problem_remedy.h"
+
+#include "engine/model/problem_subject.h"
+
+namespace millrace::ui {
+
+ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
+{
+    using Subject = ProblemSubject::Kind;
+    const ProblemSubject subject = subjectOf(problem);
+    const ProblemLocation &location = problem.location;
+    // A variable in a script is more likely misspelled than a missing key.
+    const bool isInSetting = location.part == ProblemPart::Properties;
+    if (subject.kind == Subject::ConfigurationKey
+        || (subject.kind == Subject::Variable && isInSetting))
+        return {Kind::AddKey, tr("Add key"), subject.name};
+    switch (subject.kind) {
+    case Subject::WindowsPath: return {Kind::MapPaths, tr("Map Windows paths")};
+    case Subject::Library: return {Kind::ChooseLibraries, tr("Choose libraries")};
+    case Subject::TemplateContext: return {Kind::OpenTemplate, tr("Choose contexts"), subject.name};
+    case Subject::Secret: return {Kind::OpenLocation, tr("Enter secret")};
+    default: break;
+    }
+    if (location.line > 0 && location.field.isEmpty()) // With a field, it is the row of a table.
+        return {Kind::OpenLocation, tr("Open line %1").arg(location.line)};
+    return {Kind::OpenLocation, tr("Open")};
+}
+
+} // namespace millrace::ui
