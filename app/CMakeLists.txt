@@ -43,11 +43,11 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/oie.cpp
         cli/commands/preview.cpp
         cli/commands/preview_options.cpp
+        cli/commands/problem_places.cpp
         cli/commands/progress_line.cpp
         cli/commands/pruner.cpp
         cli/commands/publish.cpp
         cli/commands/relay.cpp
-        cli/commands/script_check.cpp
         cli/commands/serve.cpp
         cli/commands/storage.cpp
         cli/commands/table_layouts.cpp
@@ -58,6 +58,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/testing.cpp
         cli/commands/text_table.cpp
         cli/commands/workspace.cpp
+        cli/commands/workspace_check.cpp
         cli/control_socket.cpp
         cli/message_selection.cpp
         cli/monitor_json.cpp

@@ -67,6 +67,36 @@ int closeness(const authoring::DocumentField &field, const PropertyTree &element
     return isMeant ? 4 : 3;
 }
 
+// Returns the element of a setting outside scripts and steps, or the nearest one around it, or
+// null.
+const PropertyTree *settingElement(const PropertyTree &channel, const ProblemLocation &location)
+{
+    const PropertyTree *owner = location.connector ? channel.child("sourceConnector") : &channel;
+    if (const PropertyTree *list = channel.child("destinationConnectors")) {
+        for (const PropertyTree &connector : list->children) {
+            if (location.connector == connector.number("metaDataId", -1))
+                owner = &connector;
+        }
+    }
+    QByteArray path = location.item.toUtf8();
+    switch (location.part) {
+    case ProblemPart::Storage: return channel.find("properties/messageStorageMode");
+    case ProblemPart::Dependencies: return channel.find("exportData/dependencyIds");
+    case ProblemPart::DataTypes: path.prepend(QByteArray(location.field + '/')); break;
+    case ProblemPart::Properties: path = path.isEmpty() ? QByteArray("transportName") : path; break;
+    case ProblemPart::Summary: break;
+    default: return nullptr;
+    }
+    for (; owner && !path.isEmpty(); path.truncate(std::max<qsizetype>(0, path.lastIndexOf('/')))) {
+        const PropertyTree *property = location.part == ProblemPart::Properties
+            ? owner->find(QByteArray("properties/" + path))
+            : nullptr;
+        if (const PropertyTree *element = property ? property : owner->find(path))
+            return element;
+    }
+    return nullptr;
+}
+
 void appendList(PropertyTree &parent, const QByteArray &name, std::vector<PropertyTree> elements)
 {
     if (!parent.child(name))
@@ -160,6 +190,8 @@ std::optional<FilePlace> ProjectFolder::placeOf(const ChannelId &channel,
         document = withStepNumbers(std::move(document));
 
     FilePlace place = placeOfElement(*found, xmlPath, document, 0);
+    if (const PropertyTree *setting = settingElement(document, location))
+        return placeOfElement(*found, xmlPath, *setting, location.line);
     int best = 0;
     for (const authoring::DocumentField &field : authoring::documentFields(document)) {
         const PropertyTree *element = &document;

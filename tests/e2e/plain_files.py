@@ -111,6 +111,7 @@ def a_clone_passes_its_tests(w):
     shutil.copytree(cloned.parents[2], other)
     xml = (other / "channel.xml").read_text()
     xml = re.sub("<id>.*?</id>", "<id>other</id>", xml, count=1)
+    xml = re.sub("<port>.*?</port>", "<port>16662</port>", xml, count=1)  # Both must be deployable.
     (other / "channel.xml").write_text(
         re.sub("<name>.*?</name>", "<name>Other</name>", xml, count=1)
     )

@@ -141,6 +141,11 @@ Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAcc
     if (line.has(u"--ssh"_s))
         return Error{ErrorCode::Invalid, u"a folder of files takes no --ssh"_s};
     ASSIGN_OR_RETURN(ProjectFolder project, ProjectFolder::read(root));
+    QStringList unreadable;
+    for (const Error &error : project.errors())
+        unreadable << error.message;
+    if (!unreadable.isEmpty())
+        return Error{project.errors().front().code, unreadable.join(u"\n  "_s)};
     ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
     RETURN_IF_ERROR(services.folder.load(root).result());
     // The files were read twice, and an editor or git may have changed them in between.

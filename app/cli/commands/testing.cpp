@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The commands that run saved tests and the check against history.
+// The commands that validate channels, and that run saved tests and the check against history.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/progress_line.h"
-#include "app/cli/commands/script_check.h"
 #include "app/cli/commands/test_report.h"
 #include "app/cli/commands/test_updates.h"
+#include "app/cli/commands/workspace_check.h"
 #include "engine/model/history_text.h"
 
 #include <QFileInfo>
@@ -51,12 +51,19 @@ void addAndPrint(ChannelOutcomes &outcomes, const QString &name, const TestOutco
     outcomes.tests.emplace_back(name, outcome);
 }
 
-// Each error counts as a failed test.
-ChannelOutcomes printScriptErrors(const QString &owner, const QStringList &errors)
+// Prints the problems of `channel`. Each error counts as a failed test of `owner`.
+ChannelOutcomes printProblems(const QString &owner, const QString &channel,
+                              const std::vector<FoundProblem> &problems)
 {
     ChannelOutcomes outcomes{owner};
-    for (const QString &error : errors)
-        addAndPrint(outcomes, u"Script check"_s, TestOutcome{{error}});
+    for (const FoundProblem &found : problems) {
+        if (found.channel != channel)
+            continue;
+        if (found.problem.isError())
+            addAndPrint(outcomes, u"Validation"_s, TestOutcome{{found.text()}});
+        else
+            printError(found.text(), LogLevel::Warning);
+    }
     return outcomes;
 }
 
@@ -80,14 +87,13 @@ bool canBeAccepted(const TestOutcome &outcome)
 // Adds the tests whose results were accepted to `updates`.
 Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWorkspace &workspace,
                                          const PreviewSetup &setup,
+                                         const std::vector<FoundProblem> &problems,
                                          std::vector<TestUpdate> &updates)
 {
     TestService &service = workspace.services.tests;
-    const ScriptCheck check(workspace);
     ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests,
                      service.tests(setup.channel.id).result());
-    ChannelOutcomes outcomes = printScriptErrors(setup.channel.name,
-                                                 check.channelErrors(setup.channel));
+    ChannelOutcomes outcomes = printProblems(setup.channel.name, setup.channel.name, problems);
     for (ChannelTest test : tests) {
         if (line.has(u"--only"_s) && !line.values(u"--only"_s).contains(test.name))
             continue;
@@ -108,7 +114,7 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
             continue;
         }
         if (outcome.obstacle.text.isEmpty() && hasUnexpectedError(outcome))
-            outcome.obstacle.text = check.thrownError(setup, test);
+            outcome.obstacle.text = ProblemPlaces(workspace).thrownError(setup, test);
         addAndPrint(outcomes, test.name, outcome);
     }
     return outcomes;
@@ -146,19 +152,26 @@ Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEff
         if (!outcomes.tests.empty())
             all.push_back(std::move(outcomes));
     };
-    add(printScriptErrors(u"Code templates and global scripts"_s,
-                          ScriptCheck(workspace).sharedErrors()));
+    const ProblemPlaces places = line.has(u"--channel-file"_s) // Its lines are not the folder's.
+        ? ProblemPlaces(workspace.services, nullptr)
+        : ProblemPlaces(workspace);
+    const std::vector<FoundProblem> problems = checkWorkspace(workspace, channels, places);
+    add(printProblems(u"Code templates and global scripts"_s, {}, problems));
     std::vector<TestUpdate> updates;
     for (const ChannelConfig &channel : channels) {
-        ASSIGN_OR_RETURN(
-            ChannelOutcomes outcomes,
-            runAndPrintTests(line, workspace, {.channel = channel, .allowed = allowed}, updates));
+        ASSIGN_OR_RETURN(ChannelOutcomes outcomes,
+                         runAndPrintTests(line, workspace, {.channel = channel, .allowed = allowed},
+                                          problems, updates));
         add(std::move(outcomes));
     }
     engine.flushEvents();
     // A build must not pass because it looked in the wrong place.
-    if (all.empty())
+    if (all.empty() && (!workspace.project || channels.empty()))
         return Error{ErrorCode::NotFound, u"there are no tests to run"_s};
+    if (all.empty()) { // Some build servers reject a report without tests.
+        all.push_back({counted(qsizetype(channels.size()), u"channel"_s) + u" without tests"_s});
+        addAndPrint(all.back(), u"Validation"_s, TestOutcome());
+    }
     return saveTests(engine, workspace, updates);
 }
 
@@ -292,6 +305,39 @@ Result<ExitCode> runTests(const CommandLine &line, EngineAccess &engine)
                                   : runTestsOnce(line, engine, *allowed);
 }
 
+Result<ExitCode> checkChannels(const CommandLine &line, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
+    ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
+    if (channels.empty()) // A build must not pass because it looked in the wrong place.
+        return Error{ErrorCode::NotFound, u"there are no channels to check"_s};
+    // A workspace has just been found equal to its linked folder, so the lines of those files fit.
+    std::optional<ProjectFolder> files = workspace.project;
+    if (const QString linked = workspace.services.folder.status().folder;
+        !files && !linked.isEmpty() && !line.has(u"--ignore-files"_s) && !line.has(u"--ssh"_s)) {
+        ASSIGN_OR_RETURN(files, ProjectFolder::read(linked));
+    }
+    const bool hasPlaces = files && !line.has(u"--channel-file"_s);
+    const std::vector<FoundProblem> problems = checkWorkspace(
+        workspace, channels, {workspace.services, hasPlaces ? &*files : nullptr});
+    qsizetype errors = 0;
+    for (const FoundProblem &found : problems) {
+        errors += found.problem.isError() ? 1 : 0;
+        if (printsText(line))
+            printOut(found.text().toUtf8());
+        else
+            printJsonLine(found.toJson());
+    }
+    if (printsText(line)) {
+        printOut(u"%1: %2, %3"_s
+                     .arg(counted(qsizetype(channels.size()), u"channel"_s),
+                          counted(errors, u"error"_s),
+                          counted(qsizetype(problems.size()) - errors, u"warning"_s))
+                     .toUtf8());
+    }
+    return errors == 0 ? ExitCode::Done : ExitCode::Failed;
+}
+
 Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
 {
     HistoryCheckRequest request;
@@ -338,7 +384,15 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
 
 void addTestingCommands(CommandList &list)
 {
-    list.add(Topic::Test, "test", runTests, "Run, record or update the saved tests of channels")
+    list.add(Topic::Test, "validate", checkChannels, "Print the errors and warnings of channels")
+        .channelOrEdited()
+        .folder()
+        .configurationMap()
+        .ignoreFiles()
+        .flag("--json", "Print JSON even on a terminal")
+        .example("validate")
+        .example("validate --folder interfaces --configuration-map production.properties");
+    list.add(Topic::Test, "test", runTests, "Check channels, and run, record or update their tests")
         .channelOrEdited()
         .option("--only", "NAME", "Run only the test with this name (repeatable)")
         .folder()

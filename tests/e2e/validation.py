@@ -1,0 +1,437 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Puts one fault into each of many golden channels, and compares who finds it.
+
+`millrace validate` and `millrace test` in both layouts, the call behind Problems, and a real deployment
+must agree. Most faults also say what must happen, and leave a word that the reported line must have.
+"""
+import collections
+import copy
+import json
+import pathlib
+import random
+import re
+import shutil
+import subprocess
+import sys
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from driver import PROTOCOL, TESTS, reserve_port
+from git_folders import GitSandbox
+from harness import check, configure, expect, main
+
+# The outcomes of a fault. With SERVER, this machine refuses the channel, but another one may not.
+ERROR, WARNING, SERVER, UNKNOWN = "error", "warning", "server", "unknown"
+FAULTS = []
+SCRIPTS = ["deployScript", "undeployScript", "preprocessingScript", "postprocessingScript"]
+LIBRARIES = {  # Name: whether channels have it, its context, and its code.
+    "Elsewhere": (False, "CHANNEL_POSTPROCESSOR", "function unlinked() {}"),
+    "Batches": (True, "CHANNEL_BATCH", "var Narrow = {};\nfunction narrow() {}"),
+    "Common": (
+        True,
+        "CHANNEL_POSTPROCESSOR",
+        "function outer() { inner(); }\nfunction inner() { return $cfg('deep'); }\n"
+        "function unused() { return $cfg('unused'); }",
+    ),
+}
+
+
+def fault(outcome):
+    """Registers a function that edits a Sample. It returns the word, if that is not Sample.word."""
+    return lambda function: FAULTS.append((function, outcome))
+
+
+class Sample:
+    """A golden channel with a name, ports and a folder of its own."""
+
+    def __init__(self, w, case, name, chance):
+        out = w.folder / "out" / name
+        if (case / "files").exists():
+            shutil.copytree(case / "files", out)
+        out.mkdir(parents=True, exist_ok=True)
+        text = (case / "channel.xml").read_text().replace("@OUT@", str(out))
+        text = re.sub(r"(?<=[>:])1[67]\d{3}\b", lambda _: str(reserve_port()), text)
+        self.root, self.chance, self.word = ET.fromstring(text), chance, "zz" + name
+        self.root[:] = [child for child in self.root if child.tag != "exportData"]
+        self.rename(name)
+        self.source = self.root.find("sourceConnector")
+        self.destinations = self.root.findall("destinationConnectors/connector[enabled='true']")
+        self.twin = None
+
+    def rename(self, name):
+        self.name = self.root.find("id").text = self.root.find("name").text = name
+
+    def xml(self):
+        ET.indent(self.root)
+        return ET.tostring(self.root, encoding="unicode")
+
+    def connector(self):
+        return self.chance.choice([self.source, self.chance.choice(self.destinations)])
+
+    def spoil(self, parent, *paths):
+        parent.find(self.chance.choice(paths)).text = self.word
+
+    def use(self, name, properties, **settings):
+        configure(self.chance.choice(self.destinations), name, properties, settings)
+
+    def add_step(self, kind, **settings):
+        transformer = self.connector().find("transformer")
+        if (elements := transformer.find("elements")) is None:
+            elements = ET.SubElement(transformer, "elements")
+        number = str(len(list(elements.iter("sequenceNumber"))) + 100)
+        step = ET.SubElement(elements, "com.mirth.connect.plugins." + kind)
+        for key, text in {"name": "added", "sequenceNumber": number, **settings}.items():
+            ET.SubElement(step, key).text = text
+
+    def add_code(self, code, script=None):
+        """Adds a line that never runs to a channel script, a step or a JavaScript Writer."""
+        text = "\n" * self.chance.randrange(4) + f"if (false) {{ {code} }}\nreturn;"
+        script = script or self.chance.choice([*SCRIPTS, "step", "step", "writer"])
+        if script == "step":
+            self.add_step("javascriptstep.JavaScriptStep", script=text)
+        elif script == "writer":
+            self.use("JavaScript Writer", "JavaScriptDispatcher", script=text)
+        else:
+            self.root.find(script).text = text
+
+
+@fault(ERROR)
+def malformed_number(s):
+    if s.chance.random() < 0.5:
+        s.spoil(s.source, "properties//processingThreads")
+    else:
+        s.spoil(s.chance.choice(s.destinations), "properties//retryCount")
+
+
+@fault(ERROR)
+def malformed_channel_setting(s):
+    s.spoil(s.root.find("properties"), "encryptData", "storeAttachments", "initialState")
+
+
+@fault(ERROR)
+def malformed_port(s):
+    s.use("TCP Sender", "TcpDispatcher", remotePort="66x")
+    return "66x"
+
+
+@fault(ERROR)
+def unknown_connector(s):
+    s.spoil(s.connector(), "transportName")
+
+
+@fault(ERROR)
+def unknown_data_type(s):
+    s.spoil(s.connector(), "transformer/inboundDataType", "transformer/outboundDataType")
+
+
+@fault(ERROR)
+def syntax_error(s):
+    s.add_code(f"var {s.word} = ;")
+
+
+@fault(ERROR)
+def unknown_step(s):
+    s.add_step("other.OtherStep", name=s.word)
+
+
+@fault(ERROR)
+def external_script_without_a_path(s):
+    s.add_step("scriptfilestep.ExternalScriptStep", name=s.word, scriptPath="")
+
+
+@fault(ERROR)
+def destinations_of_one_name(s):
+    s.destinations[0].find("name").text = s.word
+    twin = copy.deepcopy(s.destinations[0])
+    twin.find("metaDataId").text = "999"
+    s.root.find("destinationConnectors").append(twin)
+
+
+@fault(ERROR)
+def queue_without_storage(s):
+    s.root.find("properties/messageStorageMode").text = "METADATA"
+    s.chance.choice(s.destinations).find("properties//queueEnabled").text = "true"
+    return "METADATA"
+
+
+@fault(ERROR)
+def port_of_another_channel(s):
+    port = reserve_port()
+    configure(s.source, "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": port})
+    s.twin = copy.deepcopy(s)
+    s.twin.rename(s.name + "twin")
+    return str(port)
+
+
+@fault(UNKNOWN)
+def any_setting(s):
+    """Replaces a flag, number or choice, which may or may not be in use."""
+    settings = [
+        element
+        for element in s.connector().iter()
+        if re.fullmatch(r"true|false|\d+|[A-Z_]+", element.text or "")
+        and element.tag not in ("metaDataId", "sequenceNumber", "mode")
+    ]
+    s.chance.choice(settings).text = s.chance.choice([s.word, "-7", "99999999999", "1.5"])
+
+
+FAULTS += FAULTS[-1:] * 4
+
+
+@fault(SERVER)
+def windows_path(s):
+    s.use("File Writer", "FileDispatcher", host="C:\\" + s.word, outputPattern="a", template="a")
+
+
+@fault(SERVER)
+def missing_script_file(s):
+    s.add_step("scriptfilestep.ExternalScriptStep", name=s.word, scriptPath="/no/such/file.js")
+
+
+@fault(SERVER)
+def missing_driver(s):
+    s.use("Database Writer", "DatabaseDispatcher", url=f"jdbc:{s.word}:a", query="delete from a")
+
+
+@fault(SERVER)
+def missing_secret(s):
+    login = {"useAuthentication": True, "username": "a", "password": "__SECRET__"}
+    s.use("HTTP Sender", "HttpDispatcher", host="http://127.0.0.1/", **login)
+    return "__SECRET__"
+
+
+@fault(WARNING)
+def undefined_global(s):
+    name = s.chance.choice([s.word, "Plugin" + s.word])
+    s.add_code(s.chance.choice(["{}();", "{}.get(1);", "new {}();"]).format(name))
+
+
+@fault(WARNING)
+def missing_key(s):
+    read = s.chance.choice(["$cfg", "configurationMap.get"])
+    s.add_code(f"logger.info({read}('{s.word}'));")
+
+
+@fault(WARNING)
+def missing_key_in_a_setting(s):
+    s.use("TCP Sender", "TcpDispatcher", remoteAddress=f"${{{s.word}}}")
+
+
+@fault(WARNING)
+def missing_key_in_a_code_template(s):
+    s.add_code("outer();", "postprocessingScript")
+    return "outer()"
+
+
+@fault(WARNING)
+def template_without_the_context(s):
+    code = s.chance.choice(["narrow();", "Narrow.run();"])
+    s.add_code(code)
+    return code
+
+
+@fault(WARNING)
+def library_not_enabled(s):
+    s.add_code("unlinked();")
+    return "unlinked()"
+
+
+@fault(WARNING)
+def unknown_route(s):
+    method = s.chance.choice(["routeMessage", "routeMessageByChannelId"])
+    s.add_code(f"router.{method}('{s.word}', 'x');")
+
+
+@fault(WARNING)
+def unknown_channel_writer_target(s):
+    s.use("Channel Writer", "VmDispatcher", channelId=s.word)
+
+
+def library_xml(name, template):
+    return (
+        f"<codeTemplateLibrary><id>{name}</id><name>{name}</name><includeNewChannels>"
+        f"{str(LIBRARIES[name][0]).lower()}</includeNewChannels><codeTemplates>{template}"
+        "</codeTemplates></codeTemplateLibrary>"
+    )
+
+
+def template_xml(name):
+    return (
+        f"<codeTemplate><id>{name}1</id><name>Code</name><contextSet><delegate><contextType>"
+        f"{LIBRARIES[name][1]}</contextType></delegate></contextSet><properties>"
+        f"<type>FUNCTION</type><code>{LIBRARIES[name][2]}</code></properties></codeTemplate>"
+    )
+
+
+def write_mirth_sync(folder, channels):
+    files = {f"Channels/Default Group/{name}.xml": xml for name, xml in channels.items()}
+    for name in LIBRARIES:
+        reference = f"<codeTemplate><id>{name}1</id></codeTemplate>"
+        files[f"CodeTemplates/{name}/index.xml"] = library_xml(name, reference)
+        files[f"CodeTemplates/{name}/Code.xml"] = template_xml(name)
+    for path, text in files.items():
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (folder / path).write_text(text)
+    return folder
+
+
+def in_folder(w, folder, *arguments, code):
+    environment = {"PATH": "/usr/bin:/bin", "MILLRACE_DATA_DIR": str(w.folder / "none")}
+    done = subprocess.run(
+        [w.binary, *arguments], cwd=folder, env=environment, capture_output=True, text=True
+    )
+    assert done.returncode == code, (done.returncode, done.stdout[-900:], done.stderr[-900:])
+    return done
+
+
+def line_of(file, number):
+    """Counts as git does: the carriage return between two segments does not end a line."""
+    return file.read_bytes().decode().split("\n")[number - 1]
+
+
+def by_channel(output):
+    found = collections.defaultdict(list)
+    for problem in map(json.loads, output.splitlines()):
+        found[problem["channel"]].append(problem)
+    return found
+
+
+def problems_pane(w):
+    """Returns the engine's answer to the call that the Problems pane makes, for each channel."""
+    relay = w.spawn("relay", stdin=subprocess.PIPE)
+    updates = []
+
+    def call(method, *params):
+        request = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
+        relay.stdin.write(json.dumps(request).encode() + b"\n")
+        relay.stdin.flush()
+        while "id" not in (response := json.loads(relay.stdout.readline())):
+            updates.append(response["params"])
+        assert "error" not in response, response
+        return response["result"]
+
+    call("session.open", PROTOCOL)
+    call("session.subscribe")
+    call("state.refresh")
+    channels = updates[0][0]["channels"]
+    return {each["id"]: call("channels.checkChannel", each) for each in channels}
+
+
+def generate(w):
+    chance = random.Random(w.options.seed)
+    cases = [
+        file.parent
+        for file in sorted(TESTS.glob("cases/*/case.json"))
+        if "database" not in json.loads(file.read_text())  # Their readers would poll in vain.
+        and not file.parent.name.startswith("old_")  # The faults are in the present format.
+        and (file.parent / "channel.xml").stat().st_size < w.options.kilobytes * 1000
+    ]
+    for number in range(w.options.faults):
+        function, outcome = FAULTS[number % len(FAULTS)]
+        case = chance.choice(cases)
+        sample = Sample(w, case, f"f{number}x", chance)
+        sample.word = function(sample) or sample.word
+        yield sample, f"{function.__name__} in {case.name}", outcome
+
+
+@check
+def everyone_finds_the_same_faults(w):
+    samples = list(generate(w))
+    channels = {each.name: each.xml() for s, _, _ in samples for each in (s, s.twin) if each}
+    libraries = "".join(library_xml(name, template_xml(name)) for name in LIBRARIES)
+    w.imports(
+        f'<serverConfiguration version="4.5.2"><channels>{"".join(channels.values())}</channels>'
+        f"<codeTemplateLibraries>{libraries}</codeTemplateLibraries></serverConfiguration>",
+        *("--accept", "all"),
+    )
+    w.run("folder", "--link", w.repo)
+    folders = [w.repo, write_mirth_sync(w.folder / "sync", channels)]
+    in_files = [by_channel(in_folder(w, folder, "validate", code=1).stdout) for folder in folders]
+    in_workspace = by_channel(w.run("validate", code=1).stdout)
+    in_folder(w, folders[1], "test", "--junit", w.folder / "junit.xml", code=1)
+    failed = {suite.get("name") for suite in ET.parse(w.folder / "junit.xml").getroot()}
+    w.serve()
+    pane = problems_pane(w)
+    w.attempt("redeploy")
+    states = w.states()
+
+    def verify(s, outcome):
+        is_refused = any(states[each.name] != "STARTED" for each in (s, s.twin) if each)
+        assert outcome == UNKNOWN or is_refused == (outcome != WARNING), states[s.name]
+        texts = [problem["text"] for problem in pane[s.name]]
+        expect([problem["text"] for problem in in_workspace[s.name]], texts)
+        # Problems only warns of a shared port while neither channel runs.
+        has_error = any(problem.get("severity", "Error") == "Error" for problem in pane[s.name])
+        expect(has_error, is_refused and not s.twin)
+        expect(any(p["severity"] == ERROR for p in in_workspace[s.name]), is_refused)
+        must_fail = is_refused and outcome != SERVER
+        expect(s.name in failed, must_fail)
+        for folder, found in zip(folders, in_files):
+            expect(any(p["severity"] == ERROR for p in found[s.name]), must_fail)
+            at_fault = [
+                p
+                for p in found[s.name]
+                if s.word in line_of(folder / p["file"], p["line"])
+                and p["severity"] == (ERROR if must_fail else WARNING)
+                and (p["dependsOnServer"] or outcome != SERVER)
+            ]
+            assert at_fault or outcome == UNKNOWN, f"no problem at {s.word} in {folder.name}"
+
+    wrong = 0
+    for sample, title, outcome in samples:
+        try:
+            verify(sample, outcome)
+        except AssertionError as error:
+            wrong += 1
+            print(f"{sample.name}, {title}: {error!s:.300}\n  {in_files[1][sample.name]!s:.600}")
+    print(f"{len(samples) - wrong} of {len(samples)} agree; {len(failed)} channels fail the tests")
+    expect(wrong, 0)
+
+
+@check
+def a_sound_folder_passes_without_tests(w):
+    code = (
+        "importPackage(java.util); new ArrayList(); router.routeMessage('lab', 'x');\n"
+        "logger.info($cfg('a') || 1); if ($cfg('b')) logger.info($cfg('b')); msg = $cfg('site');"
+    )
+    writer = "File Writer", "FileDispatcher", {"host": "D:/out", "outputPattern": "a"}
+    xml = w.channel_xml(
+        "lab", [("one", code)], destination=(*writer[:2], writer[2] | {"template": "a"})
+    )
+    folder = write_mirth_sync(w.folder / "sync", {"lab": xml})
+    found = by_channel(in_folder(w, folder, "validate", code=0).stdout)["lab"]
+    expect([(p["severity"], p["dependsOnServer"]) for p in found], [(WARNING, True)] * 2)
+    values = w.file("site = North")
+    done = in_folder(w, folder, "test", "--configuration-map", values, "--junit", "j.xml", code=0)
+    expect(done.stdout, "PASS 1 channel without tests: Validation\n1 passed, 0 failed\n")
+    assert "D:/out" in done.stderr and "[depends on the server]" in done.stderr, done.stderr
+    assert "site" not in done.stderr and ET.parse(folder / "j.xml").find(".//testcase") is not None
+    for command in "validate", "test":
+        in_folder(w, w.marks, command, code=1)  # This is not a project.
+
+
+@check
+def errors_in_shared_code_and_unreadable_files_are_named_once(w):
+    channels = {name: w.channel_xml(name, []) for name in ("a", "b")}
+    folder = write_mirth_sync(w.folder / "sync", channels)
+    template = folder / "CodeTemplates/Common/Code.xml"
+    text = template.read_text().replace("CHANNEL_POSTPROCESSOR", "CHANNEL_DEPLOY")
+    template.write_text(text.replace("return $cfg('deep')", "return return"))
+    for name in channels:
+        file = folder / f"Channels/Default Group/{name}.xml"
+        file.write_text(channels[name].replace("<deployScript>return;", "<deployScript>outer();"))
+    found = by_channel(in_folder(w, folder, "validate", code=1).stdout)
+    errors = [
+        (p["file"], p["line"]) for each in found.values() for p in each if p["severity"] == ERROR
+    ]
+    expect(errors, [("CodeTemplates/Common/Code.xml", 2)])
+    for name in channels:
+        (folder / f"Channels/Default Group/{name}.xml").write_text("<channel>")
+    report = in_folder(w, folder, "validate", code=1).stderr
+    assert "a.xml" in report and "b.xml" in report, report
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__, GitSandbox, faults=len(FAULTS), seed=1, kilobytes=25))
