@@ -7973,10 +7973,6 @@
         <translation>Kanal und Nachrichten löschen</translation>
     </message>
     <message>
-        <source>%1 can&apos;t be deployed, because %2 is not supported.</source>
-        <translation>%1 lässt sich nicht bereitstellen, weil %2 nicht unterstützt wird.</translation>
-    </message>
-    <message>
         <source>message %1</source>
         <translation>Nachricht %1</translation>
     </message>
@@ -8023,6 +8019,14 @@
     <message>
         <source>Importing file %1 of %2…</source>
         <translation>Datei %1 von %2 wird importiert…</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Problems lists %1.</source>
+        <translation>Unter „Probleme“: %1.</translation>
     </message>
 </context>
 <context>
@@ -15535,6 +15539,53 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Location</source>
         <translation>Wo</translation>
+    </message>
+    <message>
+        <source>%1 of %2 solved</source>
+        <translation>%1 von %2 gelöst</translation>
+    </message>
+    <message>
+        <source>Solved</source>
+        <translation>Gelöst</translation>
+    </message>
+    <message>
+        <source>Solved: %1</source>
+        <translation>Gelöst: %1</translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation>Abhilfe</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ProblemRemedy</name>
+    <message>
+        <source>Add key</source>
+        <translation>Schlüssel hinzufügen</translation>
+    </message>
+    <message>
+        <source>Map Windows paths</source>
+        <translation>Windows-Pfade zuordnen</translation>
+    </message>
+    <message>
+        <source>Choose libraries</source>
+        <translation>Bibliotheken wählen</translation>
+    </message>
+    <message>
+        <source>Choose contexts</source>
+        <translation>Kontexte wählen</translation>
+    </message>
+    <message>
+        <source>Enter secret</source>
+        <translation>Geheimnis eingeben</translation>
+    </message>
+    <message>
+        <source>Open line %1</source>
+        <translation>Zeile %1 öffnen</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
     </message>
 </context>
 <context>
