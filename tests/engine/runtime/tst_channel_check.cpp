@@ -734,7 +734,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                        QDir::Files, QDirIterator::Subdirectories);
     const QByteArray expectedFailures = fileText(
         QStringLiteral(MILLRACE_TEST_DATA "/cases/expected_failures.txt"));
-    QStringList alarms, literalWords;
+    QStringList alarms, literalWords, missingKeys;
     int count = 0;
     while (files.hasNext()) {
         QByteArray xml = fileText(files.next());
@@ -755,6 +755,10 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                 literalWords << problem.text.section(u' ', 0, 0);
                 continue;
             }
+            if (problem.text.startsWith(u"the configuration map has no key")) {
+                missingKeys << problem.text.section(u'"', 1, 1);
+                continue;
+            }
             const bool isAlarm = problem.kind == ProblemKind::Variable
                 || problem.kind == ProblemKind::Function
                 || problem.text.contains(u"is not declared")
@@ -771,6 +775,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
     }
     QVERIFY(count > 20);
     QVERIFY2(alarms.isEmpty(), qPrintable(alarms.join(QLatin1Char('\n'))));
+    QCOMPARE(missingKeys, QStringList{u"nokey"_s}); // script_maps reads it on purpose.
     literalWords.sort(); // OIE sent these as text in template_vars.
     QCOMPARE(literalWords.join(u' '), u"$nope $str-x $str_y $strx"_s);
 }
