@@ -18244,6 +18244,50 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Pull</source>
         <translation>Pull</translation>
     </message>
+    <message>
+        <source>Why it cannot be pushed</source>
+        <translation>Warum er nicht übertragen werden kann</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Prüfungen</translation>
+    </message>
+    <message>
+        <source>This channel cannot be pushed now.</source>
+        <translation>Dieser Kanal kann jetzt nicht übertragen werden.</translation>
+    </message>
+    <message>
+        <source>No setting or script differs from the server&apos;s.</source>
+        <translation>Keine Einstellung und kein Skript weicht vom Server ab.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s version (-) will be replaced with yours (+). It keeps running the old one until you deploy.</source>
+        <translation>Die Version des Servers (-) wird durch Ihre (+) ersetzt. Bis Sie bereitstellen, läuft die alte weiter.</translation>
+    </message>
+    <message>
+        <source>Push %1 to %2</source>
+        <translation>%1 auf %2 übertragen</translation>
+    </message>
+    <message>
+        <source>Push</source>
+        <translation>Übertragen</translation>
+    </message>
+    <message>
+        <source>Reprocess on %1</source>
+        <translation>Auf %1 neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>The server sends each ticked message to the destinations at which it has failed. After a timeout, a receiver may have it already.</source>
+        <translation>Der Server sendet jede angekreuzte Nachricht an die Ziele, bei denen sie fehlgeschlagen ist. Nach einer Zeitüberschreitung kann ein Empfänger sie schon haben.</translation>
+    </message>
+    <message>
+        <source>Reprocess</source>
+        <translation>Neu verarbeiten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ServersPage</name>
@@ -18369,15 +18413,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>What was pulled stays. A push can no longer be finished or rolled back.</source>
-        <translation>Was geholt wurde, bleibt erhalten. Eine Übertragung lässt sich nicht mehr abschließen oder zurücknehmen.</translation>
+        <translation>Was geholt wurde, bleibt erhalten. Eine Übertragung lässt sich nicht mehr abschließen oder zurückrollen.</translation>
     </message>
     <message>
         <source>Canceled.</source>
         <translation>Abgebrochen.</translation>
-    </message>
-    <message>
-        <source>What was pulled so far stays.</source>
-        <translation>Was bisher geholt wurde, bleibt erhalten.</translation>
     </message>
     <message>
         <source>That did not finish.</source>
@@ -18446,6 +18486,86 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The messages can&apos;t be read.</source>
         <translation>Die Nachrichten können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Push…</source>
+        <translation>Übertragen…</translation>
+    </message>
+    <message>
+        <source>Deploy…</source>
+        <translation>Bereitstellen…</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>Zurückrollen…</translation>
+    </message>
+    <message>
+        <source>Reprocess…</source>
+        <translation>Neu verarbeiten…</translation>
+    </message>
+    <message>
+        <source>%1 or its shared code has unsaved changes.</source>
+        <translation>%1 oder sein gemeinsamer Code hat ungespeicherte Änderungen.</translation>
+    </message>
+    <message>
+        <source>Save them first.</source>
+        <translation>Speichern Sie sie zuerst.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>It is not deployed now, and will take its initial state.</source>
+        <translation>Er ist jetzt nicht bereitgestellt und nimmt seinen Anfangszustand an.</translation>
+    </message>
+    <message>
+        <source>It is interrupted briefly, and keeps its state.</source>
+        <translation>Er wird kurz unterbrochen und behält seinen Zustand.</translation>
+    </message>
+    <message>
+        <source>Deploy %1 on %2?</source>
+        <translation>%1 auf %2 bereitstellen?</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Bereitstellen</translation>
+    </message>
+    <message>
+        <source>Roll back %1 on %2?</source>
+        <translation>%1 auf %2 zurückrollen?</translation>
+    </message>
+    <message>
+        <source>The server gets the version before your push, and deploys it if yours is running.</source>
+        <translation>Der Server erhält die Version vor Ihrer Übertragung und stellt sie bereit, falls Ihre läuft.</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>Zurückrollen</translation>
+    </message>
+    <message>
+        <source>Waiting for the server…</source>
+        <translation>Warten auf den Server…</translation>
+    </message>
+    <message>
+        <source>The server has sent %1 of %2.</source>
+        <translation>Der Server hat %1 von %2 gesendet.</translation>
+    </message>
+    <message>
+        <source>Done.</source>
+        <translation>Fertig.</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>Abschließen</translation>
+    </message>
+    <message>
+        <source>The push of %1 is unfinished.</source>
+        <translation>Die Übertragung von %1 ist unfertig.</translation>
+    </message>
+    <message>
+        <source>The server may have either version, and the channel may be down.</source>
+        <translation>Der Server kann jede der beiden Versionen haben, und der Kanal kann ausgefallen sein.</translation>
     </message>
 </context>
 <context>

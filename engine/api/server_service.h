@@ -39,6 +39,32 @@ public:
                                                                        const ChannelId &id) = 0;
     /// A job that replays pulled messages through the saved channels.
     virtual QFuture<Result<Proof>> prove(const ProofRequest &request) = 0;
+
+    // Except for the reviews, these change the server, cannot be canceled, and fail with Invalid if
+    // the profile is read-only. A QString says what was then read back from the server.
+
+    /// A job that says what push() would do, and runs the channel's tests and pulled messages.
+    virtual QFuture<Result<PushReview>> reviewPush(const QString &name, const ChannelId &id) = 0;
+    /// Saves a channel and its changed code templates on the server, and restores the old ones if
+    /// that fails. Fails with Conflict unless both sides are as in the review that has this
+    /// `token`.
+    virtual QFuture<Result<QString>> push(const QString &name, const ChannelId &id,
+                                          const QString &token) = 0;
+    /// Returns what deploy() would do that a rollback cannot undo.
+    virtual QFuture<Result<QStringList>> reviewDeployment(const QString &name,
+                                                          const ChannelId &id) = 0;
+    /// Deploys what was pushed, in the channel's present state, and rolls back if the server
+    /// refuses. Fails with Invalid if reviewDeployment() has a warning that is not accepted.
+    virtual QFuture<Result<QString>> deploy(const QString &name, const ChannelId &id,
+                                            const QStringList &acceptedWarnings) = 0;
+    /// Continues an unfinished push, deployment or rollback.
+    virtual QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id) = 0;
+    /// Restores the version before the last push, and deploys it if the pushed one was deployed.
+    virtual QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id) = 0;
+    /// Has the server send its failed `messages` again, oldest first, to the destinations that lack
+    /// them.
+    virtual QFuture<Result<std::vector<ServerReprocessing>>> reprocess(
+        const QString &name, const ChannelId &id, const std::vector<MessageId> &messages) = 0;
 };
 
 } // namespace millrace

@@ -14,6 +14,10 @@ millrace_add_module(millrace_oie COLD
         proof.cpp
         proof_report.cpp
         pull.cpp
+        push.cpp
+        push_plan.cpp
+        push_review.cpp
+        reprocess.cpp
         server_records.cpp
         server_state.cpp
         versions.cpp

@@ -167,6 +167,10 @@ Result<QByteArray> Client::send(const QByteArray &method, const QByteArray &path
             return std::move(response.body);
         if (response.statusCode == 401)
             continue;
+        if (response.body.left(200).contains(
+                "ChannelDoesNotExistException")) // It was never deployed.
+            return Error{ErrorCode::NotFound,
+                         u"Server \"%1\" has no messages of this channel"_s.arg(name())};
         // A proxy that gives up says nothing about what the server has done.
         const bool isGateway = response.statusCode >= 502 && response.statusCode <= 504;
         return Error{isGateway ? ErrorCode::Io : ErrorCode::Invalid,

@@ -32,6 +32,7 @@ public:
     Result<void> checkWritable() const;
 
     /// Returns the body of a successful answer. `path` follows "/api" and is percent-encoded.
+    /// Fails with NotFound for the messages of a channel that was never deployed.
     Result<QByteArray> send(const QByteArray &method, const QByteArray &path,
                             const QByteArray &xml = {});
     /// Gets XML whose root element is `root`. Fails with NotFound if the server has no such item.

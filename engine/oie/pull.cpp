@@ -162,11 +162,10 @@ private:
         }
         for (const ChannelId &id : m_selected) {
             const ChannelStatus status = m_server.statuses.value(id);
-            record.pulled.insert(id,
-                                 {status.runsOtherVersion(record.pushes.value(id),
-                                                          record.base.value(id), theirs.value(id)),
-                                  status.deployed, m_before.there.sharedCodeOf(id),
-                                  theirs.value(id)});
+            record.pulled.insert(
+                id,
+                {status.runsOtherVersion(record.deployments.value(id), theirs.value(id)),
+                 status.deployed, m_before.there.sharedCodeOf(id), theirs.value(id)});
         }
     }
 
@@ -194,6 +193,8 @@ public:
         QStringList serverIds;
         for (const ChannelId &id : channels) {
             Result<MessageSample> sample = selectSample(m_client, id, m_request.messages);
+            if (!sample && sample.error().code == ErrorCode::NotFound)
+                continue;
             if (!sample && sample.error().code == ErrorCode::Invalid) {
                 m_outcome.problems += aboutChannel(id, sample.error().message);
                 continue;
@@ -334,8 +335,7 @@ Result<ServerOverview> readOverview(Client &client, const ServerRecords &records
             channel.sync = comparison.channelState(channel.id);
         channel.state = status.state;
         channel.statistics = status.statistics;
-        channel.runsOtherVersion = status.runsOtherVersion(record.pushes.value(channel.id),
-                                                           record.base.value(channel.id),
+        channel.runsOtherVersion = status.runsOtherVersion(record.deployments.value(channel.id),
                                                            comparison.versionsOf(channel.id).there);
         channel.push = record.pushes.contains(channel.id) ? record.pushes[channel.id].stage
                                                           : PushStage::None;

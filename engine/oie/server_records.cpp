@@ -59,7 +59,8 @@ QJsonObject pushToJson(const PushRecord &push)
             {u"stateToKeep"_s, int(push.stateToKeep)},
             {u"unverifiedRevision"_s, push.unverifiedRevision},
             {u"stamp"_s, push.stamp},
-            {u"currentDeployment"_s, push.currentDeployment}};
+
+            {u"ranOtherVersion"_s, push.ranOtherVersion}};
 }
 
 PushRecord pushFromJson(const QJsonValue &json)
@@ -71,7 +72,8 @@ PushRecord pushFromJson(const QJsonValue &json)
                     ChannelState(json[u"stateToKeep"].toInt()),
                     json[u"unverifiedRevision"].toInteger(),
                     json[u"stamp"].toInteger(),
-                    json[u"currentDeployment"].toInteger()};
+
+                    json[u"ranOtherVersion"].toBool()};
     for (const QJsonValue item : json[u"templates"].toArray())
         push.templates.push_back(itemFromJson(item));
     return push;
@@ -84,6 +86,9 @@ QJsonObject recordToJson(const ServerRecord &record)
         return QJsonArray{channel.ranOtherVersion, channel.deployed, channel.sharedCode,
                           channel.fingerprint};
     };
+    const auto deployment = [](const KnownDeployment &known) {
+        return QJsonArray{known.deployed, known.fingerprint};
+    };
     const auto versions = [](const Versions &base) { return QJsonArray{base.here, base.there}; };
     return {{u"url"_s, profile.url},
             {u"user"_s, profile.user},
@@ -95,7 +100,8 @@ QJsonObject recordToJson(const ServerRecord &record)
             {u"serverIds"_s, QJsonArray::fromStringList(record.serverIds)},
             {u"pulled"_s, objectOf(record.pulled, pulled)},
             {u"base"_s, objectOf(record.base, versions)},
-            {u"pushes"_s, objectOf(record.pushes, pushToJson)}};
+            {u"pushes"_s, objectOf(record.pushes, pushToJson)},
+            {u"deployments"_s, objectOf(record.deployments, deployment)}};
 }
 
 ServerRecord recordFromJson(const QString &name, const QJsonValue &json)
@@ -107,6 +113,9 @@ ServerRecord recordFromJson(const QString &name, const QJsonValue &json)
     const auto versions = [](const QJsonValue &base) {
         return Versions{base[0].toString(), base[1].toString()};
     };
+    const auto deployment = [](const QJsonValue &known) {
+        return KnownDeployment{known[0].toInteger(), known[1].toString()};
+    };
     using enum ServerProfile::Access;
     return {{name, json[u"url"].toString(), json[u"user"].toString(), json[u"password"].toString(),
              json[u"certificate"].toString().toLatin1(),
@@ -115,7 +124,8 @@ ServerRecord recordFromJson(const QString &name, const QJsonValue &json)
             json[u"serverIds"].toVariant().toStringList(),
             mapOf(json[u"pulled"], pulled),
             mapOf(json[u"base"], versions),
-            mapOf(json[u"pushes"], pushFromJson)};
+            mapOf(json[u"pushes"], pushFromJson),
+            mapOf(json[u"deployments"], deployment)};
 }
 
 Result<void> checkProfile(const ServerProfile &profile)

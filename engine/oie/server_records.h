@@ -20,6 +20,14 @@ struct PulledChannel
     QString fingerprint = {}; ///< Of the server's saved version.
 };
 
+/// What a deployment is known to run. Saving a channel and changing it back raises its revision,
+/// so the server's own figure then claims a difference.
+struct KnownDeployment
+{
+    Timestamp deployed = 0;
+    QString fingerprint = {};
+};
+
 /// A channel or code template that a push replaces.
 struct PushedItem
 {
@@ -42,8 +50,8 @@ struct PushRecord
     /// The revision that was written but has not been read back, or zero.
     qint64 unverifiedRevision = 0;
     Timestamp stamp = 0; ///< The date that was written with that revision.
-    /// A deployment that is known to run the saved version, although the revisions differ.
-    Timestamp currentDeployment = 0;
+
+    bool ranOtherVersion = false; ///< Whether the server was not running `before`.
 };
 
 /// Everything that the workspace keeps about one server.
@@ -55,6 +63,7 @@ struct ServerRecord
     QMap<ChannelId, PulledChannel> pulled = {};
     QMap<QString, Versions> base = {}; ///< See Comparison.
     QMap<ChannelId, PushRecord> pushes = {};
+    QMap<ChannelId, KnownDeployment> deployments = {};
 };
 
 /// Returns the address of the API for that of a server. Fails with Invalid unless it is HTTPS, or

@@ -20,10 +20,10 @@ struct ChannelStatus
     bool hasOtherTemplates = false;
     QStringList stoppedDestinations = {}; ///< Those of a running channel.
 
-    /// `push` is the channel's last push, if any.
-    bool runsOtherVersion(const PushRecord &push, const Versions &base, const QString &saved) const
+    /// `saved` is the fingerprint of the saved version.
+    bool runsOtherVersion(const KnownDeployment &known, const QString &saved) const
     {
-        const bool isKnownCurrent = deployed == push.currentDeployment && saved == base.there;
+        const bool isKnownCurrent = deployed == known.deployed && saved == known.fingerprint;
         return deployed != 0 && (hasOtherTemplates || (hasOtherRevision && !isKnownCurrent));
     }
 };

@@ -705,6 +705,37 @@ public:
     {
         return call(__func__, request);
     }
+    QFuture<Result<PushReview>> reviewPush(const QString &name, const ChannelId &id) override
+    {
+        return call(__func__, name, id);
+    }
+    QFuture<Result<QString>> push(const QString &name, const ChannelId &id,
+                                  const QString &token) override
+    {
+        return call(__func__, name, id, token);
+    }
+    QFuture<Result<QStringList>> reviewDeployment(const QString &name, const ChannelId &id) override
+    {
+        return call(__func__, name, id);
+    }
+    QFuture<Result<QString>> deploy(const QString &name, const ChannelId &id,
+                                    const QStringList &acceptedWarnings) override
+    {
+        return call(__func__, name, id, acceptedWarnings);
+    }
+    QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id) override
+    {
+        return call(__func__, name, id);
+    }
+    QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id) override
+    {
+        return call(__func__, name, id);
+    }
+    QFuture<Result<std::vector<ServerReprocessing>>> reprocess(
+        const QString &name, const ChannelId &id, const std::vector<MessageId> &messages) override
+    {
+        return call(__func__, name, id, messages);
+    }
 };
 
 class RemoteTestPeerService final : public TestPeerService, private Proxy

@@ -330,6 +330,13 @@ Methods serviceMethods(const EngineServices &services)
     servers.add("pull", &ServerService::pull, Everything);
     servers.add("pulledFailures", &ServerService::pulledFailures);
     servers.add("prove", &ServerService::prove);
+    servers.add("reviewPush", &ServerService::reviewPush);
+    servers.add("push", &ServerService::push);
+    servers.add("reviewDeployment", &ServerService::reviewDeployment);
+    servers.add("deploy", &ServerService::deploy);
+    servers.add("finishPush", &ServerService::finishPush);
+    servers.add("rollBack", &ServerService::rollBack);
+    servers.add("reprocess", &ServerService::reprocess);
 
     const Table testPeer{methods, services.testPeer, u"testPeer."_s};
     testPeer.add("send", &TestPeerService::send);

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/local_server_service.h"
 
+#include "engine/messages/message_audit.h"
 #include "engine/oie/proof.h"
 #include "engine/oie/pull.h"
+#include "engine/oie/push.h"
+#include "engine/oie/push_review.h"
+#include "engine/oie/reprocess.h"
 #include "engine/services/local_preview_service.h"
 #include "engine/services/request_runner.h"
 
@@ -156,6 +160,92 @@ QFuture<Result<Proof>> LocalServerService::prove(const ProofRequest &request)
                                              m_records.read(request.server));
                             return oie::prove(request, record, m_workbench, control);
                         });
+}
+
+QFuture<Result<PushReview>> LocalServerService::reviewPush(const QString &name, const ChannelId &id)
+{
+    return m_runner.job(u"Server Review Thread"_s,
+                        serverAudit(u"Review push to server"_s, name, id),
+                        [this, name, id](const JobControl &control) -> Result<PushReview> {
+                            PolledJob job(control);
+                            ASSIGN_OR_RETURN(oie::Client client, connect(name, job.cancellation()));
+                            ASSIGN_OR_RETURN(const oie::ServerRecord record, m_records.read(name));
+                            return oie::reviewPush(client, record, id, m_workbench, job.control);
+                        });
+}
+
+template<typename Work>
+auto LocalServerService::changeChannel(const QString &event, const QString &name,
+                                       const ChannelId &id, Work work, const QString &messageIds)
+{
+    RequestRunner::Audit audit = serverAudit(event, name, id);
+    if (!messageIds.isEmpty())
+        audit.attributes.insert(u"messageIds"_s, messageIds);
+    return m_runner.change(u"server "_s + name, audit,
+                           [this, name, work]() -> std::invoke_result_t<Work, oie::Client &> {
+                               ASSIGN_OR_RETURN(oie::Client client,
+                                                connect(name, {m_runner.shutdownToken()}));
+                               return work(client);
+                           });
+}
+
+QFuture<Result<QString>> LocalServerService::push(const QString &name, const ChannelId &id,
+                                                  const QString &token)
+{
+    return changeChannel(
+        u"Push to server"_s, name, id, [this, id, token](oie::Client &client) -> Result<QString> {
+            ASSIGN_OR_RETURN(const oie::ServerRecord record, m_records.read(client.name()));
+            ASSIGN_OR_RETURN(const oie::PushPlan plan,
+                             oie::readPushPlan(client, record, id, m_workbench));
+            if (plan.review.token != token)
+                return Error{
+                    ErrorCode::Conflict,
+                    u"Nothing was pushed, because the channel has changed here or on the server since the review"_s};
+            return oie::Push(client, m_records, id).begin(plan);
+        });
+}
+
+QFuture<Result<QStringList>> LocalServerService::reviewDeployment(const QString &name,
+                                                                  const ChannelId &id)
+{
+    return m_runner.run([this, name, id]() -> Result<QStringList> {
+        ASSIGN_OR_RETURN(oie::Client client, connect(name, {m_runner.shutdownToken()}));
+        return oie::Push(client, m_records, id).reviewDeployment();
+    });
+}
+
+QFuture<Result<QString>> LocalServerService::deploy(const QString &name, const ChannelId &id,
+                                                    const QStringList &acceptedWarnings)
+{
+    return changeChannel(u"Deploy on server"_s, name, id,
+                         [this, id, acceptedWarnings](oie::Client &client) {
+                             return oie::Push(client, m_records, id).deploy(acceptedWarnings);
+                         });
+}
+
+QFuture<Result<QString>> LocalServerService::finishPush(const QString &name, const ChannelId &id)
+{
+    return changeChannel(u"Finish push to server"_s, name, id, [this, id](oie::Client &client) {
+        return oie::Push(client, m_records, id).finish();
+    });
+}
+
+QFuture<Result<QString>> LocalServerService::rollBack(const QString &name, const ChannelId &id)
+{
+    return changeChannel(u"Roll back on server"_s, name, id, [this, id](oie::Client &client) {
+        return oie::Push(client, m_records, id).rollBack();
+    });
+}
+
+QFuture<Result<std::vector<ServerReprocessing>>> LocalServerService::reprocess(
+    const QString &name, const ChannelId &id, const std::vector<MessageId> &messages)
+{
+    const std::set<MessageId> distinct(messages.begin(), messages.end());
+    const std::vector<MessageId> ids(distinct.begin(), distinct.end());
+    return changeChannel(
+        u"Reprocess on server"_s, name, id,
+        [id, ids](oie::Client &client) { return oie::reprocessOnServer(client, id, ids); },
+        messageIdRanges(ids));
 }
 
 } // namespace millrace

@@ -30,10 +30,25 @@ public:
     QFuture<Result<std::vector<PulledFailure>>> pulledFailures(const QString &name,
                                                                const ChannelId &id) override;
     QFuture<Result<Proof>> prove(const ProofRequest &request) override;
+    QFuture<Result<PushReview>> reviewPush(const QString &name, const ChannelId &id) override;
+    QFuture<Result<QString>> push(const QString &name, const ChannelId &id,
+                                  const QString &token) override;
+    QFuture<Result<QStringList>> reviewDeployment(const QString &name,
+                                                  const ChannelId &id) override;
+    QFuture<Result<QString>> deploy(const QString &name, const ChannelId &id,
+                                    const QStringList &acceptedWarnings) override;
+    QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id) override;
+    QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id) override;
+    QFuture<Result<std::vector<ServerReprocessing>>> reprocess(
+        const QString &name, const ChannelId &id, const std::vector<MessageId> &messages) override;
 
 private:
     Result<oie::Client> connect(const QString &name, Cancellation cancellation);
     void logOut(const QString &name);
+    /// Runs `work` after the earlier changes of this server, and records `event`.
+    template<typename Work>
+    auto changeChannel(const QString &event, const QString &name, const ChannelId &id, Work work,
+                       const QString &messageIds = {});
 
     RequestRunner &m_runner;
     oie::ServerRecords m_records;

@@ -120,6 +120,14 @@ def global_scripts_and_the_configuration_map_need_consent(box):
 
 
 @check
+def a_channel_that_never_ran_is_pulled(box):
+    box.oie.save(box.channel_xml())
+    box.add_server()
+    box.do("pull")
+    expect([box.status()["compared"], box.status()["state"]], ["same", "UNDEPLOYED"])
+
+
+@check
 def an_invalid_channel_is_not_pulled(box):
     box.oie.save(box.channel_xml().replace("vm.VmDispatcherProperties", "missing.Plugin"))
     box.add_server()

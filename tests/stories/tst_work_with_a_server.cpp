@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A user who keeps an OIE server goes from an empty list of servers to the debugger, stopped in a
-// message that has failed there.
+// message that has failed there, and on to its delivery by the server.
+#include "engine/authoring/documents.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "tests/stories/layout_flaws.h"
 #include "tests/support/need.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/code/script_editor.h"
+
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/widgets/message_bar.h"
@@ -15,6 +16,7 @@
 #include <QComboBox>
 #include <QDialog>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QProcess>
 #include <QTemporaryFile>
 #include <QTreeWidget>
@@ -90,17 +92,54 @@ class tst_WorkWithAServer : public QObject
         return QCoreApplication::translate("millrace::ui::ServersPage", text);
     }
 
+    void fixAndPush(ExampleWindow &window, const ChannelId &id)
+    {
+        PropertyTree document = window.engine().channels().channelConfig(id)->document;
+        document.find("sourceConnector/transformer/elements")
+            ->children.front()
+            .set("script", "var text = msg;");
+        QVERIFY(
+            await(window.engine().channels().saveChannel(need(authoring::readChannel(document)))));
+        QVERIFY(window.run(u"servers.refresh"_s));
+        QVERIFY(window.run(u"servers.push"_s));
+        QVERIFY(!window.find("confirm")->isEnabled()); // The profile is read-only.
+        QVERIFY(submit(window, "serverConfirmation"));
+
+        QVERIFY(window.run(u"servers.edit"_s));
+        window.find<QComboBox>("serverAccess")->setCurrentIndex(1);
+        QVERIFY(submit(window, "serverDialog"));
+        QVERIFY(window.run(u"servers.push"_s));
+        inspect(*window.find("serverConfirmation"), "push");
+        QVERIFY(window.click(window.find("confirm")));
+        QVERIFY(window.run(u"servers.deploy"_s));
+        inspect(*window, "deploy");
+        QVERIFY(window.clickLink(say("Deploy")));
+        const auto *bar = window.find<MessageBar>("serversBar");
+        QVERIFY2(bar->text().contains(u"STARTED"_s) && bar->kind() == MessageBar::Kind::Good,
+                 qPrintable(bar->text()));
+
+        QVERIFY(window.run(u"servers.reprocess"_s));
+        window.find<QListWidget>("serverFailures")->item(0)->setCheckState(Qt::Checked);
+        inspect(*window.find("serverConfirmation"), "reprocess");
+        QVERIFY(window.click(window.find("confirm")));
+        QCOMPARE(bar->text().trimmed(), say("The server has sent %1 of %2.").arg(1).arg(1));
+        QVERIFY(window.run(u"servers.rollBack"_s));
+        QVERIFY(window.clickLink(say("Roll back")));
+        QVERIFY2(bar->text().contains(u"previous version again"_s), qPrintable(bar->text()));
+        inspect(*window, "rolledBack");
+    }
+
     QStringList m_flaws;
 
 private Q_SLOTS:
-    void reachesTheDebugger_data()
+    void fixesAFailedMessage_data()
     {
         QTest::addColumn<QString>("language");
         QTest::newRow("en") << u"en"_s;
         QTest::newRow("de") << u"de"_s;
     }
 
-    void reachesTheDebugger()
+    void fixesAFailedMessage()
     {
         QFETCH(QString, language);
         const FakeServer server;
@@ -131,6 +170,7 @@ private Q_SLOTS:
         table->setCurrentItem(table->topLevelItem(1));
         QVERIFY(waitForIdle());
         inspect(*window, "proved");
+        fixAndPush(window, server.id);
         QCOMPARE(m_flaws, QStringList());
     }
 };

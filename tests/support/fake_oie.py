@@ -220,6 +220,8 @@ class FakeOie:
         channel.messages.append(message | {"original": original})
 
     def message_call(self, channel, method, path, query, body):
+        if not channel.deployed_date:
+            return 500, "<com.mirth.connect.donkey.server.data.ChannelDoesNotExistException/>"
         if path == "/messages/maxMessageId":
             return 200, f"<long>{len(channel.messages)}</long>"
         if path == "/messages" and method == "POST":

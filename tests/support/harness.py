@@ -195,11 +195,12 @@ class Sandbox(contextlib.ExitStack):
         return [self.binary, *words, "--data-dir", self.data]
 
     def run(self, *arguments, code=0, stdin=None, timeout=120, **options):
-        """Runs a command with subprocess.run(). Raises RuntimeError unless it exits with `code`."""
+        """Runs a command with subprocess.run(). Raises RuntimeError unless it exits with `code`,
+        which may be None for any."""
         done = subprocess.run(
             self.command(*arguments), input=stdin, capture_output=True, timeout=timeout, **options
         )
-        if done.returncode != code:
+        if code is not None and done.returncode != code:
             said = os.fsdecode(done.stdout[-600:] + done.stderr[-600:])
             raise RuntimeError(f"{arguments}: exit {done.returncode}: {said}")
         return done

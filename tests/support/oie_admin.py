@@ -50,7 +50,9 @@ class OieAdmin:
 
     def save(self, xml):
         """Adds or replaces a channel."""
-        assert "true" in self.call("POST", "/channels", xml)
+        text = xml if isinstance(xml, str) else xml.decode()
+        path = f"/channels/{re.search('<id>([^<]*)', text)[1]}?override=true"
+        assert "true" in self.call("PUT", path, xml)
 
     def state(self, channel_id):
         statuses = self.tree(f"/channels/statuses?includeUndeployed=true&channelId={channel_id}")

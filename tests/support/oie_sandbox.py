@@ -21,7 +21,21 @@ REAL_URL = os.environ.get("OIE_URL")
 PASSWORD = os.environ.get("OIE_PASSWORD", "admin") if REAL_URL else "admin"
 
 
+LOGINS = {}
+
+
 def ask_real_server(method, target, headers, body):
+    """Reuses each login, because checking a password takes the server seconds."""
+    if target.endswith("/_logout"):
+        return 204, ""
+    if not target.endswith("/_login"):
+        return forward_to_real_server(method, target, headers, body)
+    if body not in LOGINS:
+        LOGINS[body] = forward_to_real_server(method, target, headers, body)
+    return LOGINS[body]
+
+
+def forward_to_real_server(method, target, headers, body):
     tls = ssl.create_default_context()
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
     connection = http.client.HTTPSConnection(urllib.parse.urlsplit(REAL_URL).netloc, context=tls)
@@ -33,13 +47,13 @@ def ask_real_server(method, target, headers, body):
 
 
 class OieSandbox(Sandbox):
-    """Millrace knows the server as "prod" and reaches it through `front`. `oie` goes directly."""
+    """Millrace knows the server as "prod" and reaches it through `front`. `oie` bypasses that."""
 
     def __init__(self, options):
         super().__init__(options)
         backend = ask_real_server if REAL_URL else FakeOie().answer
         self.front = self.listen(backend, self.new_certificate())
-        self.oie = OieAdmin(REAL_URL or self.listen(backend).url, "admin", PASSWORD)
+        self.oie = OieAdmin(self.listen(backend, self.front.tls).url, "admin", PASSWORD)
         self.name = "c" + uuid.uuid4().hex[:8]
         self.path = "/channels/" + self.name
         self.callback(self.oie.remove, self.name)

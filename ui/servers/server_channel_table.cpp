@@ -32,7 +32,7 @@ void showServerState(QTreeWidgetItem *item, const ServerChannel &channel)
     item->setText(RunState, channelStateLabel(channel.state));
     item->setData(RunState, ChannelStateRole, int(channel.state));
     if (channel.runsOtherVersion) {
-        item->setData(RunState, TagRole, u"≠"_s);
+        item->setText(RunState, item->text(RunState) + u" ≠"_s);
         item->setToolTip(
             RunState,
             ServerChannelTable::tr("The server runs an earlier version than its saved one."));

@@ -3,9 +3,19 @@
 
 #include "engine/base/shared_promise.h"
 #include "ui/admin/form_dialog.h"
+#include "ui/core/message_text.h"
+#include "ui/review/diff_view.h"
+#include "ui/theme/fonts.h"
+#include "ui/widgets/text.h"
 
+#include <QBoxLayout>
 #include <QCoreApplication>
+#include <QDialogButtonBox>
+#include <QLabel>
 #include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QRegularExpression>
 #include <QUrl>
 
 namespace millrace::ui {
@@ -15,6 +25,35 @@ struct ServerDialogs
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::ServerDialogs)
 };
+
+// Opens a dialog around `body`, and returns its button `action`. Enter cancels, to be safe.
+QPushButton *openConfirmation(const QString &title, const QString &text, QWidget *body,
+                              const QString &action, QWidget *parent,
+                              const std::function<void()> &confirmed)
+{
+    auto *dialog = new QDialog(parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setObjectName(u"serverConfirmation"_s);
+    dialog->setWindowTitle(title);
+    auto *label = new QLabel(text);
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(true);
+    body->setAccessibleName(title);
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel);
+    QPushButton *button = buttons->addButton(action, QDialogButtonBox::AcceptRole);
+    button->setObjectName(u"confirm"_s);
+    auto *layout = new QVBoxLayout(dialog);
+    layout->addWidget(label);
+    layout->addWidget(body, 1);
+    layout->addWidget(buttons);
+    buttons->button(QDialogButtonBox::Cancel)->setDefault(true);
+    QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    QObject::connect(dialog, &QDialog::accepted, dialog, confirmed);
+    dialog->resize(scaled(760, parent), scaled(480, parent));
+    dialog->open();
+    return button;
+}
 
 } // namespace
 
@@ -88,6 +127,65 @@ void openPullDialog(const PullRequest &original, QWidget *parent,
                 request.channels.clear();
             chosen(request);
         });
+}
+
+void openPushDialog(const QString &channel, const QString &server, const PushReview &review,
+                    QWidget *parent, const std::function<void()> &confirmed)
+{
+    auto *view = new DiffView;
+    view->setLineWrapMode(QPlainTextEdit::WidgetWidth);
+    const auto addSection = [view](const QString &title, QStringList lines) {
+        if (!lines.isEmpty())
+            view->addLines(title, lines.replaceInStrings(QRegularExpression(u"^"_s), u"  "_s));
+    };
+    addSection(ServerDialogs::tr("Why it cannot be pushed"), review.refusals);
+    addSection(ServerDialogs::tr("Warnings"), review.warnings);
+    addSection(ServerDialogs::tr("Checks"), review.checks);
+    for (const PushDifference &difference : review.differences)
+        view->addLines(difference.title, difference.lines);
+    view->moveCursor(QTextCursor::Start);
+    const QString text = !review.refusals.isEmpty()
+        ? ServerDialogs::tr("This channel cannot be pushed now.")
+        : review.differences.empty()
+        ? ServerDialogs::tr("No setting or script differs from the server's.")
+        : ServerDialogs::tr("The server's version (-) will be replaced with yours (+). It keeps "
+                            "running the old one until you deploy.");
+    openConfirmation(ServerDialogs::tr("Push %1 to %2").arg(channel, server), text, view,
+                     ServerDialogs::tr("Push"), parent, confirmed)
+        ->setEnabled(review.refusals.isEmpty());
+}
+
+void openReprocessDialog(const QString &server, const std::vector<PulledFailure> &failures,
+                         QWidget *parent,
+                         const std::function<void(const std::vector<MessageId> &)> &chosen)
+{
+    auto *list = new QListWidget;
+    list->setObjectName(u"serverFailures"_s);
+    for (const PulledFailure &failure : failures) {
+        auto *item = new QListWidgetItem(
+            u"%1 · %2 · %3"_s.arg(QString::number(failure.serverId),
+                                  shortTime(failure.receivedDate),
+                                  connectorLabel(failure.connector, failure.connectorName)),
+            list);
+        item->setData(Qt::UserRole, failure.serverId);
+        item->setCheckState(Qt::Unchecked);
+    }
+    const auto ticked = [list] {
+        std::vector<MessageId> ids;
+        for (int row = 0; row < list->count(); ++row) {
+            if (list->item(row)->checkState() == Qt::Checked)
+                ids.push_back(list->item(row)->data(Qt::UserRole).toLongLong());
+        }
+        return ids;
+    };
+    QPushButton *button = openConfirmation(
+        ServerDialogs::tr("Reprocess on %1").arg(server),
+        ServerDialogs::tr("The server sends each ticked message to the destinations at which it "
+                          "has failed. After a timeout, a receiver may have it already."),
+        list, ServerDialogs::tr("Reprocess"), parent, [ticked, chosen] { chosen(ticked()); });
+    button->setEnabled(false);
+    QObject::connect(list, &QListWidget::itemChanged, button,
+                     [button, ticked] { button->setEnabled(!ticked().empty()); });
 }
 
 } // namespace millrace::ui

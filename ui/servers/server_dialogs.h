@@ -21,4 +21,13 @@ void openServerDialog(ServerService &service, const ServerProfile &profile, QWid
 void openPullDialog(const PullRequest &request, QWidget *parent,
                     const std::function<void(const PullRequest &)> &chosen);
 
+/// Shows what a push would do. `confirmed` can be reached only if the review has no refusal.
+void openPushDialog(const QString &channel, const QString &server, const PushReview &review,
+                    QWidget *parent, const std::function<void()> &confirmed);
+
+/// Asks which of the `failures` the server is to send again. `chosen` gets their IDs there.
+void openReprocessDialog(const QString &server, const std::vector<PulledFailure> &failures,
+                         QWidget *parent,
+                         const std::function<void(const std::vector<MessageId> &)> &chosen);
+
 } // namespace millrace::ui

@@ -115,6 +115,20 @@ CompactRow *ServersPage::makeChannelRow()
     QAction *proveAction = addToolCommand(row, u"servers.prove"_s, tr("Prove"), u"flask"_s);
     m_messages = addToolCommand(row, u"servers.messages"_s, tr("Messages"), u"search"_s);
     m_debug = addToolCommand(row, u"servers.debug"_s, tr("Debug failure"), u"debug"_s);
+    const auto addChange = [&](const QString &id, const QString &text, const QString &symbol,
+                               void (ServersPage::*run)(const ServerChannel &)) {
+        QAction *action = addToolCommand(row, id, text, symbol);
+        connect(action, &QAction::triggered, this,
+                [this, run] { (this->*run)(*m_table->selectedChannel()); });
+        return action;
+    };
+    m_push = addChange(u"servers.push"_s, tr("Push…"), u"export"_s, &ServersPage::reviewPush);
+    m_deploy = addChange(u"servers.deploy"_s, tr("Deploy…"), u"deploy"_s,
+                         &ServersPage::confirmDeployment);
+    m_rollBack = addChange(u"servers.rollBack"_s, tr("Roll back…"), u"undo"_s,
+                           &ServersPage::confirmRollback);
+    m_reprocess = addChange(u"servers.reprocess"_s, tr("Reprocess…"), u"reprocess"_s,
+                            &ServersPage::chooseMessages);
     m_serverActions += {pullAction, proveAction};
 
     connect(pullAction, &QAction::triggered, this, [this] {
@@ -181,7 +195,7 @@ void ServersPage::loadProfiles(const QString &current)
             if (std::exchange(m_current, m_server->currentText()) != m_server->currentText()) {
                 m_overview = {};
                 m_proofs.clear();
-                m_pullNotes.clear();
+                m_notes.clear();
             }
             showChannels();
             refresh();
@@ -219,6 +233,7 @@ void ServersPage::refresh()
             m_bar->show(BarKind::Error, tr("The server can't be read."), overview.error().message,
                         {{tr("Edit the server"), [this] { editProfile(*profile()); }}});
         }
+        offerToFinish();
     });
 }
 
@@ -288,7 +303,7 @@ void ServersPage::confirmRemoval()
 
 template<typename T>
 void ServersPage::runJob(const QString &activity, const QFuture<Result<T>> &job,
-                         const std::function<void(const T &)> &done)
+                         const std::function<void(const T &)> &done, Job kind)
 {
     auto *watcher = new QFutureWatcher<Result<T>>(this);
     connect(watcher, &QFutureWatcherBase::progressRangeChanged, m_progress,
@@ -300,18 +315,23 @@ void ServersPage::runJob(const QString &activity, const QFuture<Result<T>> &job,
         m_progress->hide();
         m_isBusy = false;
         if (watcher->future().resultCount() == 0)
-            m_bar->show(BarKind::Info, tr("Canceled."), tr("What was pulled so far stays."));
+            m_bar->show(BarKind::Info, tr("Canceled."));
         else if (const Result<T> result = watcher->result())
             done(*result);
         else
-            m_bar->show(BarKind::Error, tr("That did not finish."), result.error().message);
+            m_bar->show(BarKind::Error, tr("That did not finish."),
+                        m_lastError = result.error().message);
         loadProfiles(m_current);
     });
-    m_job = QFuture<void>(job);
+    m_job = kind == Job::Cancelable ? QFuture<void>(job) : QFuture<void>();
     m_isBusy = true;
+    m_lastError.clear();
     m_progress->setRange(0, 0);
     m_progress->show();
-    m_bar->show(BarKind::Info, activity, {}, {{tr("Cancel"), [this] { m_job.cancel(); }}});
+    std::vector<MessageBar::Link> links;
+    if (kind == Job::Cancelable)
+        links.push_back({tr("Cancel"), [this] { m_job.cancel(); }});
+    m_bar->show(BarKind::Info, activity, {}, links);
     watcher->setFuture(job);
     showSelection();
 }
@@ -325,7 +345,7 @@ void ServersPage::pull(const PullRequest &request)
 
 void ServersPage::showPulled(const PullRequest &request, const PullOutcome &outcome)
 {
-    m_pullNotes = outcome.problems + outcome.kept + outcome.warnings;
+    m_notes = outcome.problems + outcome.kept + outcome.warnings;
     std::vector<MessageBar::Link> links;
     QStringList notes;
     if (!outcome.problems.isEmpty() || !outcome.kept.isEmpty())
@@ -369,7 +389,7 @@ void ServersPage::prove()
         [this, request](const Proof &proof) {
             using enum ChannelProof::Verdict;
             m_proofs = proof.channels;
-            m_pullNotes.clear();
+            m_notes.clear();
             const auto count = [this](ChannelProof::Verdict verdict) {
                 return qint64(std::ranges::count(m_proofs, verdict, &ChannelProof::verdict));
             };
@@ -426,6 +446,116 @@ void ServersPage::debugFailure(std::vector<ChannelId> candidates)
               });
 }
 
+void ServersPage::reviewPush(const ServerChannel &channel)
+{
+    if (m_hasUnsavedEdits(channel.id))
+        return m_bar->show(BarKind::Warning,
+                           tr("%1 or its shared code has unsaved changes.").arg(channel.name),
+                           tr("Save them first."));
+    runJob<PushReview>(tr("Checking…"), m_service.reviewPush(m_current, channel.id),
+                       [this, channel](const PushReview &review) {
+                           m_bar->dismiss();
+                           openPushDialog(
+                               channel.name, m_current, review, this,
+                               [this, server = m_current, id = channel.id, token = review.token] {
+                                   changeServer(m_service.push(server, id, token));
+                               });
+                       });
+}
+
+void ServersPage::confirmDeployment(const ServerChannel &channel)
+{
+    runJob<QStringList>(
+        tr("Checking…"), m_service.reviewDeployment(m_current, channel.id),
+        [this, channel](const QStringList &warnings) {
+            const QString effect = channel.state == ChannelState::Undeployed
+                ? tr("It is not deployed now, and will take its initial state.")
+                : tr("It is interrupted briefly, and keeps its state.");
+            m_bar->show(BarKind::Warning, tr("Deploy %1 on %2?").arg(channel.name, m_current),
+                        (QStringList(effect) + warnings).join(u'\n'),
+                        {{tr("Deploy"), [this, server = m_current, id = channel.id, warnings] {
+                              changeServer(m_service.deploy(server, id, warnings));
+                          }}});
+        });
+}
+
+void ServersPage::confirmRollback(const ServerChannel &channel)
+{
+    m_bar->show(
+        BarKind::Warning, tr("Roll back %1 on %2?").arg(channel.name, m_current),
+        tr("The server gets the version before your push, and deploys it if yours is running."),
+        {{tr("Roll back"), [this, server = m_current, id = channel.id] {
+              changeServer(m_service.rollBack(server, id));
+          }}});
+}
+
+void ServersPage::chooseMessages(const ServerChannel &channel)
+{
+    const auto reprocess = [this, server = m_current,
+                            id = channel.id](const std::vector<MessageId> &messages) {
+        runJob<std::vector<ServerReprocessing>>(
+            tr("Waiting for the server…"), m_service.reprocess(server, id, messages),
+            [this](const std::vector<ServerReprocessing> &results) {
+                m_proofs.clear();
+                m_notes.clear();
+                for (const ServerReprocessing &result : results)
+                    m_notes += u"%1: %2"_s.arg(result.id).arg(result.text);
+                const qint64 sent = std::ranges::count(
+                    results, ServerReprocessing::Outcome::Delivered, &ServerReprocessing::outcome);
+                m_bar->show(sent == std::ssize(results) ? BarKind::Good : BarKind::Warning,
+                            tr("The server has sent %1 of %2.").arg(sent).arg(results.size()));
+            },
+            Job::ChangesServer);
+    };
+    whenReady(this, m_service.pulledFailures(m_current, channel.id),
+              [this, reprocess](const Result<std::vector<PulledFailure>> &failures) {
+                  if (!failures)
+                      m_bar->show(BarKind::Error, tr("The messages can't be read."),
+                                  failures.error().message);
+                  else if (failures->empty())
+                      m_bar->show(BarKind::Info, tr("None of the pulled messages has failed."));
+                  else
+                      openReprocessDialog(m_current, *failures, this, reprocess);
+              });
+}
+
+void ServersPage::changeServer(const QFuture<Result<QString>> &change)
+{
+    runJob<QString>(
+        tr("Waiting for the server…"), change,
+        [this](const QString &result) { m_bar->show(BarKind::Good, tr("Done."), result); },
+        Job::ChangesServer);
+}
+
+// The profile knows of an unfinished push even while its server cannot be reached.
+void ServersPage::offerToFinish()
+{
+    if (m_isBusy || profile()->unfinishedPushes.isEmpty() || m_bar->asks())
+        return;
+    const auto channel = std::ranges::find_if(m_overview.channels, isUnfinished,
+                                              &ServerChannel::push);
+    std::vector<MessageBar::Link> links{
+        {tr("Edit the server"), [this] { editProfile(*profile()); }}};
+    if (channel != m_overview.channels.end()) {
+        links = {{tr("Roll back"), [this, server = m_current, id = channel->id] {
+                      changeServer(m_service.rollBack(server, id));
+                  }}};
+        if (channel->push != PushStage::RollingBack)
+            links.push_back({tr("Finish"), [this, server = m_current, id = channel->id] {
+                                 changeServer(m_service.finishPush(server, id));
+                             }});
+    }
+    m_bar->show(BarKind::Error,
+                tr("The push of %1 is unfinished.")
+                    .arg(channel == m_overview.channels.end()
+                             ? profile()->unfinishedPushes.join(u", "_s)
+                             : channel->name),
+                m_lastError.isEmpty()
+                    ? tr("The server may have either version, and the channel may be down.")
+                    : m_lastError,
+                links);
+}
+
 // A verdict is about the versions that were replayed.
 void ServersPage::forgetProof()
 {
@@ -451,8 +581,16 @@ void ServersPage::showSelection()
         action->setEnabled(!m_isBusy && profile());
     m_messages->setEnabled(channel && channel->pulledMessages > 0);
     m_debug->setEnabled(m_messages->isEnabled());
+    const bool mayChange = channel && !m_isBusy && profile()
+        && profile()->access == ServerProfile::Access::ReadWrite;
+    m_push->setEnabled(channel && !m_isBusy
+                       && channel->sync != SyncState::OnlyThere); // The review says why not.
+    m_deploy->setEnabled(
+        mayChange && (channel->push == PushStage::Saved || channel->push == PushStage::Deployed));
+    m_rollBack->setEnabled(mayChange && channel->push != PushStage::None);
+    m_reprocess->setEnabled(mayChange && channel->pulledMessages > 0);
 
-    QStringList lines = m_pullNotes;
+    QStringList lines = m_notes;
     const auto proof = std::ranges::find(m_proofs, channel ? channel->id : ChannelId(),
                                          &ChannelProof::id);
     if (proof != m_proofs.end()) {

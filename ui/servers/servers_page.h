@@ -22,8 +22,8 @@ class CompactRow;
 class MessageBar;
 class ServerChannelTable;
 
-/// The page "servers", which shows the channels of an OIE server, and pulls and proves them. It
-/// connects only when it is opened or asked to. UI thread only.
+/// The page "servers", which shows the channels of an OIE server, and pulls, proves and pushes
+/// them. It connects only when it is opened or asked to. UI thread only.
 class ServersPage : public Page
 {
     Q_OBJECT
@@ -56,14 +56,21 @@ private:
     void editProfile(const ServerProfile &profile);
     void checkCertificate(const ServerProfile &profile);
     void confirmRemoval();
+    enum class Job { Cancelable, ChangesServer };
     template<typename T>
     void runJob(const QString &activity, const QFuture<Result<T>> &job,
-                const std::function<void(const T &)> &done);
+                const std::function<void(const T &)> &done, Job kind = Job::Cancelable);
     void pull(const PullRequest &request);
     void showPulled(const PullRequest &request, const PullOutcome &outcome);
     void prove();
     void saveReport(const QByteArray &html);
     void debugFailure(std::vector<ChannelId> candidates);
+    void reviewPush(const ServerChannel &channel);
+    void confirmDeployment(const ServerChannel &channel);
+    void confirmRollback(const ServerChannel &channel);
+    void chooseMessages(const ServerChannel &channel);
+    void changeServer(const QFuture<Result<QString>> &change);
+    void offerToFinish();
     void forgetProof();
     void showChannels();
     void showSelection();
@@ -74,9 +81,10 @@ private:
     QString m_current; ///< The name of the server that is shown.
     ServerOverview m_overview;
     std::vector<ChannelProof> m_proofs;
-    QStringList m_pullNotes; ///< The details of the last pull.
+    QStringList m_notes; ///< The details of the last pull or reprocessing.
     QFuture<void> m_job;
     QFuture<void> m_reading;
+    QString m_lastError; ///< Of the last job.
     bool m_isBusy = false;
     int m_round = 0; ///< Identifies late answers.
 
@@ -90,6 +98,10 @@ private:
     QAction *m_add = nullptr;
     QAction *m_debug = nullptr;
     QAction *m_messages = nullptr;
+    QAction *m_push = nullptr;
+    QAction *m_deploy = nullptr;
+    QAction *m_rollBack = nullptr;
+    QAction *m_reprocess = nullptr;
 };
 
 } // namespace millrace::ui

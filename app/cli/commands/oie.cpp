@@ -252,6 +252,92 @@ Result<ExitCode> proveAgainstOie(const OieCall &call)
     return checked > 0 && changed == 0 ? ExitCode::Done : ExitCode::Failed;
 }
 
+// Returns the only channel, for the actions that change the server.
+Result<ChannelId> oieChannel(const OieCall &call)
+{
+    if (call.line.values(u"--channel"_s).size() != 1)
+        return Error{ErrorCode::Invalid,
+                     u"oie %1 needs one --channel NAME"_s.arg(call.line.files.first())};
+    ASSIGN_OR_RETURN(const std::vector<ChannelId> ids, oieChannels(call));
+    return ids.front();
+}
+
+Result<ExitCode> printOieResult(const QFuture<Result<QString>> &change)
+{
+    const Result<QString> result = resultWithProgress("Waiting for the server", change);
+    if (!result)
+        return failed({result.error().code, escapedForTerminal(result.error().message)});
+    printOieLine(*result);
+    return ExitCode::Done;
+}
+
+Result<ExitCode> pushToOie(const OieCall &call)
+{
+    ASSIGN_OR_RETURN(const ChannelId id, oieChannel(call));
+    ASSIGN_OR_RETURN(const PushReview review,
+                     resultWithProgress("Checking", call.servers.reviewPush(call.server, id)));
+    for (const PushDifference &difference : review.differences) {
+        printOieLine(difference.title);
+        for (const QString &line : difference.lines)
+            printOieLine(u"  "_s + line);
+    }
+    std::ranges::for_each(review.checks, printOieLine);
+    printOieWarnings(review.warnings);
+    for (const QString &refusal : review.refusals)
+        printError(escapedForTerminal(refusal));
+    if (!review.refusals.isEmpty())
+        return ExitCode::Failed;
+    if (call.line.has(u"--yes"_s))
+        return printOieResult(call.servers.push(call.server, id, review.token));
+    printOieLine(u"Nothing was pushed. To push, add --yes."_s);
+    return ExitCode::Done;
+}
+
+Result<ExitCode> deployOnOie(const OieCall &call)
+{
+    ASSIGN_OR_RETURN(const ChannelId id, oieChannel(call));
+    ASSIGN_OR_RETURN(const QStringList warnings,
+                     awaitResult(call.servers.reviewDeployment(call.server, id)));
+    printOieWarnings(warnings);
+    if (!warnings.isEmpty() && !call.line.has(u"--yes"_s))
+        return Error{ErrorCode::Invalid,
+                     u"nothing was deployed. To accept the warnings, add --yes"_s};
+    return printOieResult(call.servers.deploy(call.server, id, warnings));
+}
+
+Result<ExitCode> finishOiePush(const OieCall &call)
+{
+    ASSIGN_OR_RETURN(const ChannelId id, oieChannel(call));
+    return printOieResult(call.servers.finishPush(call.server, id));
+}
+
+Result<ExitCode> rollBackOnOie(const OieCall &call)
+{
+    ASSIGN_OR_RETURN(const ChannelId id, oieChannel(call));
+    return printOieResult(call.servers.rollBack(call.server, id));
+}
+
+Result<ExitCode> reprocessOnOie(const OieCall &call)
+{
+    std::vector<MessageId> messages;
+    for (const QString &text : call.line.values(u"--id"_s))
+        messages.push_back(text.toLongLong());
+    if (messages.empty() || std::ranges::min(messages) < 1)
+        return misused({ErrorCode::Invalid,
+                        u"oie reprocess needs --id N, with the server's ID of a message"_s});
+    ASSIGN_OR_RETURN(const ChannelId id, oieChannel(call));
+    ASSIGN_OR_RETURN(
+        const auto results,
+        resultWithProgress("Reprocessing", call.servers.reprocess(call.server, id, messages)));
+    for (const ServerReprocessing &result : results)
+        printOieLine(u"%1: %2"_s.arg(result.id).arg(result.text));
+    return std::ranges::count(results, ServerReprocessing::Outcome::Failed,
+                              &ServerReprocessing::outcome)
+            > 0
+        ? ExitCode::Failed
+        : ExitCode::Done;
+}
+
 struct OieAction
 {
     const char *usage;
@@ -276,6 +362,15 @@ constexpr OieAction oieActions[] = {
      Need::Write, pullFromOie},
     {"prove SERVER", "Replay the pulled messages and write a report",
      "--channel --report --patient-data --ignore --allow", Need::Read, proveAgainstOie},
+    {"push SERVER", "Review a channel; with --yes, save it there", "--channel --yes", Need::Write,
+     pushToOie},
+    {"deploy SERVER", "Deploy what was pushed", "--channel --yes", Need::Write, deployOnOie},
+    {"finish SERVER", "Continue an interrupted push or deployment", "--channel", Need::Write,
+     finishOiePush},
+    {"rollback SERVER", "Restore the version before the last push", "--channel", Need::Write,
+     rollBackOnOie},
+    {"reprocess SERVER", "Have it send failed messages again", "--channel --id", Need::Write,
+     reprocessOnOie},
 };
 
 Result<ExitCode> workWithOie(const CommandLine &line, EngineAccess &engine)
@@ -315,7 +410,7 @@ void addOieCommands(CommandList &list)
         .option("--password-file", "FILE", "add, set: the password, or - to read it from stdin")
         .option("--fingerprint", "SHA256", "add, set: trust the certificate that has this one")
         .option("--access", "ACCESS", "add, set: read-only or read-write")
-        .option("--channel", "NAME", "Only this channel (repeatable)")
+        .option("--channel", "NAME", "The channel; for pull and prove, only this one (repeatable)")
         .option("--messages", "N", "pull: how many of each channel (default: 100)")
         .option("--rate", "N", "pull: messages per second (default: 20)")
         .flag("--deidentify", "pull: replace what identifies a patient")
@@ -326,10 +421,13 @@ void addOieCommands(CommandList &list)
         .flag("--patient-data", "prove: show the values that differ in the report")
         .option("--ignore", "RULE", "prove: ignore these fields, such as MSH-7 (repeatable)")
         .allow()
+        .flag("--yes", "push: really push. deploy: accept the warnings")
+        .option("--id", "N", "reprocess: the ID of a message on the server (repeatable)")
         .footer(actions.toStdString())
         .example("oie add prod --url https://host:8443 --user me --password-file -")
         .example("oie pull prod --channel ADT --messages 200")
-        .example("oie prove prod --report proof.html");
+        .example("oie prove prod --report proof.html")
+        .example("oie push prod --channel ADT --yes");
 }
 
 } // namespace millrace::commands

@@ -1,0 +1,473 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/oie/push.h"
+
+#include "engine/authoring/document_changes.h"
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/channel_xml/xml_tree.h"
+
+#include <thread>
+
+namespace millrace::oie {
+namespace {
+
+constexpr char initialStatePath[] = "properties/initialState";
+constexpr char lastModifiedPath[] = "exportData/metadata/lastModified/time";
+
+// Returns whether the server has answered, so that it is known what it has done.
+bool isRefusal(const Error &error)
+{
+    return error.code == ErrorCode::Invalid || error.code == ErrorCode::Conflict;
+}
+
+Error changedMeanwhile(const QString &what)
+{
+    return {ErrorCode::Conflict, u"Someone else has changed %1 on the server"_s.arg(what)};
+}
+
+// A server converts what it is sent: it adds missing settings, and puts them in its own order.
+QStringList differingSettings(const PropertyTree &sent, const PropertyTree &stored)
+{
+    QStringList titles;
+    if (fingerprint(sent) != fingerprint(stored)) {
+        for (const authoring::SettingDifference &difference :
+             authoring::compareDocuments(essenceOf(sent), essenceOf(stored)))
+            titles += difference.title;
+    }
+    return titles;
+}
+
+QString templateFingerprint(const QByteArray &xml)
+{
+    const Result<PropertyTree> tree = readXml(xml);
+    const Result<CodeTemplate> code = tree ? readCodeTemplate(*tree) : tree.error();
+    return code ? fingerprint(*code) : QString();
+}
+
+bool isOurTemplate(const PushedItem &item, const CodeTemplate &current)
+{
+    return QStringList{item.replaced, templateFingerprint(item.before),
+                       templateFingerprint(item.after)}
+        .contains(fingerprint(current));
+}
+
+ChannelState initialStateOf(const PropertyTree &channel)
+{
+    const QString name = channel.trimmed(initialStatePath);
+    return name == u"STOPPED" ? ChannelState::Stopped
+        : name == u"PAUSED"   ? ChannelState::Paused
+                              : ChannelState::Started;
+}
+
+bool isSettled(ChannelState state)
+{
+    using enum ChannelState;
+    return state == Undeployed || state == Started || state == Paused || state == Stopped;
+}
+
+Result<void> checkAccepted(const Client &client, const QByteArray &path,
+                           const Result<QByteArray> &answer, const QString &what)
+{
+    RETURN_IF_ERROR(answer);
+    if (answer->contains("false"))
+        return changedMeanwhile(what);
+    return answer->contains("true") ? Result<void>()
+                                    : client.malformed(path, u"it is neither true nor false"_s);
+}
+
+} // namespace
+
+Result<void> Push::load()
+{
+    ASSIGN_OR_RETURN(const ServerRecord record, m_records.read(m_client.name()));
+    if (!record.pushes.contains(m_id))
+        return Error{ErrorCode::NotFound,
+                     u"There is no push of this channel to server \"%1\""_s.arg(m_client.name())};
+    m_record = record.pushes[m_id];
+    return m_client.checkWritable();
+}
+
+// The stage None removes the record.
+Result<void> Push::store(PushStage stage)
+{
+    m_record.stage = stage;
+    return m_records.update(m_client.name(), [this](ServerRecord &record) {
+        if (m_record.stage == PushStage::None)
+            record.pushes.remove(m_id);
+        else
+            record.pushes.insert(m_id, m_record);
+    });
+}
+
+Result<void> Push::noteBase(const QString &key, const Versions &versions)
+{
+    return m_records.update(m_client.name(),
+                            [&](ServerRecord &record) { record.base.insert(key, versions); });
+}
+
+// Requires that writeChannel() has just noted the saved version.
+Result<void> Push::noteSavedVersionRuns(Timestamp deployed)
+{
+    return m_records.update(m_client.name(), [&](ServerRecord &record) {
+        record.deployments.insert(m_id, {deployed, record.base.value(m_id).there});
+    });
+}
+
+Error Push::unfinished(const QString &reason) const
+{
+    const QString left = m_record.stage == PushStage::RollingBack
+        ? u"The rollback is unfinished: the server may have either version%1. Roll back again"_s
+        : u"The push is unfinished: the server may have either version%1. Finish it or roll it back"_s;
+    return {ErrorCode::Io,
+            u"%1. %2"_s.arg(reason,
+                            left.arg(m_record.stateToKeep == ChannelState::Undeployed
+                                         ? QString()
+                                         : u", and THE CHANNEL MAY BE DOWN"_s))};
+}
+
+Error Push::undoAfter(const Error &failure)
+{
+    const PushStage stage = m_record.stage;
+    const Result<QString> restored = restore();
+    if (restored)
+        return {failure.code, u"%1. %2"_s.arg(failure.message, *restored)};
+    // Unless the server has refused the new version, the user may still want that.
+    if (!isRefusal(failure))
+        (void)store(stage);
+    return unfinished(u"%1. Restoring the previous version failed too: %2"_s.arg(
+        failure.message, restored.error().message));
+}
+
+Result<std::optional<PropertyTree>> Push::readChannel()
+{
+    Result<PropertyTree> channel = m_client.get(channelPath(m_id), "channel");
+    if (!channel && channel.error().code == ErrorCode::NotFound)
+        return std::optional<PropertyTree>();
+    RETURN_IF_ERROR(channel);
+    return std::optional(std::move(*channel));
+}
+
+// Returns whether `current` is a version that this push has found or written.
+bool Push::isOurs(const std::optional<PropertyTree> &current) const
+{
+    const PushedItem &item = m_record.channel;
+    if (!current)
+        return item.before.isEmpty();
+    if (m_record.unverifiedRevision != 0
+        && (isStub(*current)
+            || (current->number("revision", 0) == m_record.unverifiedRevision
+                && current->number(lastModifiedPath, 0) == m_record.stamp)))
+        return true;
+    return fingerprint(*current) == item.replaced
+        || std::ranges::any_of(std::array{item.before, item.after}, [&](const QByteArray &xml) {
+               Result<PropertyTree> version = readXml(xml);
+               if (version
+                   && m_record.stateToKeep != ChannelState::Undeployed) // See deployVersion().
+                   version->set(initialStatePath, current->value(initialStatePath));
+               return version && !isStub(*current)
+                   && differingSettings(*version, *current).isEmpty();
+           });
+}
+
+Result<void> Push::writeChannel(const PropertyTree &target)
+{
+    ASSIGN_OR_RETURN(std::optional<PropertyTree> current, readChannel());
+    if (!isOurs(current))
+        return changedMeanwhile(u"the channel"_s);
+    if (!current || fingerprint(*current) != fingerprint(target)) {
+        // The server's guard compares the dates that clients supply. With an old one, a colleague's
+        // open editor would overwrite this push without a warning.
+        ASSIGN_OR_RETURN(const PropertyTree clock,
+                         m_client.get("/server/time", "gregorian-calendar"));
+        PropertyTree sent = withServerParts(target, current ? &*current : nullptr);
+        m_record.stamp = clock.number("time", 0);
+        m_record.unverifiedRevision = current ? current->number("revision", 0) + 1 : 1;
+        sent.set(lastModifiedPath, QByteArray::number(m_record.stamp));
+        sent.set("exportData/metadata/lastModified/timezone", clock.value("timezone", "UTC"));
+        RETURN_IF_ERROR(store(m_record.stage));
+
+        const QByteArray path = channelPath(m_id) + "?override=false&startEdit="
+            + startEditParameter(current ? current->number(lastModifiedPath, m_record.stamp)
+                                         : m_record.stamp);
+        const Result<void> accepted = checkAccepted(
+            m_client, path, m_client.send("PUT", path, writeProperties(sent)), u"the channel"_s);
+        if (!accepted && accepted.error().code == ErrorCode::Conflict)
+            m_record.unverifiedRevision = 0;
+        RETURN_IF_ERROR(accepted);
+
+        ASSIGN_OR_RETURN(current, readChannel());
+        if (!current || isStub(*current))
+            return Error{
+                ErrorCode::Invalid,
+                u"The server cannot load the new version. It may have an element that the server does not know"_s};
+        if (const QStringList titles = differingSettings(sent, *current); !titles.isEmpty())
+            return Error{ErrorCode::Invalid,
+                         u"The server does not have what was sent: "_s
+                             + titles.mid(0, 5).join(u", "_s)};
+        if (current->number("revision", 0) > m_record.unverifiedRevision)
+            m_note =
+                u" Someone else has saved the channel at the same moment, and that edit may be lost."_s;
+    }
+    m_record.unverifiedRevision = 0;
+    return noteBase(m_id, {fingerprint(target), fingerprint(*current)});
+}
+
+Result<CodeTemplate> Push::readTemplate(const PushedItem &item)
+{
+    const QByteArray path = "/codeTemplates/" + QUrl::toPercentEncoding(item.id);
+    const Result<PropertyTree> tree = m_client.get(path, "codeTemplate");
+    if (!tree && tree.error().code == ErrorCode::NotFound)
+        return CodeTemplate(); // It has been deleted, so it is not ours.
+    RETURN_IF_ERROR(tree);
+    Result<CodeTemplate> code = readCodeTemplate(*tree);
+    return code ? std::move(code) : m_client.malformed(path, code.error().message);
+}
+
+Result<void> Push::writeTemplate(const PushedItem &item, Version version)
+{
+    const QString what = u"the code template \"%1\""_s.arg(item.name);
+    const QString wanted = templateFingerprint(item.*version);
+    ASSIGN_OR_RETURN(CodeTemplate current, readTemplate(item));
+    if (!isOurTemplate(item, current))
+        return changedMeanwhile(what);
+    if (fingerprint(current) != wanted) {
+        ASSIGN_OR_RETURN(PropertyTree sent, readXml(item.*version));
+        sent.set("revision",
+                 QByteArray::number(current.revision)); // This is what the guard checks.
+        const QByteArray path = "/codeTemplates/" + QUrl::toPercentEncoding(item.id)
+            + "?override=false";
+        RETURN_IF_ERROR(
+            checkAccepted(m_client, path, m_client.send("PUT", path, writeProperties(sent)), what));
+        ASSIGN_OR_RETURN(current, readTemplate(item));
+        if (fingerprint(current) != wanted)
+            return Error{ErrorCode::Invalid,
+                         u"The server does not have what was sent for "_s + what};
+    }
+    return noteBase(item.id, {wanted, wanted});
+}
+
+Result<ChannelStatus> Push::settledStatus()
+{
+    constexpr int maxAttempts = 20;
+    for (int attempt = 1;; ++attempt) {
+        ASSIGN_OR_RETURN(const ChannelStatus status, readChannelStatus(m_client, m_id));
+        if (isSettled(status.state))
+            return status;
+        if (attempt == maxAttempts)
+            return Error{ErrorCode::Timeout,
+                         u"The channel is still %1"_s.arg(channelStateName(status.state))};
+        std::this_thread::sleep_for(std::chrono::milliseconds(500));
+    }
+}
+
+// A server starts a channel when it deploys it, and stopping it afterwards would be too late: it
+// would have polled and sent. So a stopped one is deployed with that as its initial state.
+Result<void> Push::deployVersion(const PropertyTree &target)
+{
+    const ChannelState wanted = m_record.stateToKeep;
+    const ChannelState initial = initialStateOf(target);
+    const bool mustBeHeld = wanted != ChannelState::Started && initial != wanted;
+    PropertyTree deployed = target;
+    if (mustBeHeld)
+        deployed.set(initialStatePath, channelStateName(wanted).toLatin1());
+    RETURN_IF_ERROR(writeChannel(deployed));
+
+    ASSIGN_OR_RETURN(const ChannelStatus before, settledStatus());
+    RETURN_IF_ERROR(m_client.send("POST", channelPath(m_id) + "/_deploy?returnErrors=true"));
+    if (wanted == ChannelState::Started && initial != wanted)
+        RETURN_IF_ERROR(m_client.send(
+            "POST",
+            channelPath(m_id) + (initial == ChannelState::Paused ? "/_resume" : "/_start")
+                + "?returnErrors=true"));
+    ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
+    if (status.state != wanted)
+        return Error{ErrorCode::Invalid,
+                     u"The channel is %1 after its deployment, instead of %2"_s.arg(
+                         channelStateName(status.state), channelStateName(wanted))};
+    if (status.deployed == before.deployed || status.hasOtherRevision || status.hasOtherTemplates)
+        return Error{ErrorCode::Invalid,
+                     u"The server does not run the version that it was to deploy"_s};
+
+    RETURN_IF_ERROR(writeChannel(target));
+    RETURN_IF_ERROR(noteSavedVersionRuns(status.deployed));
+    m_record.stateToKeep = ChannelState::Undeployed;
+    if (mustBeHeld)
+        m_note +=
+            u" To keep it so, its initial state was changed for the deployment and then changed back. The Administrator therefore shows a newer revision."_s;
+    return {};
+}
+
+Result<QString> Push::begin(const PushPlan &plan)
+{
+    RETURN_IF_ERROR(m_client.checkWritable());
+    if (!plan.review.refusals.isEmpty())
+        return Error{ErrorCode::Invalid, plan.review.refusals.join(u' ')};
+    const bool hasEarlier = load().ok();
+    const PushRecord earlier = std::exchange(m_record, plan.record);
+    if (plan.changesNothing) {
+        m_record.channel.after = m_record.channel.before;
+        RETURN_IF_ERROR(hasEarlier ? Result<void>() : store(PushStage::Saved));
+        return u"The server has this version already."_s;
+    }
+    RETURN_IF_ERROR(store(PushStage::Saving));
+    const Result<QString> saved = save();
+    if (!saved && m_record.stage == PushStage::None && hasEarlier
+        && earlier.stage == PushStage::Deployed) {
+        m_record = earlier; // That is still what runs, so it can still be rolled back.
+        RETURN_IF_ERROR(store(earlier.stage));
+    }
+    return saved;
+}
+
+Result<QString> Push::save()
+{
+    ASSIGN_OR_RETURN(const PropertyTree after, readXml(m_record.channel.after));
+    Result<void> state = writeChannel(after);
+    for (const PushedItem &item : m_record.templates)
+        state = state ? writeTemplate(item, &PushedItem::after) : state;
+    if (!state)
+        return undoAfter(state.error());
+    RETURN_IF_ERROR(store(PushStage::Saved));
+    return QString(u"The server has saved the new version. It is not deployed yet."_s + m_note);
+}
+
+Result<QStringList> Push::reviewDeployment()
+{
+    RETURN_IF_ERROR(load());
+    ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
+    return deploymentWarnings(m_record, status);
+}
+
+Result<QString> Push::deploy(const QStringList &acceptedWarnings)
+{
+    RETURN_IF_ERROR(load());
+    if (isUnfinished(m_record.stage))
+        return unfinished(u"Nothing was deployed"_s);
+    ASSIGN_OR_RETURN(const PropertyTree after, readXml(m_record.channel.after));
+    ASSIGN_OR_RETURN(const std::optional<PropertyTree> current, readChannel());
+    if (!current || isStub(*current) || !differingSettings(after, *current).isEmpty())
+        return changedMeanwhile(u"the channel"_s);
+    for (const PushedItem &item : m_record.templates) {
+        ASSIGN_OR_RETURN(const CodeTemplate code, readTemplate(item));
+        if (fingerprint(code) != templateFingerprint(item.after))
+            return changedMeanwhile(u"the code template \"%1\""_s.arg(item.name));
+    }
+    if (!current->flag("exportData/metadata/enabled", true))
+        return Error{ErrorCode::Invalid,
+                     u"The channel is disabled on the server, which would only undeploy it"_s};
+    ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
+    for (const QString &warning : deploymentWarnings(m_record, status)) {
+        if (!acceptedWarnings.contains(warning))
+            return Error{ErrorCode::Invalid, u"Nothing was deployed. "_s + warning};
+    }
+
+    if (m_record.stage == PushStage::Saved || status.deployed == 0)
+        m_record.deployedBefore = status.deployed;
+    m_record.stateToKeep = status.deployed == 0 ? initialStateOf(after) : status.state;
+    RETURN_IF_ERROR(store(PushStage::Deploying));
+    return deploySaved();
+}
+
+Result<QString> Push::deploySaved()
+{
+    ASSIGN_OR_RETURN(const PropertyTree after, readXml(m_record.channel.after));
+    const ChannelState state = m_record.stateToKeep;
+    // After a cut connection, the server may still be deploying, so nothing is undone unasked.
+    if (const Result<void> deployed = deployVersion(after); !deployed)
+        return isRefusal(deployed.error()) ? undoAfter(deployed.error())
+                                           : unfinished(deployed.error().message);
+    RETURN_IF_ERROR(store(PushStage::Deployed));
+    return u"The new version is deployed, and the channel is %1.%2"_s.arg(channelStateName(state),
+                                                                          m_note);
+}
+
+Result<QString> Push::finish()
+{
+    RETURN_IF_ERROR(load());
+    switch (m_record.stage) {
+    case PushStage::Saving: return save();
+    case PushStage::Deploying: return deploySaved();
+    case PushStage::RollingBack: return rollBack();
+    default: return Error{ErrorCode::Invalid, u"The last push of this channel is not unfinished"_s};
+    }
+}
+
+Result<QString> Push::rollBack()
+{
+    RETURN_IF_ERROR(load());
+    if (!isUnfinished(m_record.stage)) {
+        ASSIGN_OR_RETURN(const std::optional<PropertyTree> current, readChannel());
+        bool isIntact = isOurs(current);
+        for (const PushedItem &item : m_record.templates) {
+            ASSIGN_OR_RETURN(const CodeTemplate code, readTemplate(item));
+            isIntact = isIntact && isOurTemplate(item, code);
+        }
+        if (!isIntact)
+            return changedMeanwhile(u"the channel or its code templates"_s);
+    }
+    const Result<QString> restored = restore();
+    return restored || !isUnfinished(m_record.stage) ? restored
+                                                     : unfinished(restored.error().message);
+}
+
+Result<QString> Push::restore()
+{
+    ASSIGN_OR_RETURN(ChannelStatus status, settledStatus());
+    if (m_record.deployedBefore == 0)
+        m_record.stateToKeep = ChannelState::Undeployed;
+    else if (m_record.stateToKeep == ChannelState::Undeployed
+             && status.deployed != m_record.deployedBefore)
+        m_record.stateToKeep = status.state; // The new version has been deployed, by anyone.
+    RETURN_IF_ERROR(store(PushStage::RollingBack));
+
+    for (const PushedItem &item : m_record.templates) {
+        const Result<void> written = writeTemplate(item, &PushedItem::before);
+        if (!written && written.error().code != ErrorCode::Conflict)
+            return written.error();
+        if (!written)
+            m_note += u" The code template \"%1\" was left as someone else has saved it."_s.arg(
+                item.name);
+    }
+    ASSIGN_OR_RETURN(const std::optional<PropertyTree> current, readChannel());
+    QString result = u"The server has the previous version again"_s;
+    if (!isOurs(current)) {
+        result = u"The channel was left as someone else has saved it"_s;
+    } else {
+        if (m_record.deployedBefore == 0 && status.deployed != 0)
+            RETURN_IF_ERROR(
+                m_client.send("POST", channelPath(m_id) + "/_undeploy?returnErrors=true"));
+        if (m_record.channel.before.isEmpty()) {
+            ASSIGN_OR_RETURN(result, removeCreatedChannel());
+        } else {
+            ASSIGN_OR_RETURN(const PropertyTree before, readXml(m_record.channel.before));
+            const bool redeploys = m_record.stateToKeep != ChannelState::Undeployed;
+            RETURN_IF_ERROR(redeploys ? deployVersion(before) : writeChannel(before));
+            if (!redeploys && !m_record.ranOtherVersion)
+                RETURN_IF_ERROR(noteSavedVersionRuns(m_record.deployedBefore));
+            result += redeploys ? u" and has deployed it"_s : QString();
+        }
+    }
+    ASSIGN_OR_RETURN(status, settledStatus());
+    RETURN_IF_ERROR(store(PushStage::None));
+    return u"%1. Its state is %2.%3"_s.arg(result, channelStateName(status.state), m_note);
+}
+
+// Deleting a channel deletes its messages, so only one that never had any is deleted.
+Result<QString> Push::removeCreatedChannel()
+{
+    ASSIGN_OR_RETURN(std::optional<PropertyTree> current, readChannel());
+    if (current) {
+        const Result<PropertyTree> highest = m_client.get(
+            channelPath(m_id) + "/messages/maxMessageId", "long");
+        if (!highest && highest.error().code != ErrorCode::NotFound)
+            return highest.error();
+        if (highest && highest->text.toLongLong() > 0)
+            return u"The channel that the push has created stays on the server, because it has messages"_s;
+        RETURN_IF_ERROR(m_client.send("DELETE", channelPath(m_id)));
+        ASSIGN_OR_RETURN(current, readChannel());
+    }
+    if (current)
+        return Error{ErrorCode::Invalid, u"The server has not deleted the channel"_s};
+    return u"The channel that the push has created is gone"_s;
+}
+
+} // namespace millrace::oie

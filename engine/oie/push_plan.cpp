@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/oie/push_plan.h"
+
+#include "engine/authoring/document_changes.h"
+#include "engine/authoring/line_diff.h"
+#include "engine/channel_xml/elements.h"
+#include "engine/channel_xml/file_references.h"
+#include "engine/channel_xml/secrets.h"
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/channel_xml/xml_tree.h"
+
+#include <QCryptographicHash>
+#include <QDateTime>
+#include <QVersionNumber>
+
+namespace millrace::oie {
+namespace {
+
+bool hasFileReference(const PropertyTree &tree)
+{
+    return !tree.attribute(fileAttribute).isEmpty()
+        || !tree.attribute(mirthSyncFileAttribute).isEmpty()
+        || std::ranges::any_of(tree.children, hasFileReference);
+}
+
+std::optional<CodeTemplate> findTemplate(const Inventory &side, const QString &id)
+{
+    for (const CodeTemplateLibrary &library : side.libraries) {
+        if (const auto found = std::ranges::find(library.templates, id, &CodeTemplate::id);
+            found != library.templates.end())
+            return *found;
+    }
+    return std::nullopt;
+}
+
+PropertyTree templateElement(const CodeTemplate &code)
+{
+    CodeTemplateLibrary holder;
+    holder.templates = {code};
+    return childrenOf(writeCodeTemplateLibrary(holder), "codeTemplates").at(0);
+}
+
+QStringList erasedColumnWarnings(const PushedItem &channel)
+{
+    const auto columnsOf = [](const QByteArray &xml) {
+        QMap<QString, QString> types;
+        if (const Result<PropertyTree> tree = readXml(xml)) {
+            for (const PropertyTree &column : childrenOf(*tree, "properties/metaDataColumns"))
+                types.insert(column.trimmed("name").toUpper(), column.trimmed("type"));
+        }
+        return types;
+    };
+    const QMap<QString, QString> before = columnsOf(channel.before);
+    const QMap<QString, QString> after = columnsOf(channel.after);
+    QStringList warnings;
+    for (auto column = before.begin(); column != before.end(); ++column) {
+        if (after.value(column.key()) != column.value())
+            warnings +=
+                u"Deploying erases the metadata column %1 in all messages on the server, because it was removed, renamed or given another type. A rollback cannot restore its values."_s
+                    .arg(column.key());
+    }
+    return warnings;
+}
+
+const QString otherVersionWarning =
+    u"The server was running an earlier version than its saved one. Deploying also applies the changes between these, which cannot be shown, and a rollback cannot bring the earlier version back."_s;
+
+class PushPlanner
+{
+public:
+    explicit PushPlanner(const PushFacts &facts) : m_facts(facts) {}
+
+    PushPlan plan()
+    {
+        const PushRecord earlier = m_facts.record.pushes.value(m_id);
+        const bool hasEarlier = m_facts.record.pushes.contains(m_id);
+        if (hasEarlier && isUnfinished(earlier.stage))
+            refuse(
+                u"The last push of this channel is unfinished. Finish it or roll it back first."_s);
+        checkContent();
+        checkServer();
+        addChannel();
+        addTemplates();
+        m_plan.changesNothing = m_plan.record.templates.empty()
+            && m_facts.comparison.stateOf(m_id) == SyncState::Same;
+        identifyVersions();
+
+        const ChannelStatus status = m_facts.server.statuses.value(m_id);
+        const Versions versions = m_facts.comparison.versionsOf(m_id);
+        m_plan.record.deployedBefore = status.deployed;
+        m_plan.record.ranOtherVersion = status.runsOtherVersion(
+            m_facts.record.deployments.value(m_id), versions.there);
+        if (hasEarlier && earlier.stage == PushStage::Saved
+            && earlier.deployedBefore == status.deployed && isStillStored(earlier))
+            continueEarlier(earlier);
+        if (m_plan.record.ranOtherVersion)
+            warn(otherVersionWarning);
+        m_plan.review.warnings += erasedColumnWarnings(m_plan.record.channel);
+        return m_plan;
+    }
+
+private:
+    void refuse(const QString &text) { m_plan.review.refusals += text; }
+    void warn(const QString &text) { m_plan.review.warnings += text; }
+
+    // Returns whether the server still has the channel that `push` has sent.
+    bool isStillStored(const PushRecord &push) const
+    {
+        const Result<PropertyTree> sent = readXml(push.channel.after);
+        const Versions base = m_facts.record.base.value(m_id);
+        return sent && fingerprint(*sent) == base.here
+            && m_facts.comparison.versionsOf(m_id).there == base.there;
+    }
+
+    void checkContent()
+    {
+        const PropertyTree &channel = m_facts.channel;
+        if (isStub(channel))
+            refuse(u"This is the empty stub of a channel that a server could not load."_s);
+        for (const ChannelSecret &secret : findSecrets(channel)) {
+            if (secret.isMissing())
+                refuse(
+                    u"The workspace lacks the secret in %1. Enter it first, or it would be lost on the server."_s
+                        .arg(QString::fromUtf8(secret.path)));
+        }
+        if (hasFileReference(channel))
+            refuse(
+                u"The channel refers to a script in another file, which the server would take for an empty one."_s);
+        std::vector<PropertyTree> connectors = childrenOf(channel, "destinationConnectors");
+        if (!isStub(channel))
+            connectors.push_back(*channel.child("sourceConnector"));
+        for (const PropertyTree &connector : connectors) {
+            if (const QString type = connector.trimmed("transportName");
+                !m_facts.connectors.contains(type))
+                refuse(u"The server has no connector of the type %1."_s.arg(type));
+        }
+    }
+
+    void checkServer()
+    {
+        const ServerState &server = m_facts.server;
+        if (m_there && isStub(*m_there))
+            return refuse(
+                u"The server cannot load its version of this channel, and returns only a stub. A push would destroy the original."_s);
+        const SyncState state = m_facts.comparison.stateOf(m_id);
+        if (state == SyncState::ChangedThere || state == SyncState::ChangedBoth)
+            refuse(
+                u"The channel has changed on the server, or was never pulled from it. Pull it, overwriting yours, and apply your changes again. They stay in its revisions."_s);
+        if (!m_there)
+            warn(u"The server does not have this channel, so it will be created."_s);
+        for (const PropertyTree &other : server.channels) {
+            if (&other != m_there
+                && other.string("name").compare(m_facts.channel.string("name"), Qt::CaseInsensitive)
+                    == 0)
+                refuse(u"The server has another channel with this name."_s);
+        }
+        const QString label = QString::fromLatin1(m_facts.channel.attribute("version"));
+        if (QVersionNumber::fromString(label) > QVersionNumber::fromString(server.version))
+            warn(
+                u"The channel was written for version %1, and the server has %2. It may not know some settings."_s
+                    .arg(label, server.version));
+        if (server.version != QLatin1String(writtenVersion))
+            warn(u"The server has version %1, but portability was checked for OIE %2."_s.arg(
+                server.version, QLatin1String(writtenVersion)));
+        if (m_facts.comparison.stateOf(Inventory::globalScriptsKey) != SyncState::Same)
+            warn(
+                u"The global scripts differ from the server's, and are not pushed. The checks have used those here."_s);
+    }
+
+    void addChannel()
+    {
+        const PropertyTree after = withServerParts(m_facts.channel, m_there);
+        m_plan.record.channel = {m_id, after.string("name"),
+                                 m_there ? writeProperties(*m_there) : QByteArray(),
+                                 writeProperties(after), m_facts.comparison.versionsOf(m_id).there};
+        if (m_facts.comparison.stateOf(m_id) == SyncState::Same)
+            return;
+        for (const authoring::SettingDifference &difference : authoring::compareDocuments(
+                 m_there ? essenceOf(*m_there) : PropertyTree(), essenceOf(after)))
+            m_plan.review.differences.push_back({difference.title, difference.lines});
+    }
+
+    void addTemplates()
+    {
+        const Comparison &sides = m_facts.comparison;
+        const QStringList ours = sides.here.templatesOf(m_id);
+        const QStringList theirs = sides.there.templatesOf(m_id);
+        for (const QString &id : theirs) {
+            if (!ours.contains(id))
+                warn(u"On the server, the channel also gets the code template \"%1\"."_s.arg(
+                    findTemplate(sides.there, id)->name));
+        }
+        for (const QString &id : ours) {
+            const CodeTemplate code = *findTemplate(sides.here, id);
+            const SyncState state = sides.stateOf(id);
+            if (!theirs.contains(id)) {
+                // A library cannot be enabled there for a channel that does not exist yet.
+                (m_there ? m_plan.review.refusals : m_plan.review.warnings) +=
+                    u"On the server, the channel does not get the code template \"%1\". Libraries are not pushed, so export it and import it in the Administrator."_s
+                        .arg(code.name);
+            } else if (state == SyncState::ChangedBoth) {
+                refuse(u"The code template \"%1\" has changed both here and on the server."_s.arg(
+                    code.name));
+            } else if (state == SyncState::ChangedThere) {
+                warn(
+                    u"The code template \"%1\" has changed on the server. The checks have used the one here."_s
+                        .arg(code.name));
+            } else if (state == SyncState::ChangedHere) {
+                addTemplate(*findTemplate(sides.there, id), code);
+            }
+        }
+    }
+
+    void addTemplate(const CodeTemplate &before, const CodeTemplate &after)
+    {
+        const PropertyTree element = templateElement(after);
+        if (hasFileReference(element))
+            refuse(u"The code template \"%1\" refers to another file."_s.arg(after.name));
+        m_plan.record.templates.push_back({after.id, after.name,
+                                           writeProperties(templateElement(before)),
+                                           writeProperties(element), fingerprint(before)});
+        const auto text = [](const CodeTemplate &code) {
+            QByteArray all = "// " + code.name.toUtf8() + '\n' + code.code + "\n// Runs in:";
+            for (const CodeContext context : code.contexts)
+                all += ' ' + codeContextName(context);
+            return QString::fromUtf8(all);
+        };
+        m_plan.review.differences.push_back(
+            {u"Code template "_s + after.name, diffLines(text(before), text(after))});
+        QStringList users;
+        for (const PropertyTree &other : m_facts.server.channels) {
+            if (&other != m_there
+                && m_facts.comparison.there.templatesOf(other.trimmed("id")).contains(after.id))
+                users += other.string("name");
+        }
+        if (!users.isEmpty())
+            warn(
+                u"These channels get the new code template \"%1\" when they are next deployed: %2"_s
+                    .arg(after.name, users.join(u", "_s)));
+    }
+
+    void identifyVersions()
+    {
+        QByteArray identity =
+            (m_plan.record.channel.replaced + fingerprint(m_facts.channel)).toLatin1();
+        for (const PushedItem &item : m_plan.record.templates)
+            identity += item.replaced.toLatin1() + item.after;
+        m_plan.review.token = QString::fromLatin1(
+            QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex());
+    }
+
+    // The earlier push was never deployed, so a rollback has to lead to the version before that.
+    void continueEarlier(const PushRecord &earlier)
+    {
+        PushRecord &record = m_plan.record;
+        record.channel.before = earlier.channel.before;
+        record.ranOtherVersion = earlier.ranOtherVersion;
+        for (const PushedItem &item : earlier.templates) {
+            const auto same = std::ranges::find(record.templates, item.id, &PushedItem::id);
+            if (same != record.templates.end())
+                same->before = item.before;
+            else if (m_facts.comparison.stateOf(item.id) == SyncState::Same)
+                record.templates.push_back(item);
+        }
+    }
+
+    const PushFacts &m_facts;
+    const ChannelId m_id = m_facts.channel.trimmed("id");
+    const PropertyTree *const m_there = m_facts.server.channel(m_id);
+    PushPlan m_plan;
+};
+
+} // namespace
+
+PushPlan planPush(const PushFacts &facts)
+{
+    return PushPlanner(facts).plan();
+}
+
+QStringList deploymentWarnings(const PushRecord &push, const ChannelStatus &status)
+{
+    QStringList warnings;
+    if (push.stage == PushStage::Saved) {
+        warnings = erasedColumnWarnings(push.channel);
+        if (push.ranOtherVersion && status.deployed != 0)
+            warnings += otherVersionWarning;
+    }
+    for (const QString &destination : status.stoppedDestinations)
+        warnings += u"Deploying starts the destination \"%1\", which is stopped."_s.arg(
+            destination);
+    return warnings;
+}
+
+PropertyTree withServerParts(PropertyTree channel, const PropertyTree *current)
+{
+    const PropertyTree *ownPruning = channel.find("exportData/metadata/pruningSettings");
+    const std::optional<PropertyTree> pruning = ownPruning ? std::optional(*ownPruning)
+                                                           : std::nullopt;
+    if (current && !isStub(*current) && current->child("exportData"))
+        ensureElement(channel, "exportData") = *current->child("exportData");
+    if (current)
+        channel.set("revision", current->value("revision", "1"));
+    PropertyTree &data = ensureElement(channel, "exportData");
+    takeChild(data, "codeTemplateLibraries");
+    PropertyTree &metadata = ensureElement(data, "metadata");
+    if (!metadata.child("enabled"))
+        metadata.set("enabled", "true");
+    if (pruning)
+        ensureElement(metadata, "pruningSettings") = *pruning;
+    return channel;
+}
+
+QByteArray startEditParameter(Timestamp lastModified)
+{
+    const qint64 wholeSeconds = (lastModified + 999) / 1000;
+    return QDateTime::fromSecsSinceEpoch(wholeSeconds)
+               .toUTC()
+               .toString(u"yyyy-MM-dd'T'HH:mm:ss"_s)
+               .toLatin1()
+        + "%2B0000";
+}
+
+} // namespace millrace::oie

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Decides what a push sends, and what must be said or refused first. The functions do no I/O,
+/// cannot fail and are thread-safe.
+
+#include "engine/oie/server_state.h"
+
+namespace millrace::oie {
+
+/// What a push is planned from.
+struct PushFacts
+{
+    const PropertyTree &channel; ///< The workspace's.
+    const ServerState &server;
+    const ServerRecord &record;
+    const Comparison &comparison;
+    QStringList connectors; ///< The names of the connector types that the server has.
+};
+
+struct PushPlan
+{
+    PushReview review; ///< Lacks the checks and the warnings that need to run something.
+    PushRecord record;
+    bool changesNothing = false;
+};
+
+PushPlan planPush(const PushFacts &facts);
+
+/// Returns what deploying a pushed channel would do that a rollback cannot undo.
+QStringList deploymentWarnings(const PushRecord &push, const ChannelStatus &status);
+
+/// Returns `channel` with what a push must leave as it is on the server: the tags, dependencies,
+/// author and revision of `current`, and whether that is enabled. A server erases what it is not
+/// sent. `current` may be null or a stub.
+PropertyTree withServerParts(PropertyTree channel, const PropertyTree *current);
+
+/// Returns the `startEdit` that makes a server refuse a save if the channel has been saved since
+/// `lastModified`. The server ignores a date of any other form, and then saves in any case.
+QByteArray startEditParameter(Timestamp lastModified);
+
+} // namespace millrace::oie

@@ -1,0 +1,361 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Pushes channels to an OIE server, deploys them and rolls them back. See support/oie_sandbox.py."""
+
+import itertools
+import pathlib
+import re
+import socket
+import sys
+import time
+import xml.etree.ElementTree as ET
+
+sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "support"))
+from harness import check, expect, main, use_connector
+from oie_sandbox import REAL_URL, SCRIPT, STEP, OieSandbox
+
+FIX = "var fixed = 1;"
+TAG = (
+    "<channelTags><channelTag><id>tag1</id><name>ward</name><channelIds><string>{}</string>"
+    "</channelIds></channelTag></channelTags>"
+)
+METADATA = (
+    "<metadata><enabled>true</enabled><lastModified><time>1500000000400</time>"
+    "<timezone>UTC</timezone></lastModified><pruningSettings><pruneMetaDataDays>7"
+    "</pruneMetaDataDays><archiveEnabled>true</archiveEnabled></pruningSettings></metadata>"
+)
+COLUMN = "<metaDataColumn><name>MRN</name><type>STRING</type><mappingName>m</mappingName></metaDataColumn>"
+DATE = "exportData/metadata/lastModified/time"
+
+
+def prepare(box, *messages):
+    """Runs a channel with a tag, a column and pruning settings on the server, and pulls it."""
+    channel = ET.fromstring(box.channel_xml())
+    channel[:] = [child for child in channel if child.tag != "exportData"]
+    channel.append(ET.fromstring(f"<exportData>{METADATA}{TAG.format(box.name)}</exportData>"))
+    channel.find("properties/metaDataColumns").append(ET.fromstring(COLUMN))
+    box.run_on_server(*messages, xml=ET.tostring(channel))
+    box.add_server("--access", "read-write")
+    box.do("pull", "--rate", 1000)
+
+
+def script_there(box):
+    return box.oie.tree(box.path).findtext(SCRIPT)
+
+
+def essence(box):
+    """Returns the server's channel without its revision and date."""
+    xml = box.oie.call("GET", box.path)
+    xml = re.sub(r"<(revision|lastModified)>.*?</\1>", "", xml, flags=re.S)
+    return xml if REAL_URL else ET.canonicalize(xml, strip_text=True)
+
+
+def running(box):
+    """Returns the state, and whether the saved version is the deployed one."""
+    status = box.oie.tree(f"/channels/statuses?includeUndeployed=true&channelId={box.name}")[0]
+    return status.findtext("state"), status.findtext("deployedRevisionDelta", "0") == "0"
+
+
+def when(box, method, ending, act):
+    """Lets `act`, which gets the function that forwards it, answer the next such request."""
+
+    def intercept(its_method, target, forward):
+        if its_method != method or not target.split("?")[0].endswith(ending):
+            return forward()
+        box.front.intercept = None
+        return act(forward)
+
+    box.front.intercept = intercept
+
+
+@check
+def a_fix_is_pushed_deployed_and_reprocessed(box):
+    prepare(box, "good", "bad")
+    original = essence(box)
+    box.edit_here(SCRIPT, FIX + " '1'.replaceAll('1', '2');")
+    said = box.do("push")
+    for expected in (
+        "- 1  " + STEP,
+        "Saved tests: none",
+        "1 equal, 1 different",
+        "replaceAll",
+        "--yes",
+    ):
+        assert expected in said, said
+    box.edit_here(SCRIPT, FIX)
+    expect(box.changes_sent(), [])
+
+    box.do("push", "--yes")
+    expect([running(box), box.status()["compared"]], [("STARTED", False), "same"])
+    # A colleague's editor that was opened before the push must be warned.
+    assert int(box.oie.tree(box.path).findtext(DATE)) > time.time() * 1000 - 600_000
+    assert box.changes_sent()[0][1].endswith("override=false&startEdit=2017-07-14T02:40:01%2B0000")
+    assert "has failed again" in box.do("reprocess", "--id", 2, code=1)
+    assert "is STARTED" in box.do("deploy")
+    assert "2: As message 4, it was sent" in box.do("reprocess", "--id", 2)
+    said = box.do("reprocess", "--id", 1, "--id", 2, "--id", 3)
+    expect(said.count("has no failure"), 3)
+
+    assert "previous version again and has deployed it" in box.do("rollback")
+    expect([essence(box), running(box)], [original, ("STARTED", True)])
+    expect(box.status()["compared"], "changed-here")
+    assert "no push" in box.do("rollback", code=1)
+    events = box.output("events")
+    for name in "Push to", "Deploy on", "Reprocess on", "Roll back on":
+        assert name + " server" in events, name
+
+
+@check
+def a_read_only_profile_changes_nothing(box):
+    prepare(box, "bad")
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.edit_here(SCRIPT, "2;")
+    box.run("oie", "set", "prod", "--access", "read-only")
+    box.front.requests.clear()
+    for action in ["push", "--yes"], ["deploy"], ["rollback"], ["finish"], ["reprocess", "--id", 1]:
+        assert "read-only" in box.do(*action, code=1)
+    expect(box.changes_sent(), [])
+
+
+@check
+def an_unedited_channel_keeps_all_but_its_revision_and_date(box):
+    prepare(box)
+    original = essence(box)
+    assert "has this version already" in box.do("push", "--yes")
+    expect(box.changes_sent(), [])
+    for script in FIX, STEP:
+        box.edit_here(SCRIPT, script)
+        box.do("push", "--yes")
+    expect(essence(box), original)
+    assert "<name>ward" in original and "<pruneMetaDataDays>7" in original
+
+
+@check
+def a_concurrent_edit_is_never_overwritten(box):
+    prepare(box)
+    box.edit_here(SCRIPT, FIX)
+    when(box, "PUT", box.path, lambda forward: box.edit_there(SCRIPT, "3;") or forward())
+    said = box.do("push", "--yes", code=1)
+    assert "Someone else has changed" in said and "left as someone else" in said, said
+    assert "has changed on the server" in box.do("push", "--yes", code=1)
+    expect(script_there(box), "3;")
+
+    box.do("pull", "--overwrite")
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.edit_there(SCRIPT, "4;")
+    for action in ["deploy", "--yes"], ["rollback"]:
+        assert "Someone else has changed" in box.do(*action, code=1)
+    expect(script_there(box), "4;")
+
+
+@check
+def an_invalid_channel_is_restored_and_a_stub_is_not_replaced(box):
+    prepare(box)
+    original, xml = essence(box), box.oie.call("GET", box.path)
+    properties = "destinationConnectors/connector/properties"
+    box.edit_here(SCRIPT, FIX, lambda tree: tree.find(properties).set("class", "missing.Plugin"))
+    said = box.do("push", "--yes", code=1)
+    assert "cannot load the new version" in said and "previous version again" in said, said
+    expect([essence(box), running(box)[0], box.status()["note"]], [original, "STARTED", ""])
+
+    box.oie.save(xml.replace("vm.VmDispatcherProperties", "missing.Plugin"))
+    box.front.requests.clear()
+    assert "would destroy the original" in box.do("push", "--yes", code=1)
+    expect(box.changes_sent(), [])
+
+
+@check
+def placeholders_and_unknown_connectors_are_not_sent(box):
+    prepare(box)
+    connector = "destinationConnectors/connector/"
+
+    def without_password(tree):
+        use_connector(tree, connector, "HTTP Sender", "HttpDispatcher")
+        tree.find(connector + "properties/password").text = "__SECRET__"
+
+    box.edit_here(SCRIPT, FIX, without_password)
+    assert "lacks the secret" in box.do("push", "--yes", code=1)
+    box.edit_here(connector + "transportName", "AS4 Sender")
+    assert "no connector of the type AS4 Sender" in box.do("push", "--yes", code=1)
+    expect(box.changes_sent(), [])
+
+
+@check
+def a_failing_deploy_script_brings_the_old_version_back(box):
+    prepare(box)
+    original = essence(box)
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")  # The version to go back to is still the one before this.
+    box.edit_here("deployScript", "var password = 'hunter2'; throw 'no database';")
+    box.do("push", "--yes")
+    said = box.do("deploy", code=1)
+    assert "no database" in said and "has deployed it" in said, said
+    assert "hunter2" not in said + box.output("events")
+    expect([essence(box), running(box)], [original, ("STARTED", True)])
+
+
+@check
+def a_deployment_that_does_not_start_is_rolled_back(box):
+    prepare(box)
+    original = essence(box)
+    busy = box.enter_context(socket.create_server(("127.0.0.1", 0)))
+
+    def listen(tree):
+        use_connector(tree, "sourceConnector/", "TCP Listener", "TcpReceiver")
+        tree.find("sourceConnector//host").text = "127.0.0.1"
+        tree.find("sourceConnector//port").text = str(busy.getsockname()[1])
+
+    def fail_to_bind(forward):
+        forward()
+        box.oie.call("POST", box.path + "/_stop")
+        return 500, ""
+
+    box.edit_here(SCRIPT, FIX, listen)
+    box.do("push", "--yes")
+    if not REAL_URL:
+        when(box, "POST", "_deploy", fail_to_bind)
+    assert "has deployed it" in box.do("deploy", code=1)
+    expect([essence(box), running(box)], [original, ("STARTED", True)])
+
+    box.do("push", "--yes")
+    when(box, "POST", "_deploy", lambda _: (204, ""))
+    assert "does not run the version" in box.do("deploy", code=1)
+
+
+@check
+def deploying_keeps_the_state(box):
+    prepare(box)
+    for number, (action, state) in enumerate([("_stop", "STOPPED"), ("_pause", "PAUSED")]):
+        box.oie.call("POST", box.path + "/_start")
+        box.oie.call("POST", f"{box.path}/{action}")
+        box.edit_here(SCRIPT, f"{number};")
+        box.do("push", "--yes")
+        seen = []
+        when(box, "POST", "_deploy", lambda forward: (forward(), seen.append(running(box)[0]))[0])
+        assert "is " + state in box.do("deploy")
+        expect([seen, box.status()["compared"], box.status()["note"]], [[state], "same", ""])
+    box.do("rollback")
+    expect([running(box)[0], script_there(box)], ["PAUSED", "0;"])
+
+    box.oie.call("POST", box.path + "/_resume")
+    box.edit_here("properties/initialState", "STOPPED")
+    box.do("push", "--yes")
+    assert "is STARTED" in box.do("deploy")
+
+
+@check
+def what_cannot_be_undone_needs_consent(box):
+    prepare(box)
+    box.edit_there(".//queueEnabled", "true")  # Only a destination with a queue can be stopped.
+    box.oie.deploy(box.name)
+    box.edit_there("description", "saved, but not deployed")
+    box.do("pull")
+    box.oie.call("POST", box.path + "/connector/1/_stop")
+    box.edit_here("properties/metaDataColumns/metaDataColumn/name", "PATIENT")
+    warnings = "erases the metadata column MRN", "earlier version"
+    said = box.do("push", "--yes")
+    assert all(each in said for each in warnings), said
+    said = box.do("deploy", code=1)
+    assert all(each in said for each in (*warnings, "starts the destination")), said
+
+    box.edit_there("exportData/metadata/enabled", "false")
+    assert "is disabled" in box.do("deploy", "--yes", code=1)
+    assert not any("_deploy" in target for _, target in box.front.requests)
+    box.edit_there("exportData/metadata/enabled", "true")
+    box.do("deploy", "--yes")
+
+
+@check
+def code_templates_go_with_their_channel(box):
+    box.save_template("function ward() { return 1; }")
+    prepare(box)
+    box.edit_template_here("return 1;", "return 2;")
+    assert "+ function ward() { return 2; }" in box.do("push", "--yes")
+    assert "return 2;" in box.oie.call("GET", "/codeTemplates/t1")
+    box.do("deploy")
+    box.do("rollback")
+    assert "return 1;" in box.oie.call("GET", "/codeTemplates/t1")
+    expect(box.status()["note"], "")
+
+    box.edit_here(SCRIPT, FIX)
+    theirs = "function ward() { return 3; }"
+    when(box, "PUT", "/t1", lambda forward: box.save_template(theirs) or forward())
+    assert "Someone else has changed the code template" in box.do("push", "--yes", code=1)
+    assert theirs in box.oie.call("GET", "/codeTemplates/t1")
+    expect(script_there(box), STEP)
+    assert "both here and on the server" in box.do("push", "--yes", code=1)
+
+
+@check
+def a_created_channel_is_deleted_only_without_messages(box):
+    box.add_server("--access", "read-write")
+    box.run("import", "-", stdin=box.channel_xml().encode())
+    assert "will be created" in box.do("push", "--yes")
+    assert "is gone" in box.do("rollback")
+    box.do("push", "--yes")
+    box.do("deploy")
+    box.oie.send(box.name, "one", [1])
+    assert "stays on the server" in box.do("rollback")
+    expect(running(box)[0], "UNDEPLOYED")
+
+
+def cut_each_request(box, state):
+    """Cuts the connection for good at each request in turn, before and after the server gets it."""
+    box.save_template("function ward() { return 0; }")
+    prepare(box)
+    if state == "STOPPED":
+        box.oie.call("POST", box.path + "/_stop")
+    box.serve()
+    box.edit_here(SCRIPT, FIX)
+    box.edit_template_here("return 0;", "return 1;")
+    steps = ["push", "--yes"], ["deploy"], ["rollback"]
+    turns = itertools.cycle(["finish", "rollback", "rollback"])
+
+    def cut(step, number, is_delivered):
+        """Returns the method of the request that was cut, or None if there were fewer."""
+        seen = []
+
+        def intercept(method, _, forward):
+            seen.append(method)
+            if len(seen) <= number:
+                return forward()
+            if len(seen) == number + 1 and is_delivered:
+                forward()
+
+        box.front.intercept = intercept
+        said = box.do(*step, code=None)
+        box.front.intercept = None
+        if "unfinished push" in box.output("oie", "servers"):
+            assert "is unfinished" in said, said
+            box.do(next(turns))
+        elif len(seen) > number:
+            assert "connection" in said, said
+        has_fix = script_there(box) == FIX
+        expect(f"return {int(has_fix)};" in box.oie.call("GET", "/codeTemplates/t1"), True)
+        expect(running(box)[0], state)
+        expect(box.oie.tree(box.path).findtext("properties/initialState"), "STARTED")
+        if has_fix:
+            box.do("rollback")
+        expect([script_there(box), running(box)[0]], [STEP, state])
+        return seen[number] if len(seen) > number else None
+
+    for at, step in enumerate(steps):
+        # The first requests of a push only read, so they are all alike.
+        for number in itertools.count(0 if REAL_URL or at > 0 else 11):
+            for is_delivered in False, True:
+                for earlier in steps[:at]:
+                    box.do(*earlier, *([] if "--yes" in earlier else ["--yes"]))
+                if (method := cut(step, number, is_delivered)) in (None, "GET"):
+                    break
+            if not method:
+                break
+
+
+@check
+def a_cut_at_each_request_can_be_finished_or_rolled_back(box):
+    cut_each_request(box, "STOPPED" if box.options.stopped else "STARTED")
+
+
+sys.exit(main(__doc__, OieSandbox, stopped=1))
