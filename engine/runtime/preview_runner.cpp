@@ -54,6 +54,10 @@ std::unique_ptr<ChannelPreview> PreviewRunner::openUndeployed(const ChannelId &i
     const auto saved = m_channels.find(id);
     if (!saved || m_deployer.isDeployed(id) || depth > maxDepth)
         return nullptr;
+    // Whoever has agreed to run an imported channel, as in a clone, knows that it routes to others.
+    // A channel of the user's own must not make an import run unasked.
+    if (m_channels.needsReview(id) && !m_channels.needsReview(sender.channel.id))
+        return nullptr;
     PreviewSetup setup = sender;
     setup.channel = *saved;
     setup.replies.clear();

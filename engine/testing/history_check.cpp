@@ -75,6 +75,7 @@ public:
         m_setup.timeout = testScriptTimeout;
         // The receivers of the other channel would get each stored message a second time.
         m_setup.recorded.setFlag(SideEffect::Channels, false);
+        m_setup.allowed.setFlag(SideEffect::Channels, false);
     }
 
     // The tasks refer to this object.

@@ -8,7 +8,6 @@
 
 #include <QDateTime>
 #include <QElapsedTimer>
-#include <QRegularExpression>
 
 namespace millrace {
 
@@ -69,44 +68,66 @@ QStringList clockValues(const TestResults &results, const ChannelConfig &channel
 
 const QString writePartPrefix = u"write"_s;
 
+void addWrite(TestResults &results, size_t number, const QByteArray &call,
+              const QByteArray &content)
+{
+    const QString prefix = writePartPrefix + QString::number(number);
+    results.insert(prefix + u"/call"_s, call);
+    if (!content.isEmpty())
+        results.insert(prefix + u"/content"_s, content);
+}
+
 void addWrites(TestResults &results, const std::vector<ListedCall> &calls)
 {
-    int number = 0;
+    size_t number = 0;
     for (const ListedCall &call : calls) {
-        if (!call.isWrite)
-            continue;
-        const QString prefix = writePartPrefix + QString::number(++number);
-        results.insert(prefix + u"/call"_s, call.name.toUtf8());
-        if (!call.content.isEmpty())
-            results.insert(prefix + u"/content"_s, call.content);
+        if (call.isWrite)
+            addWrite(results, ++number, call.name.toUtf8(), call.content);
     }
 }
 
-// Makes the writes in `results` equal to the expected ones where they must not count as different.
-void alignWrites(TestResults &results, const TestResults &expected, SideEffects allowed)
+// The call and the content of a write.
+using TestWrite = std::pair<QByteArray, QByteArray>;
+
+std::vector<TestWrite> takeWrites(TestResults &parts)
 {
-    const auto writesIn = [](const TestResults &parts) {
-        return QStringList(parts.keys()).filter(QRegularExpression(u'^' + writePartPrefix));
-    };
+    std::vector<TestWrite> writes;
+    for (QString prefix; parts.contains(
+             (prefix = writePartPrefix + QString::number(writes.size() + 1)) + u"/call"_s);)
+        writes.emplace_back(parts.take(prefix + u"/call"_s), parts.take(prefix + u"/content"_s));
+    return writes;
+}
+
+SideEffect sideEffectOf(const TestWrite &write)
+{
+    const QByteArray kind = write.first.split(' ').first();
+    if (kind == "route" || kind == "publish" || kind == "control")
+        return SideEffect::Channels;
+    const bool isRemote = kind == "update" || kind == "rollback" || kind == "http"
+        || kind == "mail";
+    return isRemote ? SideEffect::Network : SideEffect::Files;
+}
+
+// Makes the writes in `results` equal to the expected ones where they must not count as different.
+void alignWrites(TestResults &results, TestResults expectedParts, SideEffects allowed)
+{
+    const std::vector<TestWrite> expected = takeWrites(expectedParts);
+    std::vector<TestWrite> actual = takeWrites(results);
     // A test from before writes were listed may have passed with calls to other channels.
-    const auto isToChannel = [&results](const QString &part) {
-        const QByteArray call = results.value(part.section(u'/', 0, 0) + u"/call"_s);
-        return call.startsWith("route ") || call.startsWith("publish ")
-            || call.startsWith("control ");
-    };
-    const QStringList expectedWrites = writesIn(expected);
-    const QStringList actualWrites = writesIn(results);
-    const bool areUnlisted = bool(allowed & recordableEffects); // They have really happened.
-    if (areUnlisted
-        || (expectedWrites.isEmpty() && std::ranges::all_of(actualWrites, isToChannel))) {
-        for (const QString &part : actualWrites)
-            results.remove(part);
+    std::erase_if(actual, [&](const TestWrite &write) {
+        return allowed.testFlag(sideEffectOf(write))
+            || (expected.empty() && sideEffectOf(write) == SideEffect::Channels);
+    });
+    for (size_t at = 0; at < expected.size() && at <= actual.size(); ++at) {
+        const auto &[call, content] = expected[at];
+        if (allowed.testFlag(sideEffectOf(expected[at]))) // It really happens, and is not listed.
+            actual.insert(actual.begin() + qsizetype(at), expected[at]);
+        else if (at < actual.size() && matchesPattern(call, actual[at].first)
+                 && matchesPattern(content, actual[at].second))
+            actual[at] = expected[at];
     }
-    for (const QString &part : expectedWrites) {
-        if (areUnlisted
-            || (results.contains(part) && matchesPattern(expected[part], results[part])))
-            results[part] = expected[part];
-    }
+    for (size_t at = 0; at < actual.size(); ++at)
+        addWrite(results, at + 1, actual[at].first, actual[at].second);
 }
 
 TestObstacle obstacleIn(const PreviewResult &trace, const ChannelPreview &preview)
@@ -181,7 +202,8 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
                               met.unrecorded | recording.obstacle.unrecorded};
     }
     recording.calls = preview->calls().recording().text();
-    if (setup.recorded) { // The scripts have had the real credentials.
+    // The scripts may have the real credentials here, and only their masks in a clone.
+    if (setup.recorded || !setup.calls.isEmpty()) {
         for (QByteArray &value : recording.results)
             value = preview->calls().withoutCredentials(value);
     }

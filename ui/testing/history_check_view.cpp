@@ -188,7 +188,8 @@ void HistoryCheckView::showSummary()
                            {{tr("Check again"), [this] { check(); }}});
     }
     TestObstacle offered = report.obstacle;
-    offered.unrecorded.setFlag(SideEffect::Channels, false); // A check never routes a message.
+    for (SideEffects *effects : {&offered.blocked, &offered.unrecorded})
+        effects->setFlag(SideEffect::Channels, false); // A check never routes a message.
     std::vector<MessageBar::Link> links = permissionLinks(
         offered, {m_request.setup.allowed, m_request.setup.recorded},
         [this](RunPermission permission) { check(permission); });

@@ -103,7 +103,10 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
             if (std::exchange(test.calls, calls) != calls)
                 updates.push_back({setup.channel.id, test});
         }
-        ASSIGN_OR_RETURN(TestOutcome outcome, service.runTest(setup, test).result());
+        PreviewSetup checked = setup;
+        if (line.has(u"--record-calls"_s)) // What has really happened must not happen twice.
+            checked.allowed &= ~recordableEffects;
+        ASSIGN_OR_RETURN(TestOutcome outcome, service.runTest(checked, test).result());
         if (line.has(u"--accept"_s) && canBeAccepted(outcome)) {
             const QString title = u"ACCEPTED %1: %2"_s.arg(outcomes.channel, test.name);
             printOut((QStringList(title) + failureLines(outcome)).join(u"\n  "_s).toUtf8());

@@ -15,6 +15,7 @@
 #include "engine/script/trace/tracing.h"
 
 #include <QDeadlineTimer>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -264,6 +265,14 @@ std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &
         return CallAnswer{u"The connection is closed"_s};
     if (call.kind == Kind::Query || !skipsWrites(context, effect))
         return answerCall(context, effect, call, [&] { return execute(context, s, wanted); });
+    // Such a statement changes only the session, and the queries that follow depend on it.
+    static const QRegularExpression setsSession(uR"(\A\s*(set|use)\s)"_s,
+                                                QRegularExpression::CaseInsensitiveOption);
+    if (s.text.contains(setsSession)) {
+        if (traceOf(Host::of(context))->calls().records(effect) && !execute(context, s, wanted))
+            return std::nullopt;
+        return CallAnswer();
+    }
     listSkippedWrite(context, call);
     if (std::optional<CallAnswer> recorded = traceOf(Host::of(context))->calls().replay(call))
         return recorded;
@@ -307,27 +316,46 @@ JSValue done(JSContext *context, const Result<void> &result)
     return result ? JS_UNDEFINED : sqlException(context, result.error());
 }
 
-// Begins or commits a transaction. There are none while writes are skipped.
-JSValue controlTransaction(JSContext *context, JSValueConst self,
-                           const std::function<Result<void>(ScriptDatabase &)> &control)
+// Returns whether a preview skips the writes of `database`, so that the caller must do nothing.
+//
+// A query that it records may still change data, which the script may mean to roll back. So the
+// connection follows the script into a transaction, which is rolled back however it is ended.
+bool skipsTransaction(JSContext *context, Connection &database,
+                      std::optional<ScriptDatabase::Commit> mode = {})
 {
-    Connection *database = databaseOf(context, self);
-    if (database && skipsWrites(context, database->sideEffect()))
-        return JS_UNDEFINED;
-    return database && database->checkUse(context) ? done(context, database->use(control))
-                                                   : JS_EXCEPTION;
+    if (!skipsWrites(context, database.sideEffect()))
+        return false;
+    if (traceOf(Host::of(context))->calls().records(database.sideEffect())) {
+        // If the database cannot be reached, the next query says so.
+        (void)database.use([mode](ScriptDatabase &d) {
+            if (mode != ScriptDatabase::Commit::Manual)
+                (void)d.rollback();
+            return mode ? d.setCommit(*mode) : Result<void>();
+        });
+    }
+    return true;
 }
 
 JSValue setAutoCommit(JSContext *context, JSValueConst self, int, JSValueConst *argv)
 {
+    Connection *database = databaseOf(context, self);
     const auto mode = JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each
                                                   : ScriptDatabase::Commit::Manual;
-    return controlTransaction(context, self, [&](ScriptDatabase &d) { return d.setCommit(mode); });
+    if (database && skipsTransaction(context, *database, mode))
+        return JS_UNDEFINED;
+    if (!database || !database->checkUse(context))
+        return JS_EXCEPTION;
+    return done(context, database->use([&](ScriptDatabase &d) { return d.setCommit(mode); }));
 }
 
 JSValue commit(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
-    return controlTransaction(context, self, [](ScriptDatabase &d) { return d.commit(); });
+    Connection *database = databaseOf(context, self);
+    if (database && skipsTransaction(context, *database))
+        return JS_UNDEFINED;
+    if (!database || !database->checkUse(context))
+        return JS_EXCEPTION;
+    return done(context, database->use([](ScriptDatabase &d) { return d.commit(); }));
 }
 
 // Rolling back and closing need no permission.
@@ -336,9 +364,10 @@ JSValue rollback(JSContext *context, JSValueConst self, int, JSValueConst *)
     Connection *database = databaseOf(context, self);
     if (!database)
         return JS_EXCEPTION;
-    if (skipWrite(context, database->sideEffect(), {OutsideCall::Kind::Rollback, {}}))
-        return JS_UNDEFINED;
-    return done(context, database->use([](ScriptDatabase &d) { return d.rollback(); }));
+    if (!skipsTransaction(context, *database))
+        return done(context, database->use([](ScriptDatabase &d) { return d.rollback(); }));
+    listSkippedWrite(context, {OutsideCall::Kind::Rollback, {}});
+    return JS_UNDEFINED;
 }
 
 JSValue closeDatabase(JSContext *context, JSValueConst self, int, JSValueConst *)

@@ -144,9 +144,10 @@ JSValue callSetter(JSContext *context, JSValueConst self, int argc, JSValueConst
 
 JSValue responseToString(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
-    const ResponseObject *object = objectOf(context, self);
+    ResponseObject *object = objectOf(context, self);
     if (!object)
         return JS_EXCEPTION;
+    (void)object->settle(context, ResponseUse::Passed);
     const Response *response = &object->response;
     QString text = statusName(response->status);
     if (!response->statusMessage.isEmpty())

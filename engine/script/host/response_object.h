@@ -21,7 +21,7 @@ JSValue newResponseObject(JSContext *context, const Response &response);
 /// How a script uses a response.
 enum class ResponseUse {
     Read, ///< It gets or sets a property.
-    Passed, ///< It returns the response or puts it into a map.
+    Passed, ///< It returns the response, puts it into a map or makes a text of it.
 };
 /// Returns the real response. Returns nothing with a pending exception if it fails for a Read, and
 /// without one if the stand-in must do for now.

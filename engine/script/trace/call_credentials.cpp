@@ -90,6 +90,9 @@ QByteArray CallCredentials::withoutNamed(const QByteArray &content, Place place)
     // In each alternative, the first group is the name and the second the value.
     static const QRegularExpression named(
         uR"re((?|"([\w.-]{1,60})"\s*:\s*"((?:[^"\\]++|\\.)++))re" // JSON
+        uR"re(|\\"([\w.-]{1,60})\\"\s*:\s*\\"([^"\\]++))re" // JSON within a JSON string
+        uR"re(|name="([\w.-]{1,60})"\r\n(?:[^\r\n]++\r\n)*+\r\n([^\r\n]++))re" // Multipart
+        uR"re(|<(?:\w+:)?([\w.-]{1,60})(?:\s[^<>]*)?>\s*<!\[CDATA\[([^\]]++))re"
         uR"re(|<(?:\w+:)?([\w.-]{1,60})(?:\s[^<>]*)?>([^<\s][^<]*+)(?=<))re" // XML
         uR"re(|(?<![\w.-])([\w.-]{1,60}+)\s*=\s*'([^'\r\n]++))re" // SQL
         uR"re(|(?<![\w.-])([\w.-]{1,60}+)\s*=\s*"([^"\r\n]++))re" // An XML attribute
@@ -110,7 +113,10 @@ QByteArray CallCredentials::withoutNamed(const QByteArray &content, Place place)
         if (!name.isEmpty() && !isCredentialName(name.toLatin1()))
             continue;
         const QByteArray value = match.captured(2).toLatin1();
-        if (isAmbiguousName(name) && (place != Place::Url || m_isMessageData(value)))
+        // A mask matches anything, so one patient's token would get the answer for another's.
+        const bool isData = !name.isEmpty() && !name.endsWith(u"password", Qt::CaseInsensitive)
+            && m_isMessageData(value);
+        if (isData || (isAmbiguousName(name) && place != Place::Url))
             continue;
         addUsed(value);
         addUsed(QByteArray::fromPercentEncoding(value));

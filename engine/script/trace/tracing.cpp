@@ -7,6 +7,7 @@
 #include "engine/script/e4x/xml_object.h"
 #include "engine/script/host/map_object.h"
 #include "engine/script/host/natives.h"
+#include "engine/script/host/response_object.h"
 #include "engine/script/host/values.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/trace/debugging.h"
@@ -93,6 +94,11 @@ JSValue isXmlList(JSContext *context, JSValueConst, int, JSValueConst *argv)
     return JS_NewBool(context, e4x::listOf(argv[0]) != nullptr);
 }
 
+JSValue isSkippedResponse(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    return JS_NewBool(context, hasStandInResponse(argv[0]));
+}
+
 } // namespace
 
 bool installProbes(Host &host)
@@ -103,7 +109,8 @@ bool installProbes(Host &host)
                {{"beginElement", beginElement, 1},
                 {"countValue", countValue, 1},
                 {"addValue", addValue, 2},
-                {"isXmlList", isXmlList, 1}});
+                {"isXmlList", isXmlList, 1},
+                {"isSkippedResponse", isSkippedResponse, 1}});
     addDebuggerFunctions(context, natives);
     const JSValue files = JS_NewObject(context);
     addPreviewFileFunctions(context, files);

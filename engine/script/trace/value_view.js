@@ -54,6 +54,8 @@ const textOf = (value, depth = 2) => {
         return xmlText(value);
     if (value === getter)
         return '(getter)';
+    if (trace.isSkippedResponse(value)) // Showing it must not route the message.
+        return '(skipped)';
     if (value instanceof String || native.kindOfJava(value) === 'String')
         return quoted(String(value));
     if (isHostObject(value) || [Date, Error, RegExp].some((type) => value instanceof type))

@@ -288,6 +288,15 @@ private Q_SLOTS:
         QCOMPARE(failures(channel(script + "new java.io.File('/a').delete();"), test),
                  QStringList(u"write6/call"_s));
 
+        const auto passesWithFiles = [&](const QByteArray &edited) {
+            const PreviewSetup setup{.channel = channel(edited), .allowed = SideEffect::Files};
+            return need(m_lab->tests().runTest(setup, test).result()).passed();
+        };
+        const QByteArray withoutFiles = "var db = connect('')"
+            + script.mid(script.indexOf("; db."));
+        QVERIFY(passesWithFiles(withoutFiles));
+        QVERIFY(!passesWithFiles(QByteArray(withoutFiles).replace("Hello", "Bye")));
+
         // A test that expects no writes may be older than their list.
         const ChannelTest old = record({channel("")});
         QCOMPARE(failures(channel("router.routeMessage('Archive', 'x');"), old), QStringList());
@@ -378,6 +387,37 @@ private Q_SLOTS:
         QCOMPARE(second.calls.count("\"read\""), 1);
         second.calls.clear();
         QVERIFY(failures(reading, second).value(0).contains(u"no recording"));
+    }
+
+    void aRecordedTransactionIsRolledBack()
+    {
+        runForReal("connect('jdbc:sqlite:DIR/db').executeUpdate('create table t (a)');");
+        const ChannelConfig inserting = channel(
+            "var db = connect('jdbc:sqlite:DIR/db'); db.setAutoCommit(false);"
+            "db.executeCachedQuery('insert into t values (1) returning a'); db.commit(); "
+            "db.close();"
+            "var r = connect('jdbc:sqlite:DIR/db').executeCachedQuery('select count(*) from t');"
+            "r.next(); $c('r', r.getString(1));");
+        QCOMPARE(resultOf(preview({.channel = inserting, .recorded = recordableEffects})), u"0"_s);
+    }
+
+    void masksCredentialsByName_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        for (const char *content :
+             {"<a:Password t='1'>Zq7</a:Password>", "<secret><![CDATA[Zq7]]></secret>",
+              "{\"a\": \"{\\\"token\\\":\\\"Zq7\\\"}\"}", "name=\"password\"\r\n\r\nZq7\r\n",
+              "db.password = Zq7", "<a apiKey=\"Zq7\"/>", "ftp://u:Zq7@a.test",
+              "-----BEGIN PRIVATE KEY-----\nZq7\n-----END"})
+            QTest::newRow(content) << QByteArray(content);
+    }
+    void masksCredentialsByName()
+    {
+        QFETCH(QByteArray, content);
+        const PreviewResult result = preview({channel("router.routeMessage('a', unescape('"
+                                                      + content.toPercentEncoding() + "'));")});
+        QCOMPARE(QByteArray(result.calls.at(0).content).replace('\n', ""),
+                 content.replace("Zq7", "********").replace('\n', ""));
     }
 
     void aRecordingKeepsToTheSandbox()
