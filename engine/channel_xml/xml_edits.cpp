@@ -287,6 +287,8 @@ QByteArray patchedXml(const QByteArray &xml, const PropertyTree &document)
 {
     const XmlPatcher patcher(xml);
     const Result<PropertyTree> before = readXml(xml);
+    if (before && *before == document) // Whatever its encoding is.
+        return xml;
     if (const std::optional<ElementSpan> root = before ? findRootSpan(xml) : std::nullopt) {
         const QByteArray patched = xml.first(root->begin) + patcher.patch(*root, *before, document)
             + xml.sliced(root->end);

@@ -83,6 +83,9 @@ public:
     virtual bool holds(FolderItemKind kind) const = 0;
     /// Returns whether the files have the secrets in a channel's settings, instead of placeholders.
     virtual bool keepsSecrets() const = 0;
+    /// Returns whether two channels with one ID are two versions of a channel, of which either may
+    /// be the outdated one, rather than a channel and a user's copy of it.
+    virtual bool leavesOldVersions() const = 0;
     /// Returns the item without what the files do not record, such as the order of libraries. Two
     /// items mean the same in this layout if these are equal.
     virtual FolderItem normalized(FolderItemKind kind, FolderItem item) const = 0;

@@ -240,8 +240,12 @@ Result<FolderSync::Pairs> FolderSync::readPairs(std::vector<FolderIssue> &strays
         }
         if (found.path == pair.agreed.path) // The other one is the copy.
             std::swap(found, *pair.found);
-        strays.push_back(strayChannel(
-            found, u"%1: the <id> is also used in %2"_s.arg(found.mainPath(), pair.found->path)));
+        const QString error = u"%1: the <id> is also used in %2"_s.arg(found.mainPath(),
+                                                                       pair.found->path);
+        if (m_layout->leavesOldVersions()) // Neither may be deployed or get the next edit.
+            pair.found->item = Error{ErrorCode::Invalid, error};
+        else
+            strays.push_back(strayChannel(found, error));
     }
 
     for (const FolderKey &key : m_items.keys()) {
@@ -380,11 +384,19 @@ std::optional<FolderItem> FolderSync::combined(const FolderKey &key, const Pair 
     // A new secret that the files leave out shows in neither version. Storing restores it.
     const FolderItem first = asInFiles(key, ours);
     const FolderItem second = m_layout->normalized(key.kind, theirs);
-    const std::optional<PropertyTree> document = base && first.tags == second.tags
+    std::optional<PropertyTree> document = base && first.tags == second.tags
         ? combineEdits(*base, first.document, second.document)
         : std::nullopt;
     if (!document)
         return std::nullopt;
+    // Normalizing may have sorted the libraries, whose order decides between functions of one name.
+    if (key.kind == FolderItemKind::CodeTemplates) {
+        const std::vector<PropertyTree> &inFiles = theirs.document.children;
+        const auto idOfLibrary = [](const PropertyTree &library) { return library.trimmed("id"); };
+        std::ranges::stable_sort(document->children, {}, [&](const PropertyTree &library) {
+            return std::ranges::find(inFiles, idOfLibrary(library), idOfLibrary) - inFiles.begin();
+        });
+    }
     const auto hasAgreedTests = [&pair](const FolderItem &side) {
         const QString &folder = pair.found->testsFolder;
         QMap<QString, QByteArray> agreed;

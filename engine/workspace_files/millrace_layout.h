@@ -29,6 +29,7 @@ public:
     Result<PropertyTree> readSettings() const override { return PropertyTree(); }
     bool holds(FolderItemKind) const override { return true; }
     bool keepsSecrets() const override { return false; }
+    bool leavesOldVersions() const override { return false; }
     FolderItem normalized(FolderItemKind kind, FolderItem item) const override;
     FileSet digestedForm(FolderItemKind kind, const FolderItem &item) const override;
     Result<FoundItem> arrange(const FolderKey &key, const FolderItem *item,

@@ -23,6 +23,7 @@ public:
     /// Each channel's file has its own tags.
     bool holds(FolderItemKind kind) const override { return kind != FolderItemKind::Tags; }
     bool keepsSecrets() const override { return true; }
+    bool leavesOldVersions() const override { return true; }
     FolderItem normalized(FolderItemKind kind, FolderItem item) const override;
     FileSet digestedForm(FolderItemKind kind, const FolderItem &item) const override;
     Result<FoundItem> arrange(const FolderKey &key, const FolderItem *item,

@@ -271,6 +271,13 @@ Result<void> Writer::changeGroupMember(const QString &path, const ChannelId &id,
 
 Result<void> Writer::addGroups(const PropertyTree &list)
 {
+    for (auto file = m_present.cbegin(); file != m_present.cend(); ++file) {
+        if (file->contains("<sourceConnector") && !readXml(*file)) {
+            return Error{ErrorCode::Invalid,
+                         u"%1: the file has channels and cannot be read, so Millrace does not "
+                         "replace it. Correct it by hand."_s.arg(file.key())};
+        }
+    }
     for (const Present &present : m_documents) {
         const auto group = std::ranges::find(list.children, idOf(present.root), idOf);
         const std::vector<PropertyTree> kept = membersOf(
