@@ -87,6 +87,7 @@ Result<void> SftpPipeline::request(char type, qint64 offset, Part part, QByteArr
     if (ssh_channel_write(m_file->sftp->channel, packet.constData(), uint32_t(packet.size()))
         != packet.size())
         return brokenSftpConnection();
+    m_onProgress(); // On a slow link, the requests alone can take longer than the timeout.
     m_pending.emplace(m_lastId, part);
     return {};
 }
@@ -100,7 +101,7 @@ Result<SftpPipeline::Reply> SftpPipeline::nextReply()
     if (size < headBytes || size > 2 * sftpPacketBytes)
         return malformedSftpReply();
     ASSIGN_OR_RETURN(const QByteArray packet, receive(size));
-    m_onReply();
+    m_onProgress();
     const auto pending = m_pending.extract(qFromBigEndian<quint32>(packet.constData() + 1));
     const auto number = qFromBigEndian<quint32>(packet.constData() + 5);
     if (pending && packet[0] == SSH_FXP_STATUS)

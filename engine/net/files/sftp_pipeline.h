@@ -28,9 +28,9 @@ public:
         int status = 0; ///< The SFTP status with which the server refused the next byte, or 0.
     };
 
-    /// `onReply` is called for each reply.
-    SftpPipeline(sftp_file_struct *file, std::function<void()> onReply)
-        : m_file(file), m_onReply(std::move(onReply))
+    /// `onProgress` is called for each request and each reply.
+    SftpPipeline(sftp_file_struct *file, std::function<void()> onProgress)
+        : m_file(file), m_onProgress(std::move(onProgress))
     {}
 
     /// Fills `buffer` from `offset` on, or as much of it as the file has.
@@ -57,7 +57,7 @@ private:
     Result<QByteArray> receive(qsizetype size);
 
     sftp_file_struct *const m_file;
-    const std::function<void()> m_onReply;
+    const std::function<void()> m_onProgress;
     std::map<quint32, Part> m_pending; ///< By request ID.
     quint32 m_lastId = 0;
 };
