@@ -114,11 +114,14 @@ private:
             if (!handle)
                 return lastError();
             const auto start = qint64(sftp_tell64(handle.get())); // The end, when appending.
-            const auto written = pipelineFor(handle).write(start, file.content);
+            // An existing file cannot be cut off, because what follows may be another writer's.
+            using enum SftpPipeline::Gaps;
+            const bool appends = openFlags(file.mode) & O_APPEND;
+            const auto written = pipelineFor(handle).write(start, file.content,
+                                                           appends ? Avoided : Possible);
             if (const Result<qint64> count = bytesOf(written); !count) {
-                // Later parts may have been accepted, and the file must not look complete. But what
-                // follows in an existing file may be another writer's.
-                if (written && !(openFlags(file.mode) & O_APPEND))
+                // Later parts may have been accepted, and the file must not look complete.
+                if (written && !appends)
                     cutOff(path, written->bytes);
                 return count.error();
             }

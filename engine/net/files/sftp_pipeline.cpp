@@ -57,11 +57,12 @@ Result<SftpPipeline::Outcome> SftpPipeline::read(qint64 offset, QByteArray &buff
     return outcome;
 }
 
-Result<SftpPipeline::Outcome> SftpPipeline::write(qint64 offset, QByteArrayView content)
+Result<SftpPipeline::Outcome> SftpPipeline::write(qint64 offset, QByteArrayView content, Gaps gaps)
 {
+    const size_t maxRequests = gaps == Gaps::Possible ? maxSftpRequests : 1;
     Outcome outcome{content.size()};
     for (qint64 next = 0; next < outcome.bytes || !m_pending.empty();) {
-        if (next < outcome.bytes && m_pending.size() < maxSftpRequests) {
+        if (next < outcome.bytes && m_pending.size() < maxRequests) {
             const Part part{next, std::min(sftpPacketBytes, outcome.bytes - next)};
             RETURN_IF_ERROR(request(SSH_FXP_WRITE, offset, part, content.sliced(next, part.size)));
             next += part.size;

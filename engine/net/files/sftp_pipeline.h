@@ -35,8 +35,11 @@ public:
 
     /// Fills `buffer` from `offset` on, or as much of it as the file has.
     Result<Outcome> read(qint64 offset, QByteArray &buffer);
-    /// Writes `content` at `offset`. After a refusal, later parts may have been written anyway.
-    Result<Outcome> write(qint64 offset, QByteArrayView content);
+    /// Whether parts behind a refused one may be written. Avoiding that takes a round trip for
+    /// each.
+    enum class Gaps { Possible, Avoided };
+    /// Writes `content` at `offset`.
+    Result<Outcome> write(qint64 offset, QByteArrayView content, Gaps gaps);
 
 private:
     /// A range of the buffer or content.
