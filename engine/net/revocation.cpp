@@ -191,7 +191,11 @@ Result<RevocationStatus> RevocationChecker::statusOf(X509 *certificate, X509 *is
     std::optional<Entry> earlier;
     if (const std::lock_guard lock(m_mutex); m_entries.contains(key))
         earlier = m_entries.at(key);
-    if (earlier && Clock::now() < earlier->refreshAt)
+    // A revocation is final, since an earlier answer that is still valid could be replayed.
+    const auto isRevoked = [](const Entry &entry) {
+        return entry.status && entry.status->isRevoked;
+    };
+    if (earlier && (isRevoked(*earlier) || Clock::now() < earlier->refreshAt))
         return earlier->status;
 
     const bool isOcsp = source == Source::Ocsp;
@@ -218,13 +222,13 @@ Result<RevocationStatus> RevocationChecker::statusOf(X509 *certificate, X509 *is
                      {{"subject", openssl::toText(X509_get_subject_name(certificate))},
                       {"source", isOcsp ? u"OCSP"_s : u"CRL"_s},
                       {"problem", status.error().message}});
-        // An outage neither undoes a revocation nor ends an answer that is still valid.
-        if (earlier && earlier->status && (earlier->status->isRevoked || now < earlier->validUntil))
+        // An outage does not end an answer that is still valid.
+        if (earlier && earlier->status && now < earlier->validUntil)
             entry = {earlier->status, entry.refreshAt, earlier->validUntil};
     }
     const std::lock_guard lock(m_mutex);
     if (m_entries.size() >= maxRevocationEntries)
-        m_entries.clear();
+        std::erase_if(m_entries, [&](const auto &each) { return !isRevoked(each.second); });
     m_entries.insert_or_assign(key, entry);
     return entry.status;
 }

@@ -151,8 +151,14 @@ struct TlsContext::Data
         Data &self = *static_cast<Data *>(data);
         int error = X509_V_ERR_CERT_REJECTED;
         try {
-            if (self.subjects.accepts(X509_get_subject_name(X509_STORE_CTX_get0_cert(store))))
-                error = self.revocation.check(X509_STORE_CTX_get0_chain(store), self.config);
+            // If the peer's own certificate is trusted, OpenSSL has not verified the issuers that
+            // came with it.
+            const bool isTrustedItself = X509_STORE_CTX_get_num_untrusted(store) == 0;
+            if (self.subjects.accepts(X509_get_subject_name(X509_STORE_CTX_get0_cert(store)))) {
+                error = isTrustedItself
+                    ? X509_V_OK
+                    : self.revocation.check(X509_STORE_CTX_get0_chain(store), self.config);
+            }
         } catch (const std::bad_alloc &) { // It must not pass through OpenSSL.
             error = X509_V_ERR_OUT_OF_MEM;
         }

@@ -360,6 +360,8 @@ private:
         transfer.setText(CURLOPT_USERNAME, server().userName);
         transfer.setText(CURLOPT_PASSWORD, server().password);
         transfer.setTls(server().tls);
+        // Many servers require the data connection to resume the control connection's session.
+        transfer.set(CURLOPT_SSL_SESSIONID_CACHE, 1L);
         transfer.set(CURLOPT_USE_SSL, long(server().tls ? CURLUSESSL_ALL : CURLUSESSL_NONE));
         transfer.set(CURLOPT_FTPSSLAUTH, long(CURLFTPAUTH_TLS));
         transfer.set(CURLOPT_FTP_FILEMETHOD, long(CURLFTPMETHOD_NOCWD));
