@@ -62,13 +62,7 @@ RecordedCallsDialog::RecordedCallsDialog(TestService &service, const ChannelId &
 
 QString RecordedCallsDialog::placeholderText()
 {
-    return tr("No calls are recorded. You can also write them, like this:") + uR"(
-
-{"calls": [
-    {"query": "select name from wards where code = ?", "parameters": ["4W"],
-     "columns": ["name"], "rows": [["Cardiology"]]},
-    {"http": "GET https://lab.test/codes/{{any}}", "response": "2345-7"}
-]})"_s;
+    return tr("No calls are recorded. To write them by hand, see Recorded calls in the help.");
 }
 
 void RecordedCallsDialog::accept()

@@ -29,7 +29,7 @@ public:
     /// Saves the text, and closes the dialog if that succeeds.
     void accept() override;
 
-    /// Returns an example for an empty editor.
+    /// Returns the text of an empty editor.
     static QString placeholderText();
 
 private:
