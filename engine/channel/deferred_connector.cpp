@@ -60,7 +60,8 @@ public:
         const auto created = m_factory(*trialContext);
         if (created)
             return {};
-        const QByteArray key = created.error().message.section(u' ', 0, 0).toUtf8();
+        const QByteArray key =
+            created.error().message.section(u' ', 0, 0).section(u':', 0, 0).toUtf8();
         if (trial.find(key) && !m_keys.contains(key))
             return created.error();
         return {};

@@ -176,6 +176,7 @@ void ProblemList::channelListChanged()
         entry.state = channel.state;
         if (std::exchange(entry.revision, channel.revision) != channel.revision) {
             ++entry.round;
+            entry.isCurrent = false;
             saved.push_back(channel.id);
         }
     }

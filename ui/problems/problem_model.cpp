@@ -18,11 +18,12 @@ QString beginningLarge(QString text)
     return text;
 }
 
-// Lines and the numbers of steps change while the user edits.
+// Lines and the numbers of steps change while the user edits. A conflict over a port is worded
+// differently once the other channel runs.
 bool isSameFinding(const ChannelProblem &a, const ChannelProblem &b)
 {
-    return a.kind == b.kind && a.text == b.text && a.location.connector == b.location.connector
-        && a.location.part == b.location.part;
+    return a.kind == b.kind && (a.text == b.text || a.kind == ProblemKind::PortClash)
+        && a.location.connector == b.location.connector && a.location.part == b.location.part;
 }
 
 } // namespace

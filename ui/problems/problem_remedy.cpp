@@ -10,8 +10,9 @@ ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
     using Subject = ProblemSubject::Kind;
     const ProblemSubject subject = subjectOf(problem);
     const ProblemLocation &location = problem.location;
-    // A variable in a script is more likely misspelled than a missing key.
-    const bool isInSetting = location.part == ProblemPart::Properties;
+    // In a script, a message template or SQL, which have lines, a variable is more likely
+    // misspelled than a missing key. An empty key would then only hide the mistake.
+    const bool isInSetting = location.part == ProblemPart::Properties && location.line == 0;
     if (subject.kind == Subject::ConfigurationKey
         || (subject.kind == Subject::Variable && isInSetting))
         return {Kind::AddKey, tr("Add key"), subject.name};

@@ -309,24 +309,31 @@ private:
                     spec.kind == PropertyKind::MultiLine};
                 piece.isConnectionSetting = describesConnection(spec)
                     && isInUse(spec, *type, connector->properties);
+                // A warning about the variable in "pa$word" would quote a part of the password.
+                const bool isPassword = spec.kind == PropertyKind::Password;
                 collectTexts(*property, isForStart ? In::ConfigurationMap : In::AllMaps,
+                             isForStart || isPassword ? Braces::Required : Braces::Optional,
                              piece.uses);
                 m_pieces.push_back(std::move(piece));
             }
         }
     }
 
-    static void collectTexts(const PropertyTree &property, In in, std::vector<NameUse> &uses)
+    enum class Braces { Required, Optional };
+    static void collectTexts(const PropertyTree &property, In in, Braces braces,
+                             std::vector<NameUse> &uses)
     {
         for (const QByteArray &name : TemplateText(property.text).variables()) {
-            const qsizetype at = property.text.indexOf("${" + name);
-            if (at < 0 && in == In::ConfigurationMap)
-                continue; // A password such as "pa$word" is not a template.
+            qsizetype at = property.text.indexOf("${" + name);
+            if (at < 0 && braces == Braces::Required)
+                continue;
+            for (const char *start : {"$!{", "$!", "$"})
+                at = at < 0 ? property.text.indexOf(start + name) : at;
             uses.push_back(
                 {in, QString::fromUtf8(name), 1 + int(property.text.left(at).count('\n'))});
         }
         for (const PropertyTree &child : property.children)
-            collectTexts(child, in, uses);
+            collectTexts(child, in, braces, uses);
     }
 
     bool isUnknown(const NameUse &use, const Piece &piece) const

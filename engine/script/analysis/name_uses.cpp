@@ -170,6 +170,8 @@ private:
         constexpr std::array operators{"||", "??", "&&", "?", "==", "!=", "===", "!=="};
         return std::ranges::any_of(operators,
                                    [&](const char *text) { return m_tokens.is(last + 1, text); })
+            || m_tokens.is(first - 1, "==") || m_tokens.is(first - 1, "!=")
+            || (m_tokens.is(first - 1, "&&") && m_tokens.is(last + 1, ")"))
             || m_tokens.is(first - 1, "!") || m_tokens.is(first - 1, "typeof")
             || (m_tokens.is(first - 2, "if") && m_tokens.is(last + 1, ")"));
     }
