@@ -357,14 +357,16 @@ void ServersPage::showPulled(const PullRequest &request, const PullOutcome &outc
                              auto *dialog = new ImportReviewDialog(request.server, held, this);
                              dialog->setAttribute(Qt::WA_DeleteOnClose);
                              connect(dialog, &QDialog::accepted, this,
-                                     [this, dialog, again = request]() mutable {
-                                         again.messages = 0;
-                                         again.accepted.insert(dialog->chosenParts().begin(),
-                                                               dialog->chosenParts().end());
-                                         pull(again);
+                                     [this, dialog, request, held] {
+                                         acceptHeld(request, held, dialog->chosenParts());
                                      });
                              dialog->open();
                          }});
+    }
+    if (request.localEdits == PullRequest::LocalEdits::Overwrite && !outcome.kept.isEmpty()) {
+        PullRequest again = request; // See acceptHeld().
+        again.messages = 0;
+        links.push_back({tr("Overwrite what was changed here"), [this, again] { pull(again); }});
     }
     std::vector<ChannelId> failing;
     for (const ServerChannel &channel : m_overview.channels) {
@@ -379,6 +381,39 @@ void ServersPage::showPulled(const PullRequest &request, const PullOutcome &outc
                 tr("New or changed channels: %1. New messages: %2.")
                     .arg(grouped(outcome.channels), grouped(outcome.messages)),
                 notes.join(u' '), std::move(links));
+}
+
+// A pull accepts whole parts, so one without them first checks that the server still has what was
+// shown. Both keep local edits, which may be newer than the user's choice to overwrite.
+void ServersPage::acceptHeld(const PullRequest &request, const std::vector<HeldChange> &shown,
+                             const ImportParts &chosen)
+{
+    const auto pullKeeping = [this](PullRequest again) {
+        again.messages = 0;
+        again.localEdits = PullRequest::LocalEdits::Keep;
+        return m_service.pull(again);
+    };
+    const auto wasShown = [shown](const HeldChange &change) {
+        return std::ranges::any_of(shown, [&change](const HeldChange &other) {
+            return other.part == change.part && other.name == change.name
+                && other.proposed == change.proposed;
+        });
+    };
+    PullRequest accepting = request;
+    accepting.accepted.insert(chosen.begin(), chosen.end());
+    m_proofs.clear();
+    runJob<PullOutcome>(
+        tr("Pulling…"), pullKeeping(request),
+        [this, request, accepting, pullKeeping, wasShown](const PullOutcome &now) {
+            if (std::ranges::all_of(now.held, wasShown)) {
+                runJob<PullOutcome>(tr("Pulling…"), pullKeeping(accepting),
+                                    std::bind_front(&ServersPage::showPulled, this, accepting));
+                return;
+            }
+            showPulled(request, now);
+            m_notes.prepend(
+                tr("Nothing was accepted, because the server has changed since. Review it again."));
+        });
 }
 
 void ServersPage::prove()

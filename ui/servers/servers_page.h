@@ -62,6 +62,8 @@ private:
                 const std::function<void(const T &)> &done, Job kind = Job::Cancelable);
     void pull(const PullRequest &request);
     void showPulled(const PullRequest &request, const PullOutcome &outcome);
+    void acceptHeld(const PullRequest &request, const std::vector<HeldChange> &shown,
+                    const ImportParts &chosen);
     void prove();
     void saveReport(const QByteArray &html);
     void debugFailure(std::vector<ChannelId> candidates);
