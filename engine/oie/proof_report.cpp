@@ -112,7 +112,7 @@ ChannelProof judge(const ChannelConfig &channel, HistoryCheckReport report)
             sideEffectNames(report.obstacle.blocked).join(u", "_s));
     if (report.statusesOnly > 0)
         proof.notes +=
-            u"Of %1, only the statuses could be compared. They were de-identified, or the server has not stored their results."_s
+            u"Of %1, only a part could be compared. They were de-identified or still queued, or the server has not stored all of their results."_s
                 .arg(report.statusesOnly);
     for (const RepeatedFailure &failure : report.failures) {
         const ConnectorConfig *connector = channel.connector(failure.connector);

@@ -92,7 +92,7 @@ bool HistoryTally::hasResults(const ConnectorMessage &source) const
 void HistoryTally::compare(Message stored, Message rerun, const TimeSpan &span)
 {
     const bool isComplete = hasResults(stored.connectorMessages.front());
-    m_report.statusesOnly += isComplete ? 0 : 1;
+    bool isPartial = !isComplete;
     for (ConnectorMessage &is : rerun.connectorMessages) {
         const auto was = std::ranges::find(stored.connectorMessages, is.metaDataId,
                                            &ConnectorMessage::metaDataId);
@@ -107,6 +107,7 @@ void HistoryTally::compare(Message stored, Message rerun, const TimeSpan &span)
         if (stored.importId) {
             noteRepeatedFailure(*was, is);
             alignWithImported(*was, is);
+            isPartial = isPartial || (was->status == MessageStatus::Queued && !was->encoded);
         }
         alignWithStored(*was, is);
     }
@@ -130,8 +131,10 @@ void HistoryTally::compare(Message stored, Message rerun, const TimeSpan &span)
             explanation != explanations.end() && !difference.isIgnored) {
             difference.isIgnored = true;
             isDeliberate = isDeliberate || explanation->kind == Explanation::Kind::Deliberate;
+            isPartial = isPartial || explanation->kind == Explanation::Kind::NotComparable;
         }
     }
+    m_report.statusesOnly += isPartial ? 1 : 0;
     m_report.deliberate += isDeliberate
         && std::ranges::all_of(differences, &TestDifference::isIgnored);
     count(stored.messageId, differences, explanations);

@@ -206,8 +206,9 @@ void HistoryCheckView::showSummary()
     if (offered.unrecorded)
         notes += tr("Recording repeats the queries and HTTP requests of every message.");
     if (report.statusesOnly > 0)
-        notes += tr("For %n message(s), the storage mode kept only the statuses to compare.",
-                    nullptr, int(report.statusesOnly));
+        notes += tr(
+            "For %n message(s), some or all results were not stored, and so were not compared.",
+            nullptr, int(report.statusesOnly));
     if (report.deliberate > 0)
         notes += tr("In %n message(s), Millrace deliberately differs from OIE.", nullptr,
                     int(report.deliberate));

@@ -220,7 +220,8 @@ QString historyText(const HistoryCheckReport &report)
                      .arg(printable(failure.location.toString()));
     }
     if (report.statusesOnly > 0)
-        lines += u"STATUSES ONLY %1: the storage mode kept no results"_s.arg(report.statusesOnly);
+        lines += u"STATUSES ONLY %1: some or all of their results were not stored"_s.arg(
+            report.statusesOnly);
     lines += u"%1 checked, %2 changed"_s.arg(report.checked).arg(report.changed);
     return lines.join(u'\n');
 }
