@@ -18,12 +18,21 @@ bool isSameError(const QString &imported, const QString &rerun)
     static const QRegularExpression errorClass(uR"(\b(?:\w+Error|\w*Exception)\b|^Wrapped )"_s);
     const QString thrown = oieScriptErrorDetails(imported);
     const QString summary = errorSummary(rerun);
-    if (thrown.isEmpty())
-        return true;
+    if (thrown.isEmpty()) { // A message that could not be parsed is no mistake in a script.
+        static const QRegularExpression mistake(uR"(\b(?:Reference|Type|Range)Error\b)"_s);
+        const auto isOfSerializer = [](const QString &error) {
+            return error.section(u'\n', 0, 0).contains(u"serializer"_s, Qt::CaseInsensitive);
+        };
+        return !isOfSerializer(imported) || isOfSerializer(rerun) || !summary.contains(mistake);
+    }
     if (thrown.contains(errorClass))
         return summary.contains(errorClass);
-    // Some errors of OIE's script engine have no class, so only ours shows that none was thrown.
-    return summary.contains(errorClass) || summary.endsWith(u": "_s + thrown);
+    // Some errors of OIE's script engine have no class. Any other text was thrown by the script.
+    static const QRegularExpression ofEngine(
+        uR"(\bJava\b|\bjavax?\.|^Can't find method |^Cannot convert |^error instantiating )"
+        uR"(|^(?:missing|illegal|invalid|unterminated|syntax error)\b|^Exceeded maximum )"_s);
+    return summary.endsWith(u": "_s + thrown)
+        || (thrown.contains(ofEngine) && summary.contains(errorClass));
 }
 
 void alignErrors(ConnectorMessage &imported, ConnectorMessage &rerun)

@@ -66,6 +66,8 @@ def a_proof_finds_changes_and_shows_no_patient_data(box):
     assert "Different" in report and "Smithers" not in report + said + box.output("events")
     box.do("prove", "--patient-data", code=1)
     assert "Smithers" in (box.folder / "proof.html").read_text()
+    box.edit_here(SCRIPT, "if (msg == 'bad') noSuchFunction();")
+    assert "1 equal, 1 different" in box.do("prove", code=1)
     box.edit_here(SCRIPT, "FileUtil.read('/etc/hostname');")
     assert f"NOT CHECKABLE {box.name}: 2 not checked" in box.do("prove", code=1)
 
