@@ -13,13 +13,15 @@ using Verdict = ChannelProof::Verdict;
 
 QString withKnownWords(const QString &name, const QSet<QString> &known)
 {
-    // The first three alternatives are the fields of HL7 and X12, connectors, and positions.
+    // The first alternatives are the fields of HL7 and X12, connectors, and positions. The segment
+    // of a field must be known too, because a key such as the diagnosis E11.9 has the same form.
     static const QRegularExpression word(
-        uR"(\b[A-Z][A-Z0-9]{1,2}(?:\[[\d*]+\])?[-.]\d{1,3}\b(?:\[[\d*]+\]|\.\d{1,2}\b)*|\bd\d{1,3}(?=/)|\[\d{1,3}\]|\bline \d+$|([\p{L}\p{N}_]+))"_s);
+        uR"(\b([A-Z][A-Z0-9]{1,2})(?:\[[\d*]+\])?[-.]\d{1,3}\b(?:\[[\d*]+\]|\.\d{1,2}\b)*|\bd\d{1,3}(?=/)|\[\d{1,3}\]|\bline \d+$|([\p{L}\p{N}_]+))"_s);
     QString result;
     qsizetype end = 0;
     for (const QRegularExpressionMatch &match : word.globalMatch(name)) {
-        const bool isKnown = !match.hasCaptured(1) || known.contains(match.captured());
+        const QString needed = match.captured(1) + match.captured(2);
+        const bool isKnown = needed.isEmpty() || known.contains(needed);
         result += name.mid(end, match.capturedStart() - end)
             + (isKnown ? match.captured() : u"…"_s);
         end = match.capturedEnd();
@@ -149,9 +151,15 @@ ChannelProof judge(const ChannelConfig &channel, HistoryCheckReport report)
 void removePatientData(HistoryCheckReport &report, const QByteArray &code)
 {
     static const QRegularExpression separator(uR"([^\p{L}\p{N}_]+)"_s);
-    const QStringList words = QString::fromUtf8(code
-                                                + " source status error encoded sent settings "
-                                                  "response processedResponse channelMap refused")
+    const QStringList words = QString::fromUtf8(
+                                  code
+                                  + " source status error encoded sent settings "
+                                    "response processedResponse channelMap refused "
+                                    "MSH MSA ERR EVN SFT PID PD1 NK1 PV1 PV2 MRG ROL AL1 "
+                                    "DG1 PR1 GT1 IN1 IN2 IN3 ORC OBR OBX NTE SPM TQ1 TXA "
+                                    "FT1 SCH RGS AIS AIG AIL AIP RXA RXC RXE RXO RXR QRD "
+                                    "QPD QAK MFI MFE ISA GS ST BHT HL NM1 N1 N3 N4 REF "
+                                    "PER DMG DTP SBR CLM CLP HI SV1 SVC CAS AMT TRN EB SE")
                                   .split(separator);
     const QSet<QString> known(words.begin(), words.end());
     for (HistoryDifference &difference : report.differences) {

@@ -151,15 +151,15 @@ private Q_SLOTS:
     void reportKeepsOnlyFieldNamesOfTheChannel()
     {
         HistoryCheckReport report;
-        for (const char *field :
-             {"OBX[*]-5.1", "patients.Smithers.id", "d2/channelMap/4711", "source/encoded/line 3"})
+        for (const char *field : {"OBX[*]-5.1", "patients.Smithers.id", "d2/channelMap/4711",
+                                  "source/encoded/line 3", "codes.E11.9"})
             report.differences.push_back({QString::fromLatin1(field)});
         oie::removePatientData(report, "tmp.patients[name].id = 1;");
         QStringList names;
         for (const HistoryDifference &difference : report.differences)
             names += difference.field;
         QCOMPARE(names.join(u' '),
-                 u"OBX[*]-5.1 patients.….id d2/channelMap/… source/encoded/line 3"_s);
+                 u"OBX[*]-5.1 patients.….id d2/channelMap/… source/encoded/line 3 codes.…"_s);
     }
 };
 
