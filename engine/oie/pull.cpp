@@ -115,11 +115,17 @@ private:
             };
             if (!m_request.channels.empty() && std::ranges::none_of(m_selected, isUser))
                 continue;
-            std::erase_if(library.templates, [this](const CodeTemplate &code) {
-                return !takes(code.id, u"Code template \"%1\" was"_s.arg(code.name));
-            });
             const auto known = std::ranges::find(m_before.here.libraries, library.id,
                                                  &CodeTemplateLibrary::id);
+            const bool keepsDeletions = known != m_before.here.libraries.end()
+                && m_request.localEdits == PullRequest::LocalEdits::Keep;
+            std::erase_if(library.templates, [&](const CodeTemplate &code) {
+                const QString subject = u"Code template \"%1\" was"_s.arg(code.name);
+                if (!keepsDeletions || !m_before.isDeletedHere(code.id))
+                    return !takes(code.id, subject);
+                m_outcome.kept += subject + u" deleted here, and not restored."_s;
+                return true;
+            });
             const auto isNewUser = [&](const ChannelId &id) {
                 return isUser(id) && !known->isEnabledFor(id);
             };

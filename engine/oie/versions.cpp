@@ -131,10 +131,12 @@ SyncState Comparison::channelState(const ChannelId &id) const
     const QStringList theirs = there.templatesOf(id);
     SyncState state = stateOf(id);
     for (const QString &code : ours + theirs) {
-        state = withPart(state,
-                         !theirs.contains(code)     ? SyncState::OnlyHere
-                             : !ours.contains(code) ? SyncState::OnlyThere
-                                                    : stateOf(code));
+        SyncState part = stateOf(code);
+        if (!theirs.contains(code))
+            part = isDeletedThere(code) ? SyncState::ChangedThere : SyncState::OnlyHere;
+        else if (!ours.contains(code))
+            part = isDeletedHere(code) ? SyncState::ChangedHere : SyncState::OnlyThere;
+        state = withPart(state, part);
     }
     return state;
 }

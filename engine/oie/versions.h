@@ -63,6 +63,15 @@ struct Comparison
     {
         return syncState(versionsOf(key), base.value(key));
     }
+    /// These return whether a side lacks an item that it had after the last pull or push.
+    bool isDeletedHere(const QString &key) const
+    {
+        return !here.fingerprints.contains(key) && !base.value(key).here.isEmpty();
+    }
+    bool isDeletedThere(const QString &key) const
+    {
+        return !there.fingerprints.contains(key) && !base.value(key).there.isEmpty();
+    }
     /// Like stateOf(), including the code templates that the channel uses on either side.
     SyncState channelState(const ChannelId &id) const;
 
