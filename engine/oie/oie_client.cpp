@@ -118,6 +118,14 @@ Result<QByteArray> Client::cookieOtherThan(const QByteArray &expired)
         return m_session->cookie;
     m_session->cookie.clear();
     ASSIGN_OR_RETURN(const ServerRecord record, m_records->read(name()));
+    const auto hasSameLogin = [this](const ServerProfile &stored) {
+        return stored.url == m_profile.url && stored.user == m_profile.user
+            && stored.password == m_profile.password;
+    };
+    if (!hasSameLogin(record.profile))
+        return Error{
+            ErrorCode::Io,
+            u"The login of server \"%1\" was changed in the meantime. Try again"_s.arg(name())};
     if (record.profile.isLoginRefused)
         return Error{
             ErrorCode::Invalid,
@@ -130,8 +138,10 @@ Result<QByteArray> Client::cookieOtherThan(const QByteArray &expired)
     ASSIGN_OR_RETURN(const HttpResponse response, exchange(login));
     const Result<PropertyTree> status = readXml(response.body);
     if (response.statusCode == 401 || (status && status->trimmed("status").startsWith(u"FAIL"))) {
-        RETURN_IF_ERROR(m_records->update(
-            name(), [](ServerRecord &stored) { stored.profile.isLoginRefused = true; }));
+        RETURN_IF_ERROR(m_records->update(name(), [&hasSameLogin](ServerRecord &stored) {
+            if (hasSameLogin(stored.profile))
+                stored.profile.isLoginRefused = true;
+        }));
         return Error{ErrorCode::Invalid,
                      u"Server \"%1\" refused the login of %2: %3"_s.arg(name(), m_profile.user,
                                                                         reasonIn(response))};
