@@ -126,7 +126,8 @@ Result<QByteArray> Client::cookieOtherThan(const QByteArray &expired)
         return Error{
             ErrorCode::Io,
             u"The login of server \"%1\" was changed in the meantime. Try again"_s.arg(name())};
-    if (record.profile.isLoginRefused)
+    m_profile.isLoginRefused = record.profile.isLoginRefused;
+    if (isLoginRefused())
         return Error{
             ErrorCode::Invalid,
             u"Server \"%1\" has refused the login before. Enter the password again"_s.arg(name())};
@@ -138,6 +139,7 @@ Result<QByteArray> Client::cookieOtherThan(const QByteArray &expired)
     ASSIGN_OR_RETURN(const HttpResponse response, exchange(login));
     const Result<PropertyTree> status = readXml(response.body);
     if (response.statusCode == 401 || (status && status->trimmed("status").startsWith(u"FAIL"))) {
+        m_profile.isLoginRefused = true;
         RETURN_IF_ERROR(m_records->update(name(), [&hasSameLogin](ServerRecord &stored) {
             if (hasSameLogin(stored.profile))
                 stored.profile.isLoginRefused = true;

@@ -28,6 +28,8 @@ public:
                                std::shared_ptr<Session> session, Cancellation cancellation);
 
     const QString &name() const { return m_profile.name; }
+    /// Returns whether a request has failed because the login was refused, as all others will.
+    bool isLoginRefused() const { return m_profile.isLoginRefused; }
     /// Fails with Invalid if the profile is read-only.
     Result<void> checkWritable() const;
 

@@ -201,7 +201,7 @@ public:
             Result<MessageSample> sample = selectSample(m_client, id, m_request.messages);
             if (!sample && sample.error().code == ErrorCode::NotFound)
                 continue;
-            if (!sample && sample.error().code == ErrorCode::Invalid) {
+            if (!sample && isRefusal(sample.error())) {
                 m_outcome.problems += aboutChannel(id, sample.error().message);
                 continue;
             }
@@ -261,7 +261,7 @@ private:
                 }
                 return {};
             });
-        if (!stored && stored.error().code == ErrorCode::Invalid) { // The channel stores nothing.
+        if (!stored && isRefusal(stored.error())) { // The channel stores nothing.
             m_outcome.problems += stored.error().message;
             return {};
         }
@@ -277,6 +277,12 @@ private:
         return {};
     }
 
+    // Returns whether only this request was refused, so that the pull can go on.
+    bool isRefusal(const Error &error) const
+    {
+        return error.code == ErrorCode::Invalid && !m_client.isLoginRefused();
+    }
+
     static bool concernsOneMessage(ErrorCode code)
     {
         return code == ErrorCode::Corrupt || code == ErrorCode::Exhausted;
@@ -290,7 +296,7 @@ private:
 
         Result<MessageDocument> document = readMessage(m_client, sample.channelId, id);
         if (!document) // The reason of a refusal could quote the message.
-            return document.error().code == ErrorCode::Invalid
+            return isRefusal(document.error())
                 ? Error{ErrorCode::Corrupt, u"the server has refused to send them"_s}
                 : document.error();
         document->message.importId.reset(); // Its ID on this server is the one to keep.

@@ -248,4 +248,18 @@ def malformed_answers_are_errors(box):
         assert expected in said and len(said) < 1000, said
 
 
+@check
+def a_login_that_is_refused_during_a_pull_ends_it(box):
+    box.run_on_server("one", "two")
+    box.add_server()
+
+    def lock_out(_, target, forward):
+        is_locked = any(each.endswith("/messages/1") for _, each in box.front.requests)
+        return (401, "") if is_locked else forward()
+
+    box.front.intercept = lock_out
+    said = box.do("pull", *FAST, code=1)
+    assert "refused the login" in said and "left out" not in said, said
+
+
 sys.exit(main(__doc__, OieSandbox))
