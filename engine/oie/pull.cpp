@@ -306,8 +306,14 @@ private:
                 return Error{ErrorCode::Corrupt,
                              u"only HL7 v2 messages in UTF-8 can be de-identified"_s};
         } else if (sample.hasAttachments) {
-            ASSIGN_OR_RETURN(document->attachments,
-                             readAttachments(m_client, sample.channelId, id));
+            Result<std::vector<Attachment>> attachments = readAttachments(m_client,
+                                                                          sample.channelId, id);
+            if (!attachments)
+                return isRefusal(attachments.error())
+                    ? Error{ErrorCode::Corrupt,
+                            u"the server has refused to send their attachments"_s}
+                    : attachments.error();
+            document->attachments = std::move(*attachments);
         }
         return document;
     }

@@ -262,4 +262,22 @@ def a_login_that_is_refused_during_a_pull_ends_it(box):
     assert "refused the login" in said and "left out" not in said, said
 
 
+@check
+def refused_attachments_leave_out_only_their_message(box):
+    box.run_on_server("one", "two")
+    box.add_server()
+
+    def refuse(_, target, forward):
+        if "attachment=true" in target:
+            return 200, "<list><message/></list>"
+        if "/attachments" in target:
+            return (500, "Smithers") if "/messages/1/" in target else (200, "<list/>")
+        return forward()
+
+    box.front.intercept = refuse
+    said = box.do("pull", *FAST, code=1)
+    assert "their attachments" in said and "Smithers" not in said, said
+    expect([message["importId"] for message in box.stored()], [2])
+
+
 sys.exit(main(__doc__, OieSandbox))
