@@ -257,7 +257,8 @@ Result<RawMessage> inputFrom(const Message &message, ReprocessRequest::Target ta
         return Error{ErrorCode::Corrupt, source->damage};
     if (!source || !source->raw)
         return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
-    const bool overwrites = target == ReprocessRequest::Target::Overwrite;
+    // Overwriting an imported message would turn its remaining failures into this engine's own.
+    const bool overwrites = target == ReprocessRequest::Target::Overwrite && !message.importId;
     RawMessage raw;
     raw.content = source->raw->data;
     raw.sourceMap = source->sourceMap;

@@ -227,9 +227,7 @@ void TestRandomWalk::reprocess(ReprocessRequest::Target target)
     request.messages.query.channelId = m_id;
     request.messages.ids = std::vector<MessageId>{*id};
     request.target = target;
-    // Reprocess imported messages completely. Otherwise their remaining rows could later be
-    // subtracted from statistics that never included them.
-    if (m_random() % 3 == 0 && !m_imported.contains(*id))
+    if (m_random() % 3 == 0)
         request.destinations = std::vector<MetaDataId>{1, 3};
     const auto outcome = m_engine->messages().reprocess(request).result();
     QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().message));
@@ -240,11 +238,8 @@ void TestRandomWalk::reprocess(ReprocessRequest::Target target)
         : QByteArray();
     if (outcome->done == 1 && (raw.contains("|block|") || raw.contains("|unblock|")))
         m_isBlocked = raw.contains("|block|");
-    if (target == ReprocessRequest::Target::Overwrite && outcome->done == 1
-        && m_imported.erase(*id) > 0) {
-        // From now on it counts, and what it was before never did.
-        std::erase_if(m_rows, [id](const auto &row) { return row.first.first == *id; });
-    }
+    if (message && m_imported.contains(*id)) // It is copied, never overwritten.
+        QVERIFY(message->importId.has_value());
 }
 
 void TestRandomWalk::remove()
