@@ -212,7 +212,19 @@ Result<void> ServerRecords::change(const ServerProfile &profile)
     }
     record.profile.isLoginRefused = old.isLoginRefused && profile.password.isEmpty();
     RETURN_IF_ERROR(checkProfile(record.profile));
-    return write(record);
+    ASSIGN_OR_RETURN(const QUrl address, apiUrl(profile.url));
+    if (const Result<QUrl> oldAddress = apiUrl(old.url); oldAddress && *oldAddress == address)
+        return write(record);
+
+    // It may be another server, where the same message IDs and versions mean something else.
+    for (const PushRecord &push : std::as_const(record.pushes)) {
+        if (isUnfinished(push.stage))
+            return Error{
+                ErrorCode::Invalid,
+                u"The push of \"%1\" is unfinished. Finish it or roll it back before you change the address"_s
+                    .arg(push.channel.name)};
+    }
+    return write(ServerRecord{record.profile});
 }
 
 Result<void> ServerRecords::remove(const QString &name)

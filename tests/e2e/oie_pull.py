@@ -156,6 +156,9 @@ def two_servers_keep_their_messages_apart(box):
     )
     expect([box.status()["pulled"], box.status("test")["pulled"]], [1, 2])
     assert "1 equal" in box.do("prove")
+    login = "--password-file", "-", "--fingerprint", box.fingerprint
+    box.run("oie", "set", "test", "--url", box.front.url, *login, stdin=PASSWORD.encode())
+    expect(box.status("test")["pulled"], 0)
 
 
 @check
