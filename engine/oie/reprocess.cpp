@@ -4,6 +4,7 @@
 #include "engine/channel_xml/elements.h"
 #include "engine/oie/server_state.h"
 
+#include <set>
 #include <thread>
 
 namespace millrace::oie {
@@ -82,10 +83,75 @@ Result<Runs> readFamily(Client &client, const ChannelId &id, MessageId first)
     return family;
 }
 
+// An error in a destination's filter or transformer ends its chain, so those that wait for it have
+// no status at all.
+std::set<MetaDataId> destinationsAfterFailure(const PropertyTree &channel, const MessageRun &run)
+{
+    std::set<MetaDataId> all;
+    std::set<MetaDataId> ofChain;
+    bool followsFailure = false;
+    for (const PropertyTree &connector : childrenOf(channel, "destinationConnectors")) {
+        if (!connector.flag("waitForPrevious", true)) {
+            all.merge(ofChain);
+            ofChain.clear();
+            followsFailure = false;
+        }
+        const auto destination = MetaDataId(connector.number("metaDataId", 0));
+        if (const auto status = run.statuses.find(destination); status != run.statuses.end()) {
+            ofChain.clear(); // The chain has come this far.
+            followsFailure = status->second == u"ERROR";
+        } else if (followsFailure && connector.flag("enabled", true)) {
+            ofChain.insert(destination);
+        }
+    }
+    all.merge(ofChain);
+    return all;
+}
+
+// Returns the destination set in the source map of a `<message>`, or null if it is not stored.
+const PropertyTree *findDestinationSet(const PropertyTree &tree)
+{
+    if (tree.name == "entry" && tree.children.size() == 2
+        && tree.children[0].text == "destinationSet")
+        return &tree.children[1];
+    for (const PropertyTree &child : tree.children) {
+        if (const PropertyTree *found = findDestinationSet(child))
+            return found;
+    }
+    return nullptr;
+}
+
+// Returns the destinations that a run was meant for, but did not reach because its chain ended.
+Result<std::set<MetaDataId>> readUnreached(Client &client, const ChannelId &id, const Runs &family)
+{
+    ASSIGN_OR_RETURN(const PropertyTree channel, client.get(channelPath(id), "channel"));
+    std::set<MetaDataId> unreached;
+    for (const auto &[messageId, run] : family) {
+        const std::set<MetaDataId> following = destinationsAfterFailure(channel, run);
+        if (following.empty())
+            continue;
+        ASSIGN_OR_RETURN(
+            const PropertyTree message,
+            client.get(channelPath(id) + "/messages/" + QByteArray::number(messageId), "message"));
+        if (const PropertyTree *chosen = findDestinationSet(message)) {
+            for (const PropertyTree &item : chosen->children) {
+                if (following.contains(item.text.toInt()))
+                    unreached.insert(item.text.toInt());
+            }
+        } else {
+            unreached.insert(following.begin(), following.end());
+        }
+    }
+    return unreached;
+}
+
 // Returns the filter that selects the destinations that lack the message, or nothing if none does.
-std::optional<QByteArray> destinationsToRepair(const Runs &family)
+std::optional<QByteArray> destinationsToRepair(const Runs &family,
+                                               const std::set<MetaDataId> &unreached)
 {
     std::map<MetaDataId, bool> isDone;
+    for (const MetaDataId destination : unreached)
+        isDone[destination] = false;
     for (const auto &[id, run] : family) {
         for (const auto &[connector, status] : run.statuses)
             isDone[connector] = isDone[connector] || status != u"ERROR";
@@ -120,7 +186,8 @@ Result<ServerReprocessing> reprocessOne(Client &client, const ChannelId &id, Mes
         return ServerReprocessing{message, Outcome::Failed, u"The server has no such message"_s};
     if (!std::ranges::all_of(family, [](const auto &entry) { return entry.second.isProcessed; }))
         return ServerReprocessing{message, Outcome::Waiting, u"It is being processed already"_s};
-    const std::optional<QByteArray> destinations = destinationsToRepair(family);
+    ASSIGN_OR_RETURN(const std::set<MetaDataId> unreached, readUnreached(client, id, family));
+    const std::optional<QByteArray> destinations = destinationsToRepair(family, unreached);
     if (!destinations)
         return ServerReprocessing{message, Outcome::Skipped,
                                   u"It has no failure, or has been reprocessed since"_s};

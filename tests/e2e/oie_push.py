@@ -358,4 +358,28 @@ def a_cut_at_each_request_can_be_finished_or_rolled_back(box):
     cut_each_request(box, "STOPPED" if box.options.stopped else "STARTED")
 
 
+@check
+def a_repair_includes_the_destinations_that_were_waiting(box):
+    if REAL_URL:
+        return  # Only the fake stores no status for the second and third destination.
+    channel = ET.fromstring(box.channel_xml())
+    destinations = channel.find("destinationConnectors")
+    for number, waits in (2, "true"), (3, "false"):
+        other = ET.fromstring(ET.tostring(destinations[0]))
+        other[:] = [each for each in other if each.tag != "waitForPrevious"]
+        ET.SubElement(other, "waitForPrevious").text = waits
+        other.find("metaDataId").text = other.find("name").text = str(number)
+        destinations.append(other)
+    box.run_on_server("one", xml=ET.tostring(channel))
+    box.add_server("--access", "read-write")
+
+    def fail_first(_, target, forward):
+        answer = forward()
+        return (answer[0], answer[1].replace("SENT", "ERROR")) if "/messages" in target else answer
+
+    box.front.intercept = fail_first
+    box.do("reprocess", "--id", 1, code=1)
+    assert box.changes_sent()[0][1].endswith("=true&metaDataId=1&metaDataId=2"), box.changes_sent()
+
+
 sys.exit(main(__doc__, OieSandbox, stopped=1))
