@@ -179,7 +179,27 @@ ServerReprocessing outcomeOfRun(MessageId original, MessageId copy, const Messag
         : ServerReprocessing{original, Outcome::Skipped, subject + u"was filtered"_s};
 }
 
-Result<ServerReprocessing> reprocessOne(Client &client, const ChannelId &id, MessageId message)
+QString recordKey(const ChannelId &id, MessageId message)
+{
+    return id + u'/' + QString::number(message);
+}
+
+// A server prunes delivered messages and keeps failed ones, which then look unrepaired again.
+bool lacksEarlierResult(const ServerRecord &record, const ChannelId &id, const Runs &family)
+{
+    for (const auto &member : family) {
+        const MessageId highest = record.reprocessed.value(recordKey(id, member.first));
+        const auto isResult = [&](const Runs::value_type &copy) {
+            return copy.first > highest && copy.second.originalId == member.first;
+        };
+        if (highest != 0 && std::ranges::none_of(family, isResult))
+            return true;
+    }
+    return false;
+}
+
+Result<ServerReprocessing> reprocessOne(Client &client, ServerRecords &records, const ChannelId &id,
+                                        MessageId message)
 {
     ASSIGN_OR_RETURN(const Runs family, readFamily(client, id, message));
     if (!family.contains(message))
@@ -192,10 +212,26 @@ Result<ServerReprocessing> reprocessOne(Client &client, const ChannelId &id, Mes
         return ServerReprocessing{message, Outcome::Skipped,
                                   u"It has no failure, or has been reprocessed since"_s};
 
+    ASSIGN_OR_RETURN(const ServerRecord record, records.read(client.name()));
+    if (lacksEarlierResult(record, id, family))
+        return ServerReprocessing{
+            message, Outcome::Failed,
+            u"It may have been delivered by an earlier reprocessing, whose result the server does not have. To send it anyway, use the Administrator"_s};
+    const QString key = recordKey(id, message);
+    const auto note = [&](MessageId highest) {
+        return records.update(
+            client.name(), [&](ServerRecord &stored) { stored.reprocessed.insert(key, highest); });
+    };
+    RETURN_IF_ERROR(note(family.rbegin()->first));
+
     // The server answers at once, and does the work in the background.
-    RETURN_IF_ERROR(client.send("POST",
-                                channelPath(id) + "/messages/" + QByteArray::number(message)
-                                    + "/_reprocess?replace=false&" + *destinations));
+    const Result<QByteArray> asked = client.send(
+        "POST",
+        channelPath(id) + "/messages/" + QByteArray::number(message) + "/_reprocess?replace=false&"
+            + *destinations);
+    if (!asked && asked.error().code == ErrorCode::Invalid) // The server has refused.
+        RETURN_IF_ERROR(note(record.reprocessed.value(key)));
+    RETURN_IF_ERROR(asked);
     for (std::chrono::milliseconds pause(25); pause < std::chrono::seconds(15); pause *= 2) {
         ASSIGN_OR_RETURN(const Runs copies, copiesOf(client, id, message));
         for (const auto &[copy, run] : copies) {
@@ -209,7 +245,8 @@ Result<ServerReprocessing> reprocessOne(Client &client, const ChannelId &id, Mes
 
 } // namespace
 
-Result<std::vector<ServerReprocessing>> reprocessOnServer(Client &client, const ChannelId &id,
+Result<std::vector<ServerReprocessing>> reprocessOnServer(Client &client, ServerRecords &records,
+                                                          const ChannelId &id,
                                                           const std::vector<MessageId> &ids)
 {
     RETURN_IF_ERROR(client.checkWritable());
@@ -222,7 +259,7 @@ Result<std::vector<ServerReprocessing>> reprocessOnServer(Client &client, const 
     for (const MessageId message : ids) {
         const Result<ServerReprocessing> result = hasEnded
             ? ServerReprocessing{message, Outcome::Failed, u"It was not tried"_s}
-            : reprocessOne(client, id, message);
+            : reprocessOne(client, records, id, message);
         hasEnded = hasEnded || !result;
         results.push_back(result ? *result
                                  : ServerReprocessing{message, Outcome::Failed,

@@ -6,7 +6,8 @@
 namespace millrace::oie {
 
 /// See ServerService::reprocess(). Blocks. `ids` must be ascending.
-Result<std::vector<ServerReprocessing>> reprocessOnServer(Client &client, const ChannelId &id,
+Result<std::vector<ServerReprocessing>> reprocessOnServer(Client &client, ServerRecords &records,
+                                                          const ChannelId &id,
                                                           const std::vector<MessageId> &ids);
 
 } // namespace millrace::oie

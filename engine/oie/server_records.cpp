@@ -101,7 +101,9 @@ QJsonObject recordToJson(const ServerRecord &record)
             {u"pulled"_s, objectOf(record.pulled, pulled)},
             {u"base"_s, objectOf(record.base, versions)},
             {u"pushes"_s, objectOf(record.pushes, pushToJson)},
-            {u"deployments"_s, objectOf(record.deployments, deployment)}};
+            {u"deployments"_s, objectOf(record.deployments, deployment)},
+            {u"reprocessed"_s,
+             objectOf(record.reprocessed, [](MessageId id) { return QJsonValue(id); })}};
 }
 
 ServerRecord recordFromJson(const QString &name, const QJsonValue &json)
@@ -125,7 +127,8 @@ ServerRecord recordFromJson(const QString &name, const QJsonValue &json)
             mapOf(json[u"pulled"], pulled),
             mapOf(json[u"base"], versions),
             mapOf(json[u"pushes"], pushFromJson),
-            mapOf(json[u"deployments"], deployment)};
+            mapOf(json[u"deployments"], deployment),
+            mapOf(json[u"reprocessed"], [](const QJsonValue &id) { return id.toInteger(); })};
 }
 
 Result<void> checkProfile(const ServerProfile &profile)

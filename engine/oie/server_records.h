@@ -64,6 +64,10 @@ struct ServerRecord
     QMap<QString, Versions> base = {}; ///< See Comparison.
     QMap<ChannelId, PushRecord> pushes = {};
     QMap<ChannelId, KnownDeployment> deployments = {};
+    /// The messages that the server was asked to reprocess, as "CHANNEL/ID". The value is the
+    /// highest ID among the message and its copies at that time, so the resulting copy has a higher
+    /// one.
+    QMap<QString, MessageId> reprocessed = {};
 };
 
 /// Returns the address of the API for that of a server. Fails with Invalid unless it is HTTPS, or

@@ -244,7 +244,9 @@ QFuture<Result<std::vector<ServerReprocessing>>> LocalServerService::reprocess(
     const std::vector<MessageId> ids(distinct.begin(), distinct.end());
     return changeChannel(
         u"Reprocess on server"_s, name, id,
-        [id, ids](oie::Client &client) { return oie::reprocessOnServer(client, id, ids); },
+        [this, id, ids](oie::Client &client) {
+            return oie::reprocessOnServer(client, m_records, id, ids);
+        },
         messageIdRanges(ids));
 }
 

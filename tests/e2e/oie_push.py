@@ -382,4 +382,19 @@ def a_repair_includes_the_destinations_that_were_waiting(box):
     assert box.changes_sent()[0][1].endswith("=true&metaDataId=1&metaDataId=2"), box.changes_sent()
 
 
+@check
+def a_pruned_repair_is_not_repeated(box):
+    prepare(box, "bad")
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.do("deploy")
+    box.do("reprocess", "--id", 1)
+    box.front.requests.clear()
+    box.front.intercept = (
+        lambda _, url, forward: (200, "<list/>") if "originalId" in url else forward()
+    )
+    assert "may have been delivered" in box.do("reprocess", "--id", 1, code=1)
+    expect(box.changes_sent(), [])
+
+
 sys.exit(main(__doc__, OieSandbox, stopped=1))
