@@ -242,12 +242,30 @@ QFuture<Result<std::vector<ServerReprocessing>>> LocalServerService::reprocess(
 {
     const std::set<MessageId> distinct(messages.begin(), messages.end());
     const std::vector<MessageId> ids(distinct.begin(), distinct.end());
-    return changeChannel(
-        u"Reprocess on server"_s, name, id,
-        [this, id, ids](oie::Client &client) {
-            return oie::reprocessOnServer(client, m_records, id, ids);
-        },
-        messageIdRanges(ids));
+    // The event log is to show a failure if any message fails, but the caller needs all results.
+    using Results = std::vector<ServerReprocessing>;
+    const auto results = std::make_shared<Results>();
+    const auto work = [this, id, ids, results](oie::Client &client) -> Result<void> {
+        ASSIGN_OR_RETURN(*results, oie::reprocessOnServer(client, m_records, id, ids));
+        std::vector<MessageId> failed;
+        for (const ServerReprocessing &result : *results) {
+            if (result.outcome == ServerReprocessing::Outcome::Failed)
+                failed.push_back(result.id);
+        }
+        if (failed.empty())
+            return {};
+        return Error{ErrorCode::Invalid,
+                     u"These messages have failed, or their result is unknown: %1"_s.arg(
+                         messageIdRanges(failed))};
+    };
+    const QFuture<Result<void>> audited = changeChannel(u"Reprocess on server"_s, name, id, work,
+                                                        messageIdRanges(ids));
+    return m_runner.run([audited, results]() -> Result<Results> {
+        const Result<void> outcome = audited.result();
+        if (!outcome && results->empty())
+            return outcome.error();
+        return *results;
+    });
 }
 
 } // namespace millrace

@@ -101,6 +101,7 @@ def a_fix_is_pushed_deployed_and_reprocessed(box):
     expect(box.status()["compared"], "changed-here")
     assert "no push" in box.do("rollback", code=1)
     events = box.output("events")
+    assert "These messages have failed" in events
     for name in "Push to", "Deploy on", "Reprocess on", "Roll back on":
         assert name + " server" in events, name
 
