@@ -64,6 +64,15 @@ bool isSettled(ChannelState state)
     return state == Undeployed || state == Started || state == Paused || state == Stopped;
 }
 
+Result<void> checkEnabled(const std::optional<PropertyTree> &channel)
+{
+    if (!channel || channel->flag("exportData/metadata/enabled", true))
+        return {};
+    return Error{
+        ErrorCode::Invalid,
+        u"The channel is disabled on the server, which would only undeploy it. Enable it there first"_s};
+}
+
 Result<void> checkAccepted(const Client &client, const QByteArray &path,
                            const Result<QByteArray> &answer, const QString &what)
 {
@@ -351,9 +360,7 @@ Result<QString> Push::deploy(const QStringList &acceptedWarnings)
         if (fingerprint(code) != templateFingerprint(item.after))
             return changedMeanwhile(u"the code template \"%1\""_s.arg(item.name));
     }
-    if (!current->flag("exportData/metadata/enabled", true))
-        return Error{ErrorCode::Invalid,
-                     u"The channel is disabled on the server, which would only undeploy it"_s};
+    RETURN_IF_ERROR(checkEnabled(current));
     ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
     for (const QString &warning : deploymentWarnings(m_record, status)) {
         if (!acceptedWarnings.contains(warning))
@@ -385,7 +392,13 @@ Result<QString> Push::finish()
     RETURN_IF_ERROR(load());
     switch (m_record.stage) {
     case PushStage::Saving: return save();
-    case PushStage::Deploying: return deploySaved();
+    case PushStage::Deploying: {
+        const Result<std::optional<PropertyTree>> current = readChannel();
+        const Result<void> ready = current ? checkEnabled(*current) : Result<void>(current.error());
+        if (!ready)
+            return unfinished(ready.error().message);
+        return deploySaved();
+    }
     case PushStage::RollingBack: return rollBack();
     default: return Error{ErrorCode::Invalid, u"The last push of this channel is not unfinished"_s};
     }
@@ -417,6 +430,9 @@ Result<QString> Push::restore()
     else if (m_record.stateToKeep == ChannelState::Undeployed
              && status.deployed != m_record.deployedBefore)
         m_record.stateToKeep = status.state; // The new version has been deployed, by anyone.
+    ASSIGN_OR_RETURN(const std::optional<PropertyTree> current, readChannel());
+    if (m_record.stateToKeep != ChannelState::Undeployed && isOurs(current))
+        RETURN_IF_ERROR(checkEnabled(current));
     RETURN_IF_ERROR(store(PushStage::RollingBack));
 
     for (const PushedItem &item : m_record.templates) {
@@ -427,7 +443,6 @@ Result<QString> Push::restore()
             m_note += u" The code template \"%1\" was left as someone else has saved it."_s.arg(
                 item.name);
     }
-    ASSIGN_OR_RETURN(const std::optional<PropertyTree> current, readChannel());
     QString result = u"The server has the previous version again"_s;
     if (!isOurs(current)) {
         result = u"The channel was left as someone else has saved it"_s;

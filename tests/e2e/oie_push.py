@@ -398,4 +398,15 @@ def a_pruned_repair_is_not_repeated(box):
     expect(box.changes_sent(), [])
 
 
+@check
+def a_rollback_does_not_undeploy_a_disabled_channel(box):
+    prepare(box)
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.do("deploy")
+    box.edit_there("exportData/metadata/enabled", "false")
+    assert "is disabled" in box.do("rollback", code=1)
+    expect([script_there(box), running(box)[0]], [FIX, "STARTED"])
+
+
 sys.exit(main(__doc__, OieSandbox, stopped=1))
