@@ -139,6 +139,8 @@ Error Push::undoAfter(const Error &failure)
     const Result<QString> restored = restore();
     if (restored)
         return {failure.code, u"%1. %2"_s.arg(failure.message, *restored)};
+    if (m_record.stage == PushStage::None) // Nothing more can be restored.
+        return {failure.code, u"%1. %2"_s.arg(failure.message, restored.error().message)};
     // Unless the server has refused the new version, the user may still want that.
     if (!isRefusal(failure))
         (void)store(stage);
@@ -435,6 +437,9 @@ Result<QString> Push::restore()
         RETURN_IF_ERROR(checkEnabled(current));
     RETURN_IF_ERROR(store(PushStage::RollingBack));
 
+    if (!isOurs(current))
+        return leaveToColleague(status);
+
     for (const PushedItem &item : m_record.templates) {
         const Result<void> written = writeTemplate(item, &PushedItem::before);
         if (!written && written.error().code != ErrorCode::Conflict)
@@ -444,26 +449,36 @@ Result<QString> Push::restore()
                 item.name);
     }
     QString result = u"The server has the previous version again"_s;
-    if (!isOurs(current)) {
-        result = u"The channel was left as someone else has saved it"_s;
+    if (m_record.deployedBefore == 0 && status.deployed != 0)
+        RETURN_IF_ERROR(m_client.send("POST", channelPath(m_id) + "/_undeploy?returnErrors=true"));
+    if (m_record.channel.before.isEmpty()) {
+        ASSIGN_OR_RETURN(result, removeCreatedChannel());
     } else {
-        if (m_record.deployedBefore == 0 && status.deployed != 0)
-            RETURN_IF_ERROR(
-                m_client.send("POST", channelPath(m_id) + "/_undeploy?returnErrors=true"));
-        if (m_record.channel.before.isEmpty()) {
-            ASSIGN_OR_RETURN(result, removeCreatedChannel());
-        } else {
-            ASSIGN_OR_RETURN(const PropertyTree before, readXml(m_record.channel.before));
-            const bool redeploys = m_record.stateToKeep != ChannelState::Undeployed;
-            RETURN_IF_ERROR(redeploys ? deployVersion(before) : writeChannel(before));
-            if (!redeploys && !m_record.ranOtherVersion)
-                RETURN_IF_ERROR(noteSavedVersionRuns(m_record.deployedBefore));
-            result += redeploys ? u" and has deployed it"_s : QString();
-        }
+        ASSIGN_OR_RETURN(const PropertyTree before, readXml(m_record.channel.before));
+        const bool redeploys = m_record.stateToKeep != ChannelState::Undeployed;
+        RETURN_IF_ERROR(redeploys ? deployVersion(before) : writeChannel(before));
+        if (!redeploys && !m_record.ranOtherVersion)
+            RETURN_IF_ERROR(noteSavedVersionRuns(m_record.deployedBefore));
+        result += redeploys ? u" and has deployed it"_s : QString();
     }
     ASSIGN_OR_RETURN(status, settledStatus());
     RETURN_IF_ERROR(store(PushStage::None));
     return u"%1. Its state is %2.%3"_s.arg(result, channelStateName(status.state), m_note);
+}
+
+// Their version may need the pushed code templates, so these stay too.
+Result<QString> Push::leaveToColleague(const ChannelStatus &status)
+{
+    RETURN_IF_ERROR(store(PushStage::None));
+    const QString result =
+        u"The channel was left as someone else has saved it%1. Its state is %2"_s.arg(
+            m_record.templates.empty() ? QString()
+                                       : u", and its code templates were not restored"_s,
+            channelStateName(status.state));
+    if (m_record.stateToKeep == ChannelState::Started && status.state != ChannelState::Started)
+        return Error{ErrorCode::Conflict,
+                     result + u", BUT IT WAS RUNNING BEFORE. Deploy it in the Administrator"_s};
+    return QString(result + u'.');
 }
 
 // Deleting a channel deletes its messages, so only one that never had any is deleted.

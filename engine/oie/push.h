@@ -48,6 +48,7 @@ private:
     Result<QString> save();
     Result<QString> deploySaved();
     Result<QString> restore();
+    Result<QString> leaveToColleague(const ChannelStatus &status);
     Result<QString> removeCreatedChannel();
 
     Client &m_client;
