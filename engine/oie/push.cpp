@@ -456,7 +456,17 @@ Result<QString> Push::restore()
     } else {
         ASSIGN_OR_RETURN(const PropertyTree before, readXml(m_record.channel.before));
         const bool redeploys = m_record.stateToKeep != ChannelState::Undeployed;
-        RETURN_IF_ERROR(redeploys ? deployVersion(before) : writeChannel(before));
+        const Result<void> written = redeploys ? deployVersion(before) : writeChannel(before);
+        if (!written && redeploys && written.error().code == ErrorCode::Invalid) {
+            // Trying again may never help, and an unfinished rollback would block a corrected push.
+            RETURN_IF_ERROR(writeChannel(before));
+            RETURN_IF_ERROR(store(PushStage::None));
+            return Error{
+                ErrorCode::Invalid,
+                u"The server has the previous version again, but cannot deploy it, so THE CHANNEL MAY BE DOWN. Push a corrected version, or deploy it in the Administrator. "_s
+                    + written.error().message};
+        }
+        RETURN_IF_ERROR(written);
         if (!redeploys && !m_record.ranOtherVersion)
             RETURN_IF_ERROR(noteSavedVersionRuns(m_record.deployedBefore));
         result += redeploys ? u" and has deployed it"_s : QString();

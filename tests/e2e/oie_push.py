@@ -409,4 +409,16 @@ def a_rollback_does_not_undeploy_a_disabled_channel(box):
     expect([script_there(box), running(box)[0]], [FIX, "STARTED"])
 
 
+@check
+def a_rollback_that_cannot_deploy_allows_another_push(box):
+    prepare(box)
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.do("deploy")
+    when(box, "POST", "_deploy", lambda _: (500, "no database"))
+    assert "cannot deploy it" in box.do("rollback", code=1)
+    expect(script_there(box), STEP)
+    box.do("push", "--yes")
+
+
 sys.exit(main(__doc__, OieSandbox, stopped=1))
