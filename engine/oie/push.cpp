@@ -301,6 +301,9 @@ Result<void> Push::deployVersion(const PropertyTree &target)
     RETURN_IF_ERROR(writeChannel(target));
     RETURN_IF_ERROR(noteSavedVersionRuns(status.deployed));
     m_record.stateToKeep = ChannelState::Undeployed;
+    if (!before.stoppedDestinations.isEmpty() && wanted != ChannelState::Stopped)
+        m_note += u" These destinations were stopped, and have been started: %1."_s.arg(
+            before.stoppedDestinations.join(u", "_s));
     if (mustBeHeld)
         m_note +=
             u" To keep it so, its initial state was changed for the deployment and then changed back. The Administrator therefore shows a newer revision."_s;
@@ -389,6 +392,18 @@ Result<QString> Push::deploySaved()
                                                                           m_note);
 }
 
+// If the interrupted deployment has not replaced the old one, then someone may have stopped or
+// started that since.
+Result<void> Push::updateStateToKeep()
+{
+    if (m_record.stateToKeep == ChannelState::Undeployed)
+        return {};
+    ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
+    if (status.deployed != 0 && status.deployed == m_record.deployedBefore)
+        m_record.stateToKeep = status.state;
+    return {};
+}
+
 Result<QString> Push::finish()
 {
     RETURN_IF_ERROR(load());
@@ -397,8 +412,8 @@ Result<QString> Push::finish()
     case PushStage::Deploying: {
         const Result<std::optional<PropertyTree>> current = readChannel();
         const Result<void> ready = current ? checkEnabled(*current) : Result<void>(current.error());
-        if (!ready)
-            return unfinished(ready.error().message);
+        if (const Result<void> updated = ready ? updateStateToKeep() : ready; !updated)
+            return unfinished(updated.error().message);
         return deploySaved();
     }
     case PushStage::RollingBack: return rollBack();
@@ -419,6 +434,8 @@ Result<QString> Push::rollBack()
         if (!isIntact)
             return changedMeanwhile(u"the channel or its code templates"_s);
     }
+    if (const Result<void> updated = updateStateToKeep(); !updated)
+        return unfinished(updated.error().message);
     const Result<QString> restored = restore();
     return restored || !isUnfinished(m_record.stage) ? restored
                                                      : unfinished(restored.error().message);

@@ -43,6 +43,7 @@ private:
     Result<CodeTemplate> readTemplate(const PushedItem &item);
     Result<void> writeTemplate(const PushedItem &item, Version version);
     Result<ChannelStatus> settledStatus();
+    Result<void> updateStateToKeep();
     Result<void> deployVersion(const PropertyTree &target);
 
     Result<QString> save();
