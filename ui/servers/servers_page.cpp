@@ -516,12 +516,15 @@ void ServersPage::confirmDeployment(const ServerChannel &channel)
 
 void ServersPage::confirmRollback(const ServerChannel &channel)
 {
-    m_bar->show(
-        BarKind::Warning, tr("Roll back %1 on %2?").arg(channel.name, m_current),
-        tr("The server gets the version before your push, and deploys it if yours is running."),
-        {{tr("Roll back"), [this, server = m_current, id = channel.id] {
-              changeServer(m_service.rollBack(server, id));
-          }}});
+    m_bar->show(BarKind::Warning, tr("Roll back %1 on %2?").arg(channel.name, m_current),
+                tr("The server gets the channel and the shared code templates from before your "
+                   "push. If yours was deployed, it redeploys the channel, which starts stopped "
+                   "destinations and erases the values of metadata columns that the push has "
+                   "added. A channel that was not deployed before is undeployed, and one that the "
+                   "push has created is deleted unless it has messages."),
+                {{tr("Roll back"), [this, server = m_current, id = channel.id] {
+                      changeServer(m_service.rollBack(server, id));
+                  }}});
 }
 
 void ServersPage::chooseMessages(const ServerChannel &channel)
@@ -572,9 +575,7 @@ void ServersPage::offerToFinish()
     std::vector<MessageBar::Link> links{
         {tr("Edit the server"), [this] { editProfile(*profile()); }}};
     if (channel != m_overview.channels.end()) {
-        links = {{tr("Roll back"), [this, server = m_current, id = channel->id] {
-                      changeServer(m_service.rollBack(server, id));
-                  }}};
+        links = {{tr("Roll back…"), [this, chosen = *channel] { confirmRollback(chosen); }}};
         if (channel->push != PushStage::RollingBack)
             links.push_back({tr("Finish"), [this, server = m_current, id = channel->id] {
                                  changeServer(m_service.finishPush(server, id));

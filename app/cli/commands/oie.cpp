@@ -311,9 +311,16 @@ Result<ExitCode> finishOiePush(const OieCall &call)
     return printOieResult(call.servers.finishPush(call.server, id));
 }
 
+constexpr char oieRollbackEffects[] =
+    "A rollback also restores shared code templates. If it redeploys the channel, that starts\n"
+    "stopped destinations and erases the values of metadata columns that the push has added.\n"
+    "A channel that was not deployed before is undeployed, and one that the push has created\n"
+    "is deleted unless it has messages.";
+
 Result<ExitCode> rollBackOnOie(const OieCall &call)
 {
     ASSIGN_OR_RETURN(const ChannelId id, oieChannel(call));
+    printOieWarnings({QString::fromLatin1(oieRollbackEffects).simplified()});
     return printOieResult(call.servers.rollBack(call.server, id));
 }
 
@@ -403,6 +410,7 @@ void addOieCommands(CommandList &list)
     QByteArray actions = "Actions:";
     for (const OieAction &action : oieActions)
         actions += "\n  " + QByteArray(action.usage).leftJustified(18) + action.help;
+    actions += "\n\n" + QByteArray(oieRollbackEffects);
     list.add(Topic::Channel, "oie", workWithOie, "Work with the channels of an OIE server",
              {" ACTION [SERVER]", 1, 2})
         .option("--url", "URL", "add, set: the address, such as https://host:8443")
