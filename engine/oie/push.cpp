@@ -344,11 +344,35 @@ Result<QString> Push::save()
     return QString(u"The server has saved the new version. It is not deployed yet."_s + m_note);
 }
 
+// A deployment also activates the code templates that are not part of the push.
+Result<QStringList> Push::readWarnings(const ChannelStatus &status)
+{
+    const QByteArray path = "/codeTemplateLibraries?includeCodeTemplates=true";
+    ASSIGN_OR_RETURN(const PropertyTree list, m_client.get(path, "list"));
+    std::vector<CodeTemplateLibrary> libraries;
+    for (const PropertyTree &element : list.children) {
+        const Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(element);
+        if (!library)
+            return m_client.malformed(path, library.error().message);
+        libraries.push_back(*library);
+    }
+    ASSIGN_OR_RETURN(const ServerRecord record, m_records.read(m_client.name()));
+    QStringList warnings = deploymentWarnings(m_record, status);
+    for (const CodeTemplate &code : codeTemplatesOf(m_id, libraries)) {
+        if (std::ranges::count(m_record.templates, code.id, &PushedItem::id) == 0
+            && fingerprint(code) != record.base.value(code.id).there)
+            warnings +=
+                u"Deploying activates the server's version of the code template \"%1\", which has not been pulled."_s
+                    .arg(code.name);
+    }
+    return warnings;
+}
+
 Result<QStringList> Push::reviewDeployment()
 {
     RETURN_IF_ERROR(load());
     ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
-    return deploymentWarnings(m_record, status);
+    return readWarnings(status);
 }
 
 Result<QString> Push::deploy(const QStringList &acceptedWarnings)
@@ -367,7 +391,8 @@ Result<QString> Push::deploy(const QStringList &acceptedWarnings)
     }
     RETURN_IF_ERROR(checkEnabled(current));
     ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
-    for (const QString &warning : deploymentWarnings(m_record, status)) {
+    ASSIGN_OR_RETURN(const QStringList warnings, readWarnings(status));
+    for (const QString &warning : warnings) {
         if (!acceptedWarnings.contains(warning))
             return Error{ErrorCode::Invalid, u"Nothing was deployed. "_s + warning};
     }

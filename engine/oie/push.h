@@ -44,6 +44,7 @@ private:
     Result<void> writeTemplate(const PushedItem &item, Version version);
     Result<ChannelStatus> settledStatus();
     Result<void> updateStateToKeep();
+    Result<QStringList> readWarnings(const ChannelStatus &status);
     Result<void> deployVersion(const PropertyTree &target);
 
     Result<QString> save();

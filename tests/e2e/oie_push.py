@@ -421,4 +421,15 @@ def a_rollback_that_cannot_deploy_allows_another_push(box):
     box.do("push", "--yes")
 
 
+@check
+def a_template_edit_of_a_colleague_needs_consent(box):
+    box.save_template("function ward() { return 1; }")
+    prepare(box)
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.save_template("function ward() { return 2; }")
+    assert "has not been pulled" in box.do("deploy", code=1)
+    box.do("deploy", "--yes")
+
+
 sys.exit(main(__doc__, OieSandbox, stopped=1))
