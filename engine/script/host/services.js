@@ -102,7 +102,8 @@ class DatabaseConnection {
         this.#address = url;
         const settings = [driver, url, user, password, properties];
         const mayUseJdbc = native.usesJvm() && !native.interceptsDatabase(url);
-        this.#connection = (mayUseJdbc && kit.jdbc().connect(...settings)) || native.connectDatabase(...settings);
+        this.#connection =
+            (mayUseJdbc && kit.jdbc().connect(...settings)) || native.connectDatabase(...settings);
     }
     #rowSet(result) { return this.#connection.isReal ? result : new (kit.rowSet().RowSet)(result); }
     getAddress() { return javaString(this.#address); }
