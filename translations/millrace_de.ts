@@ -11738,13 +11738,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
             <numerusform>%n Nachrichten konnten nicht geprüft werden.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>For %n message(s), the storage mode kept only the statuses to compare.</source>
-        <translation>
-            <numerusform>Bei %n Nachricht ließ der Speichermodus nur den Vergleich der Status zu.</numerusform>
-            <numerusform>Bei %n Nachrichten ließ der Speichermodus nur den Vergleich der Status zu.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>There are no stored messages to check.</source>
         <translation>Es gibt keine gespeicherten Nachrichten zum Prüfen.</translation>
@@ -11795,6 +11788,13 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>
             <numerusform>In %n Nachricht weicht Millrace absichtlich von OIE ab.</numerusform>
             <numerusform>In %n Nachrichten weicht Millrace absichtlich von OIE ab.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n message(s), some or all results were not stored, and so were not compared.</source>
+        <translation>
+            <numerusform>Bei %n Nachricht wurden einige oder alle Ergebnisse nicht gespeichert und daher nicht verglichen.</numerusform>
+            <numerusform>Bei %n Nachrichten wurden einige oder alle Ergebnisse nicht gespeichert und daher nicht verglichen.</numerusform>
         </translation>
     </message>
 </context>
@@ -16195,12 +16195,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die gespeicherten Aufrufe können nicht gelesen werden.</translation>
     </message>
     <message>
-        <source>No calls are recorded. You can also write them, like this:</source>
-        <translation>Es sind keine Aufrufe aufgezeichnet. Sie können sie auch so schreiben:</translation>
-    </message>
-    <message>
         <source>The calls were not saved.</source>
         <translation>Die Aufrufe wurden nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>No calls are recorded. To write them by hand, see Recorded calls in the help.</source>
+        <translation>Es sind keine Aufrufe aufgezeichnet. Wie Sie sie von Hand schreiben, steht in der Hilfe unter „Recorded calls“.</translation>
     </message>
 </context>
 <context>
@@ -18536,10 +18536,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 auf %2 zurückrollen?</translation>
     </message>
     <message>
-        <source>The server gets the version before your push, and deploys it if yours is running.</source>
-        <translation>Der Server erhält die Version vor Ihrer Übertragung und stellt sie bereit, falls Ihre läuft.</translation>
-    </message>
-    <message>
         <source>Roll back</source>
         <translation>Zurückrollen</translation>
     </message>
@@ -18566,6 +18562,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The server may have either version, and the channel may be down.</source>
         <translation>Der Server kann jede der beiden Versionen haben, und der Kanal kann ausgefallen sein.</translation>
+    </message>
+    <message>
+        <source>Overwrite what was changed here</source>
+        <translation>Hier Geändertes überschreiben</translation>
+    </message>
+    <message>
+        <source>Nothing was accepted, because the server has changed since. Review it again.</source>
+        <translation>Es wurde nichts übernommen, weil sich der Server inzwischen geändert hat. Prüfen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>The server gets the channel and the shared code templates from before your push. If yours was deployed, it redeploys the channel, which starts stopped destinations and erases the values of metadata columns that the push has added. A channel that was not deployed before is undeployed, and one that the push has created is deleted unless it has messages.</source>
+        <translation>Der Server erhält den Kanal und die gemeinsamen Codevorlagen von vor Ihrer Übertragung. War Ihre Version bereitgestellt, stellt er den Kanal neu bereit. Das startet gestoppte Ziele und löscht die Werte der Metadatenspalten, die mit der Übertragung hinzukamen. War der Kanal vorher nicht bereitgestellt, wird seine Bereitstellung aufgehoben. Hat die Übertragung ihn angelegt, wird er gelöscht, sofern er keine Nachrichten hat.</translation>
     </message>
 </context>
 <context>

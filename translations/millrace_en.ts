@@ -130,13 +130,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>For %n message(s), the storage mode kept only the statuses to compare.</source>
-        <translation>
-            <numerusform>For %n message, the storage mode kept only the statuses to compare.</numerusform>
-            <numerusform>For %n messages, the storage mode kept only the statuses to compare.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Differences in %1 of %n message(s).</source>
         <translation>
             <numerusform>Differences in %1 of %n message.</numerusform>
@@ -162,6 +155,13 @@
         <translation>
             <numerusform>In %n message, Millrace deliberately differs from OIE.</numerusform>
             <numerusform>In %n messages, Millrace deliberately differs from OIE.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n message(s), some or all results were not stored, and so were not compared.</source>
+        <translation>
+            <numerusform>For %n message, some or all results were not stored, and so were not compared.</numerusform>
+            <numerusform>For %n messages, some or all results were not stored, and so were not compared.</numerusform>
         </translation>
     </message>
 </context>
