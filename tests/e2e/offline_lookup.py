@@ -114,6 +114,8 @@ def records_again_for_existing_tests_and_into_a_file(w):
     names.write_text("a")
     run(w, w.repo, "test", code=1)
     run(w, w.repo, "test", "--record-calls")
+    names.unlink()
+    assert "not saved" in run(w, w.repo, "test", "--record-calls", code=1).stderr
     names.write_text("b")
     run(w, w.repo, "test")
 

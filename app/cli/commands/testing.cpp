@@ -97,16 +97,21 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
     for (ChannelTest test : tests) {
         if (line.has(u"--only"_s) && !line.values(u"--only"_s).contains(test.name))
             continue;
-        if (line.has(u"--record-calls"_s)) {
-            ASSIGN_OR_RETURN(const QByteArray calls,
-                             recordedCalls(workspace.services, setup, test));
-            if (std::exchange(test.calls, calls) != calls)
-                updates.push_back({setup.channel.id, test});
-        }
         PreviewSetup checked = setup;
-        if (line.has(u"--record-calls"_s)) // What has really happened must not happen twice.
-            checked.allowed &= ~recordableEffects;
+        const QByteArray earlierCalls = test.calls;
+        if (line.has(u"--record-calls"_s)) {
+            ASSIGN_OR_RETURN(test.calls, recordedCalls(workspace.services, setup, test));
+            checked.allowed &= ~recordableEffects; // What has happened must not happen twice.
+        }
         ASSIGN_OR_RETURN(TestOutcome outcome, service.runTest(checked, test).result());
+        // A peer that is down must not cost the test its answers.
+        if (test.calls != earlierCalls && outcome.passed())
+            updates.push_back({setup.channel.id, test});
+        else if (test.calls != earlierCalls && !line.has(u"--accept"_s))
+            printError(
+                u"\"%1\" fails with the new calls, so they were not saved; see --accept"_s.arg(
+                    test.name),
+                LogLevel::Warning);
         if (line.has(u"--accept"_s) && canBeAccepted(outcome)) {
             const QString title = u"ACCEPTED %1: %2"_s.arg(outcomes.channel, test.name);
             printOut((QStringList(title) + failureLines(outcome)).join(u"\n  "_s).toUtf8());
