@@ -50,7 +50,8 @@ void CallCredentials::addConfiguration(const ValueMap &entries)
 {
     for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
         const QString value = entry->toText();
-        if (isCredentialName(entry.key().toUtf8()))
+        const QByteArray key = entry.key().toUtf8();
+        if (isCredentialName(key) || isCredentialName(QByteArray(key).replace(".", ""))) // api.key
             addKnown(value.toUtf8());
         if (!isJdbcUrl(value.toUtf8()))
             continue;

@@ -242,6 +242,15 @@ private Q_SLOTS:
         QCOMPARE(peer.requests().size(), 3);
     }
 
+    void resultsHaveNoCredentialsOfTheConfigurationMap()
+    {
+        configure("api.key=Zq7-hidden\n");
+        const ChannelConfig copying = channel("$c('r', 'k=' + $cfg('api.key'));");
+        const ChannelTest test = record({copying});
+        QCOMPARE(test.expected[u"source/channelMap/r"_s], "k=********");
+        QCOMPARE(failures(copying, test), QStringList());
+    }
+
     void aChangedCallNamesBothVersions()
     {
         ChannelTest test = admission();
