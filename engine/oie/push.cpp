@@ -358,12 +358,16 @@ Result<QStringList> Push::readWarnings(const ChannelStatus &status)
     }
     ASSIGN_OR_RETURN(const ServerRecord record, m_records.read(m_client.name()));
     QStringList warnings = deploymentWarnings(m_record, status);
-    for (const CodeTemplate &code : codeTemplatesOf(m_id, libraries)) {
-        if (std::ranges::count(m_record.templates, code.id, &PushedItem::id) == 0
-            && fingerprint(code) != record.base.value(code.id).there)
-            warnings +=
-                u"Deploying activates the server's version of the code template \"%1\", which has not been pulled."_s
-                    .arg(code.name);
+    for (const CodeTemplateLibrary &library : libraries) {
+        for (const CodeTemplate &code : library.templates) {
+            if (library.isEnabledFor(m_id)
+                && std::ranges::count(m_record.templates, code.id, &PushedItem::id) == 0
+                && fingerprint(code) != record.base.value(code.id).there) {
+                warnings += u"Deploying activates the server's version of the code template "
+                            "\"%1 / %2\", which has not been pulled."_s.arg(library.name,
+                                                                            code.name);
+            }
+        }
     }
     return warnings;
 }

@@ -427,6 +427,9 @@ def a_template_edit_of_a_colleague_needs_consent(box):
     prepare(box)
     box.edit_here(SCRIPT, FIX)
     box.do("push", "--yes")
+    box.do("deploy")  # The template is as it was pulled.
+    box.edit_here(SCRIPT, FIX + "1;")
+    box.do("push", "--yes")
     box.save_template("function ward() { return 2; }")
     assert "has not been pulled" in box.do("deploy", code=1)
     box.do("deploy", "--yes")
