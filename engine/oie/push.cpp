@@ -196,11 +196,22 @@ Result<void> Push::writeChannel(const PropertyTree &target)
         sent.set("exportData/metadata/lastModified/timezone", clock.value("timezone", "UTC"));
         RETURN_IF_ERROR(store(m_record.stage));
 
-        const QByteArray path = channelPath(m_id) + "?override=false&startEdit="
-            + startEditParameter(current ? current->number(lastModifiedPath, m_record.stamp)
-                                         : m_record.stamp);
-        const Result<void> accepted = checkAccepted(
-            m_client, path, m_client.send("PUT", path, writeProperties(sent)), u"the channel"_s);
+        const auto put = [&](Timestamp lastModified) {
+            const QByteArray path = channelPath(m_id)
+                + "?override=false&startEdit=" + startEditParameter(lastModified);
+            return checkAccepted(m_client, path, m_client.send("PUT", path, writeProperties(sent)),
+                                 u"the channel"_s);
+        };
+        Result<void> accepted = put(current ? current->number(lastModifiedPath, m_record.stamp)
+                                            : m_record.stamp);
+        // For a channel that was created without a date, the server compares with the present time.
+        // If the revision is still the same, nobody has saved it.
+        if (!accepted && accepted.error().code == ErrorCode::Conflict && current) {
+            constexpr Timestamp longestRequest = 60'000;
+            const Result<std::optional<PropertyTree>> again = readChannel();
+            if (again && *again && (*again)->value("revision") == current->value("revision"))
+                accepted = put(m_record.stamp + longestRequest);
+        }
         if (!accepted && accepted.error().code == ErrorCode::Conflict)
             m_record.unverifiedRevision = 0;
         RETURN_IF_ERROR(accepted);
