@@ -63,6 +63,20 @@ ChannelPreview::Replay replayOf(const Message &stored)
     return replay;
 }
 
+// A server's copy of a message that was repaired went only to the destinations that had failed.
+void keepChosenDestinations(const Message &stored, RawMessage &input)
+{
+    if (!stored.importId || input.sourceMap.value(MapKey::reprocessed).toText() != u"true")
+        return;
+    std::vector<MetaDataId> chosen;
+    for (const ConnectorMessage &connector : stored.connectorMessages) {
+        if (!connector.isSource())
+            chosen.push_back(connector.metaDataId);
+    }
+    if (!chosen.empty())
+        input.destinationIds = chosen;
+}
+
 class HistoryCheck
 {
 public:
@@ -148,6 +162,7 @@ private:
             Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_setup.channel)
                                               : stored.error();
             if (input && isFinished(*stored)) {
+                keepChosenDestinations(*stored, *input);
                 bytes += input->content.size();
                 reruns.push_back({std::move(*stored), std::move(*input)});
                 continue;
