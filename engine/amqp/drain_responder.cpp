@@ -26,7 +26,9 @@ struct ParsedFrame
 
 ParsedFrame parseFrame(QByteArrayView frame)
 {
-    if (frame.startsWith("AMQP"))
+    // Proton refuses a frame whose body would start behind its end.
+    if (frame.size() < frameHeaderBytes || frame.startsWith("AMQP")
+        || 4 * qsizetype(quint8(frame[4])) > frame.size())
         return {};
     QByteArrayView body = frame.sliced(4 * qsizetype(quint8(frame[4])));
     const EncodedValue performative = takeValue(body).value_or(EncodedValue());
