@@ -171,7 +171,7 @@ def a_streamed_attachment_is_imported_whole_or_not_at_all(box):
             *box.files(["".join(lines[:missing] + lines[missing + 1 :])]),
             code=1,
         )
-    expect(len(box.engine.messages("a")), 4)
+    expect(len(box.engine.messages("a")), 1)
 
 
 @check

@@ -283,4 +283,25 @@ def refused_attachments_leave_out_only_their_message(box):
     expect([message["importId"] for message in box.stored()], [2])
 
 
+@check
+def recorded_messages_of_oie_are_compared_by_meaning(box):
+    """OIE 4.5.2 has stored them: typed maps, a script error, a queued message without the setting
+    maxConnections, HTTP parameters in another order, and the message ID in a file name."""
+    data = pathlib.Path(__file__).parent / "data/oie"
+    box.run("import", data / "channel.xml")
+    box.run("import-messages", "--channel", "recorded", data / "messages.xml")
+    said = box.output("check-history", "--channel", "recorded")
+    assert (
+        "step 1, line 2" in said and "2 checked, 0 changed" in said and "IGNORED" not in said
+    ), said
+    for old, new, field in [
+        ("12:00:00", "12:00:01", "channelMap/time"),
+        ("X-Ward", "Content-Type", "channelMap/id"),
+        ("<string>mu<", "<string>nu<", "settings/parameters"),
+        ("no ward", "no bed", "source/error"),
+    ]:
+        (edited,) = box.files([(data / "channel.xml").read_text().replace(old, new)])
+        assert field in box.output("check-history", "--channel-file", edited, code=1)
+
+
 sys.exit(main(__doc__, OieSandbox))

@@ -36,7 +36,7 @@ def ask_real_server(method, target, headers, body):
 
 
 def forward_to_real_server(method, target, headers, body):
-    tls = ssl.create_default_context()
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
     connection = http.client.HTTPSConnection(urllib.parse.urlsplit(REAL_URL).netloc, context=tls)
     passed = {name: value for name, value in headers.items() if name != "Accept-Encoding"}

@@ -6,6 +6,7 @@ OIE_URL and OIE_PASSWORD name the server; see support/oie_sandbox.py.
 """
 
 import collections
+import functools
 import os
 import pathlib
 import re
@@ -112,12 +113,21 @@ def a_push_changes_only_the_revision_and_date(box):
         xml = box.oie.call("GET", "/channels/" + channel_id)
         return re.sub(r"\s*<(revision|lastModified)>.*?</\1>", "", xml, flags=re.S)
 
+    def list_only(channel_id, method, target, forward):
+        """Listing all channels for each push would take the server most of the time."""
+        if not re.fullmatch(r"/channels(/statuses\?includeUndeployed=true)?", target):
+            return forward()
+        return 200, box.oie.call(
+            "GET", f"{target}{'&' if '?' in target else '?'}channelId={channel_id}"
+        )
+
     pull_all(box, "--messages", 0)
     box.run("oie", "set", "prod", "--access", "read-write")
     box.serve()
     rows, changed = box.json("oie", "status", "prod"), []
     for row in rows[:: box.options.every]:
         before = stored(row["id"])
+        box.front.intercept = functools.partial(list_only, row["id"])
         push = "oie", "push", "prod", "--channel", row["name"], "--yes"
         original = box.run("export", "--channel", row["name"]).stdout
         for xml in original.replace(b"<description>", b"<description>x", 1), original:
