@@ -55,8 +55,12 @@ public:
         ASSIGN_OR_RETURN(m_database, m_databases.connect(m_address, [this] {
             return RunControl::shouldStop() || m_deadline.hasExpired();
         }));
-        return {};
+        return m_initialCommit == ScriptDatabase::Commit::Each
+            ? Result<void>()
+            : m_database->setCommit(m_initialCommit);
     }
+    bool isOpen() const { return m_database != nullptr; }
+    void setInitialCommit(ScriptDatabase::Commit mode) { m_initialCommit = mode; }
 
     Result<void> close()
     {
@@ -107,6 +111,7 @@ private:
 
     ScriptDatabases &m_databases;
     const ScriptDatabases::Address m_address;
+    ScriptDatabase::Commit m_initialCommit = ScriptDatabase::Commit::Each;
     std::atomic<bool> m_isClosed = false;
     std::timed_mutex m_mutex;
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
@@ -325,8 +330,10 @@ bool skipsTransaction(JSContext *context, Connection &database,
 {
     if (!skipsWrites(context, database.sideEffect()))
         return false;
-    if (traceOf(Host::of(context))->calls().records(database.sideEffect())) {
-        // If the database cannot be reached, the next query says so.
+    if (!database.isOpen()) { // Only a query that is recorded opens it.
+        if (mode)
+            database.setInitialCommit(*mode);
+    } else {
         (void)database.use([mode](ScriptDatabase &d) {
             if (mode != ScriptDatabase::Commit::Manual)
                 (void)d.rollback();
