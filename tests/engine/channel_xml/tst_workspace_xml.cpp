@@ -399,6 +399,7 @@ private Q_SLOTS:
             WorkspaceSettings changed;
             if (std::holds_alternative<WorkspaceSetting::Text>(setting.value)) {
                 const QMap<QString, QString> valid{{u"smtpSecure"_s, u"ssl"_s},
+                                                   {u"smtpAuthType"_s, u"OAUTH"_s},
                                                    {u"pathMappings"_s, u"C:=/srv"_s},
                                                    {u"environmentColor"_s, u"#00aa77"_s}};
                 QVERIFY(setting.set(changed, valid.value(setting.name, u"77"_s)));

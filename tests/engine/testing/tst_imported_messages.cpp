@@ -154,7 +154,7 @@ private Q_SLOTS:
         for (const char *field : {"OBX[*]-5.1", "patients.Smithers.id", "d2/channelMap/4711",
                                   "source/encoded/line 3", "codes.E11.9"})
             report.differences.push_back({QString::fromLatin1(field)});
-        oie::removePatientData(report, "tmp.patients[name].id = 1;");
+        oie::removePatientData(report, "tmp.patients[name].id = tmp.codes[code];");
         QStringList names;
         for (const HistoryDifference &difference : report.differences)
             names += difference.field;
