@@ -245,7 +245,7 @@ def only_changed_output_is_sent_again(box):
     box.send_all("out", ["right", "wrong", "missing", "unwanted", "outside"])
     deploy(
         "if (msg == 'unwanted') destinationSet.remove(1);"
-        f"if (msg == 'outside') FileUtil.write('{box.folder}/file', false, 'a');",
+        f"if (msg == 'outside') FileUtil.read('{box.folder}/out.xml');",
         socketTimeout=20000,
     )
     plan = reprocess(box, "--only-changed", "--dry-run")[0]
