@@ -3,7 +3,7 @@
 
 #include "engine/base/ids.h"
 
-#include <QtGlobal>
+#include <QDateTime>
 
 #include <atomic>
 #include <chrono>
@@ -51,13 +51,12 @@ private:
     ClockScope *const m_outer;
 };
 
-/// Returns the time of the calling thread's clock; see ClockScope.
+/// Returns the time of the calling thread's clock; see ClockScope. The system's clock is read
+/// through QDateTime, as in the rest of the engine, so that a test can replace it in one place.
 inline Timestamp wallClockTime()
 {
-    using namespace std::chrono;
     const std::shared_ptr<FixedClock> fixed = ClockScope::clock();
-    return fixed ? fixed->read()
-                 : duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
+    return fixed ? fixed->read() : QDateTime::currentMSecsSinceEpoch();
 }
 
 } // namespace millrace
