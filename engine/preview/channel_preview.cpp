@@ -328,6 +328,8 @@ PreviewOutput ChannelPreview::dispatch(RawMessage input, std::span<const Content
     const ClockScope clock(m_clock);
     m_trace->calls().setInput(input.content);
     m_trace->skippedFiles() = {};
+    if (input.reprocessing)
+        m_store.setNextMessageId(input.reprocessing->messageId);
     // A stored message has been split off its batch already, and is not in this store to replace.
     const bool isStored = std::exchange(input.reprocessing, std::nullopt)
         || input.sourceMap.contains(MapKey::batchId);
@@ -352,7 +354,6 @@ PreviewOutput ChannelPreview::dispatch(RawMessage input, std::span<const Content
 PreviewOutput ChannelPreview::process(RawMessage input, Replay replay)
 {
     input.reprocessing = Reprocessing{replay.messageId};
-    m_store.setNextMessageId(replay.messageId);
     m_replies.recorded = std::move(replay.replies);
     PreviewOutput output = dispatch(std::move(input), replay.omitted);
     m_replies.recorded.clear();

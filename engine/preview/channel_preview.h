@@ -62,7 +62,8 @@ public:
     /// Returns the errors that keep the channel from running.
     const std::vector<ChannelProblem> &problems() const { return m_problems; }
     /// Processes one input and keeps nothing of it, except for what its scripts recorded. One
-    /// that is being reprocessed, or has the source map of a message of a batch, is not split.
+    /// that is being reprocessed keeps its ID. It is not split, and neither is one that has the
+    /// source map of a message of a batch.
     PreviewOutput process(RawMessage input);
     /// Like process(), for the input of a stored message.
     PreviewOutput process(RawMessage input, Replay replay);

@@ -86,7 +86,9 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
             : SampleNames::tr("Message %1");
         PreviewInput input = inputOf(name.arg(grouped(sample.message.messageId)), source.raw->data);
         input.message.sourceMap = source.sourceMap;
-        input.message.sourceMap.remove(MapKey::destinationSet); // The run decides that anew.
+        input.message.sourceMap.remove(MapKey::destinationSet); // The run decides that again.
+        if (const auto original = sample.message.importId)
+            input.message.reprocessing = Reprocessing{*original};
         return input;
     }
     for (const MetaDataId id :

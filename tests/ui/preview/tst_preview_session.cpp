@@ -2,6 +2,7 @@
 // Tests when a preview runs and which results count, with a service that answers on request, and
 // how marks follow edits.
 #include "engine/base/shared_promise.h"
+#include "tests/support/need.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/preview_channel.h"
 #include "ui/code/line_shift.h"
@@ -212,6 +213,26 @@ private Q_SLOTS:
         previewStored("false");
         QCOMPARE(previewInput({}, session().sample(), sourceMetaDataId)->name,
                  u"Message 2 without attachments"_s);
+    }
+
+    void importedMessageKeepsItsOriginalId()
+    {
+        savePreviewChannel(engine(),
+                           previewChannel({scriptStep(
+                               "A", "$c('id', 'ID ' + connectorMessage.getMessageId());")}));
+        PreviewSample sample;
+        sample.kind = PreviewSample::Kind::Stored;
+        sample.message.importId = 4711;
+        ConnectorMessage &source = sample.message.connectorMessages.emplace_back();
+        source.metaDataId = sourceMetaDataId;
+        source.raw.emplace().data = "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\r";
+        PreviewRequest request;
+        request.setup.channel = need(engine().channels().channelConfig(m_id));
+        request.inputs = {previewInput({}, sample, sourceMetaDataId)->message};
+        const auto result = await(engine().preview().preview(request));
+        QVERIFY(result.ok());
+        const Message &message = result->outputs.at(0).messages.at(0);
+        QCOMPARE(message.connectorMessages.at(0).channelMap.value(u"id"_s).toText(), u"ID 4711"_s);
     }
 
     void importedChannelRunsOnlyWithConsent()
