@@ -17,6 +17,7 @@ millrace_add_module(millrace_oie COLD
         push.cpp
         push_plan.cpp
         push_review.cpp
+        pushed_libraries.cpp
         reprocess.cpp
         server_records.cpp
         server_state.cpp

@@ -160,7 +160,7 @@ Result<QByteArray> Client::cookieOtherThan(const QByteArray &expired)
 }
 
 Result<QByteArray> Client::send(const QByteArray &method, const QByteArray &path,
-                                const QByteArray &xml)
+                                const QByteArray &body, const QByteArray &contentType)
 {
     if (method != "GET")
         RETURN_IF_ERROR(checkWritable());
@@ -170,9 +170,9 @@ Result<QByteArray> Client::send(const QByteArray &method, const QByteArray &path
         ASSIGN_OR_RETURN(cookie, cookieOtherThan(cookie));
         HttpRequest call = request(method, path);
         call.headers.emplace_back("Cookie", cookie);
-        if (!xml.isEmpty()) {
-            call.headers.emplace_back("Content-Type", "application/xml");
-            call.body = xml;
+        if (!body.isEmpty()) {
+            call.headers.emplace_back("Content-Type", contentType);
+            call.body = body;
         }
         ASSIGN_OR_RETURN(HttpResponse response, exchange(call));
         if (response.statusCode / 100 == 2)

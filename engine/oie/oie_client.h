@@ -36,7 +36,8 @@ public:
     /// Returns the body of a successful answer. `path` follows "/api" and is percent-encoded.
     /// Fails with NotFound for the messages of a channel that was never deployed.
     Result<QByteArray> send(const QByteArray &method, const QByteArray &path,
-                            const QByteArray &xml = {});
+                            const QByteArray &body = {},
+                            const QByteArray &contentType = "application/xml");
     /// Gets XML whose root element is `root`. Fails with NotFound if the server has no such item.
     Result<PropertyTree> get(const QByteArray &path, const QByteArray &root);
     /// Returns the error for an answer to `path` that is not what an OIE server would send.

@@ -2,8 +2,11 @@
 #include "engine/oie/push.h"
 
 #include "engine/authoring/document_changes.h"
+#include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
+
+#include <QUuid>
 
 #include <thread>
 
@@ -43,11 +46,17 @@ QString templateFingerprint(const QByteArray &xml)
     return code ? fingerprint(*code) : QString();
 }
 
+// Like that of empty XML, the fingerprint of a template that the server lacks is empty.
+QString storedFingerprint(const CodeTemplate &code)
+{
+    return code.id.isEmpty() ? QString() : fingerprint(code);
+}
+
 bool isOurTemplate(const PushedItem &item, const CodeTemplate &current)
 {
     return QStringList{item.replaced, templateFingerprint(item.before),
                        templateFingerprint(item.after)}
-        .contains(fingerprint(current));
+        .contains(storedFingerprint(current));
 }
 
 ChannelState initialStateOf(const PropertyTree &channel)
@@ -81,6 +90,44 @@ Result<void> checkAccepted(const Client &client, const QByteArray &path,
         return changedMeanwhile(what);
     return answer->contains("true") ? Result<void>()
                                     : client.malformed(path, u"it is neither true nor false"_s);
+}
+
+// A plain PUT would delete a library that someone has created since `current` was read. This
+// request is refused then.
+Result<void> replaceLibraries(Client &client, const std::vector<CodeTemplateLibrary> &current,
+                              const std::vector<CodeTemplateLibrary> &wanted)
+{
+    PropertyTree list = element("list");
+    for (const CodeTemplateLibrary &library : wanted)
+        list.children.push_back(writeCodeTemplateLibrary(library));
+    PropertyTree removed = element("set");
+    for (const CodeTemplateLibrary &library : current) {
+        if (std::ranges::count(wanted, library.id, &CodeTemplateLibrary::id) == 0)
+            removed.children.push_back(element("string", library.id.toUtf8()));
+    }
+    const QByteArray boundary = QUuid::createUuid().toByteArray(QUuid::Id128);
+    QByteArray form;
+    for (const auto &[name, part] : {std::pair("libraries", list),
+                                     {"removedLibraryIds", removed},
+                                     {"updatedCodeTemplates", element("list")},
+                                     {"removedCodeTemplateIds", element("set")}}) {
+        form += "--" + boundary + "\r\nContent-Disposition: form-data; name=\"" + name
+            + "\"\r\nContent-Type: application/xml\r\n\r\n" + writeProperties(part) + "\r\n";
+    }
+    const QByteArray path = "/codeTemplateLibraries/_bulkUpdate?override=false";
+    ASSIGN_OR_RETURN(const QByteArray answer,
+                     client.send("POST", path, form + "--" + boundary + "--\r\n",
+                                 "multipart/form-data; boundary=" + boundary));
+    const Result<PropertyTree> result = readXml(answer);
+    if (!result)
+        return client.malformed(path, result.error().message);
+    if (result->flag("overrideNeeded", false))
+        return changedMeanwhile(u"the code template libraries"_s);
+    if (!result->flag("librariesSuccess", false))
+        return Error{ErrorCode::Invalid,
+                     u"The server has not saved the code template libraries: "_s
+                         + result->trimmed("librariesCause/detailMessage")};
+    return {};
 }
 
 } // namespace
@@ -235,12 +282,12 @@ Result<void> Push::writeChannel(const PropertyTree &target)
 
 Result<CodeTemplate> Push::readTemplate(const PushedItem &item)
 {
-    const QByteArray path = "/codeTemplates/" + QUrl::toPercentEncoding(item.id);
-    const Result<PropertyTree> tree = m_client.get(path, "codeTemplate");
-    if (!tree && tree.error().code == ErrorCode::NotFound)
-        return CodeTemplate(); // It has been deleted, so it is not ours.
-    RETURN_IF_ERROR(tree);
-    Result<CodeTemplate> code = readCodeTemplate(*tree);
+    // For a missing one, /codeTemplates/ID answers with a 404 that could as well come from a proxy.
+    const QByteArray path = "/codeTemplates?codeTemplateId=" + QUrl::toPercentEncoding(item.id);
+    ASSIGN_OR_RETURN(const PropertyTree list, m_client.get(path, "list"));
+    if (list.children.empty())
+        return CodeTemplate();
+    Result<CodeTemplate> code = readCodeTemplate(list.children.front());
     return code ? std::move(code) : m_client.malformed(path, code.error().message);
 }
 
@@ -251,20 +298,73 @@ Result<void> Push::writeTemplate(const PushedItem &item, Version version)
     ASSIGN_OR_RETURN(CodeTemplate current, readTemplate(item));
     if (!isOurTemplate(item, current))
         return changedMeanwhile(what);
-    if (fingerprint(current) != wanted) {
-        ASSIGN_OR_RETURN(PropertyTree sent, readXml(item.*version));
-        sent.set("revision",
-                 QByteArray::number(current.revision)); // This is what the guard checks.
-        const QByteArray path = "/codeTemplates/" + QUrl::toPercentEncoding(item.id)
-            + "?override=false";
-        RETURN_IF_ERROR(
-            checkAccepted(m_client, path, m_client.send("PUT", path, writeProperties(sent)), what));
+    if (storedFingerprint(current) != wanted) {
+        const QByteArray path = "/codeTemplates/" + QUrl::toPercentEncoding(item.id);
+        if (wanted.isEmpty()) {
+            RETURN_IF_ERROR(m_client.send("DELETE", path));
+        } else {
+            ASSIGN_OR_RETURN(PropertyTree sent, readXml(item.*version));
+            sent.set("revision",
+                     QByteArray::number(current.revision)); // This is what the guard checks.
+            RETURN_IF_ERROR(checkAccepted(
+                m_client, path,
+                m_client.send("PUT", path + "?override=false", writeProperties(sent)), what));
+        }
         ASSIGN_OR_RETURN(current, readTemplate(item));
-        if (fingerprint(current) != wanted)
+        if (storedFingerprint(current) != wanted)
             return Error{ErrorCode::Invalid,
                          u"The server does not have what was sent for "_s + what};
     }
     return noteBase(item.id, {wanted, wanted});
+}
+
+Result<void> Push::changeLibraries(const std::function<Result<void>(Libraries &)> &change)
+{
+    if (m_record.libraries.empty())
+        return {};
+    for (bool wasSent = false;; wasSent = true) {
+        ASSIGN_OR_RETURN(const Libraries current, readServerLibraries(m_client));
+        Libraries wanted = current;
+        RETURN_IF_ERROR(change(wanted));
+        if (wanted == current)
+            return {};
+        if (wasSent)
+            return Error{ErrorCode::Invalid,
+                         u"The server does not have the code template libraries that were sent"_s};
+        RETURN_IF_ERROR(replaceLibraries(m_client, current, wanted));
+    }
+}
+
+Result<QStringList> Push::readLaterUsers(const PushedItem &item)
+{
+    if (!item.before.isEmpty())
+        return QStringList();
+    ASSIGN_OR_RETURN(const PropertyTree channels, m_client.get("/channels", "list"));
+    ASSIGN_OR_RETURN(const Libraries libraries, readServerLibraries(m_client));
+    return laterUsers(item.id, m_record.libraries, m_id, channels.children, libraries);
+}
+
+Result<void> Push::restoreSharedCode()
+{
+    for (const PushedItem &item : m_record.templates) {
+        ASSIGN_OR_RETURN(const QStringList users, readLaterUsers(item));
+        if (!users.isEmpty()) {
+            m_note +=
+                u" The new code template \"%1\" stays, because these channels may need it: %2."_s
+                    .arg(item.name, users.join(u", "_s));
+            continue;
+        }
+        const Result<void> written = writeTemplate(item, &PushedItem::before);
+        if (!written && written.error().code != ErrorCode::Conflict)
+            return written.error();
+        if (!written)
+            m_note += u" The code template \"%1\" was left as someone else has saved it."_s.arg(
+                item.name);
+    }
+    return changeLibraries([this](Libraries &libraries) {
+        restoreLibraries(libraries, m_record.libraries, m_id);
+        return Result<void>();
+    });
 }
 
 Result<ChannelStatus> Push::settledStatus()
@@ -349,6 +449,10 @@ Result<QString> Push::save()
     Result<void> state = writeChannel(after);
     for (const PushedItem &item : m_record.templates)
         state = state ? writeTemplate(item, &PushedItem::after) : state;
+    if (state)
+        state = changeLibraries([this](Libraries &libraries) {
+            return addToLibraries(libraries, m_record.libraries, m_id);
+        });
     if (!state)
         return undoAfter(state.error());
     RETURN_IF_ERROR(store(PushStage::Saved));
@@ -358,15 +462,10 @@ Result<QString> Push::save()
 // A deployment also activates the code templates that are not part of the push.
 Result<QStringList> Push::readWarnings(const ChannelStatus &status)
 {
-    const QByteArray path = "/codeTemplateLibraries?includeCodeTemplates=true";
-    ASSIGN_OR_RETURN(const PropertyTree list, m_client.get(path, "list"));
-    std::vector<CodeTemplateLibrary> libraries;
-    for (const PropertyTree &element : list.children) {
-        const Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(element);
-        if (!library)
-            return m_client.malformed(path, library.error().message);
-        libraries.push_back(*library);
-    }
+    ASSIGN_OR_RETURN(const Libraries libraries, readServerLibraries(m_client));
+    if (Libraries pushed = libraries;
+        !addToLibraries(pushed, m_record.libraries, m_id) || pushed != libraries)
+        return changedMeanwhile(u"the code template libraries"_s);
     ASSIGN_OR_RETURN(const ServerRecord record, m_records.read(m_client.name()));
     QStringList warnings = deploymentWarnings(m_record, status);
     for (const CodeTemplateLibrary &library : libraries) {
@@ -401,7 +500,7 @@ Result<QString> Push::deploy(const QStringList &acceptedWarnings)
         return changedMeanwhile(u"the channel"_s);
     for (const PushedItem &item : m_record.templates) {
         ASSIGN_OR_RETURN(const CodeTemplate code, readTemplate(item));
-        if (fingerprint(code) != templateFingerprint(item.after))
+        if (storedFingerprint(code) != templateFingerprint(item.after))
             return changedMeanwhile(u"the code template \"%1\""_s.arg(item.name));
     }
     RETURN_IF_ERROR(checkEnabled(current));
@@ -497,14 +596,7 @@ Result<QString> Push::restore()
     if (!isOurs(current))
         return leaveToColleague(status);
 
-    for (const PushedItem &item : m_record.templates) {
-        const Result<void> written = writeTemplate(item, &PushedItem::before);
-        if (!written && written.error().code != ErrorCode::Conflict)
-            return written.error();
-        if (!written)
-            m_note += u" The code template \"%1\" was left as someone else has saved it."_s.arg(
-                item.name);
-    }
+    RETURN_IF_ERROR(restoreSharedCode());
     QString result = u"The server has the previous version again"_s;
     if (m_record.deployedBefore == 0 && status.deployed != 0)
         RETURN_IF_ERROR(m_client.send("POST", channelPath(m_id) + "/_undeploy?returnErrors=true"));

@@ -29,6 +29,7 @@ public:
 
 private:
     using Version = QByteArray PushedItem::*;
+    using Libraries = std::vector<CodeTemplateLibrary>;
 
     Result<void> load();
     Result<void> store(PushStage stage);
@@ -42,6 +43,9 @@ private:
     Result<void> writeChannel(const PropertyTree &target);
     Result<CodeTemplate> readTemplate(const PushedItem &item);
     Result<void> writeTemplate(const PushedItem &item, Version version);
+    Result<void> changeLibraries(const std::function<Result<void>(Libraries &)> &change);
+    Result<QStringList> readLaterUsers(const PushedItem &item);
+    Result<void> restoreSharedCode();
     Result<ChannelStatus> settledStatus();
     Result<void> updateStateToKeep();
     Result<QStringList> readWarnings(const ChannelStatus &status);

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/document_changes.h"
 #include "engine/authoring/line_diff.h"
+#include "engine/base/check.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/secrets.h"
@@ -23,14 +24,29 @@ bool hasFileReference(const PropertyTree &tree)
         || std::ranges::any_of(tree.children, hasFileReference);
 }
 
+const CodeTemplateLibrary *libraryWith(const Inventory &side, const QString &templateId)
+{
+    const auto found = std::ranges::find_if(side.libraries, [&](const CodeTemplateLibrary &each) {
+        return std::ranges::count(each.templates, templateId, &CodeTemplate::id) > 0;
+    });
+    return found == side.libraries.end() ? nullptr : &*found;
+}
+
 std::optional<CodeTemplate> findTemplate(const Inventory &side, const QString &id)
 {
-    for (const CodeTemplateLibrary &library : side.libraries) {
-        if (const auto found = std::ranges::find(library.templates, id, &CodeTemplate::id);
-            found != library.templates.end())
-            return *found;
-    }
-    return std::nullopt;
+    const CodeTemplateLibrary *library = libraryWith(side, id);
+    if (!library)
+        return std::nullopt;
+    return *std::ranges::find(library->templates, id, &CodeTemplate::id);
+}
+
+// The names of libraries are unique, so the server could not get a second one with this name.
+const CodeTemplateLibrary *counterpart(const CodeTemplateLibrary &library, const Inventory &side)
+{
+    auto found = std::ranges::find(side.libraries, library.id, &CodeTemplateLibrary::id);
+    if (found == side.libraries.end())
+        found = std::ranges::find(side.libraries, library.name, &CodeTemplateLibrary::name);
+    return found == side.libraries.end() ? nullptr : &*found;
 }
 
 PropertyTree templateElement(const CodeTemplate &code)
@@ -81,7 +97,9 @@ public:
         checkServer();
         addChannel();
         addTemplates();
-        m_plan.changesNothing = m_plan.record.templates.empty()
+        describeLibraries();
+        warnOfOtherUsers();
+        m_plan.changesNothing = m_plan.record.templates.empty() && m_plan.record.libraries.empty()
             && m_facts.comparison.stateOf(m_id) == SyncState::Same;
         identifyVersions();
 
@@ -183,21 +201,18 @@ private:
     void addTemplates()
     {
         const Comparison &sides = m_facts.comparison;
-        const QStringList ours = sides.here.templatesOf(m_id);
-        const QStringList theirs = sides.there.templatesOf(m_id);
-        for (const QString &id : theirs) {
-            if (!ours.contains(id))
-                warn(u"On the server, the channel also gets the code template \"%1\"."_s.arg(
-                    findTemplate(sides.there, id)->name));
-        }
-        for (const QString &id : ours) {
+        for (const QString &id : sides.here.templatesOf(m_id)) {
             const CodeTemplate code = *findTemplate(sides.here, id);
+            const CodeTemplateLibrary *library = libraryWith(sides.there, id);
             const SyncState state = sides.stateOf(id);
-            if (!theirs.contains(id)) {
-                // A library cannot be enabled there for a channel that does not exist yet.
-                (m_there ? m_plan.review.refusals : m_plan.review.warnings) +=
-                    u"On the server, the channel does not get the code template \"%1\". Libraries are not pushed, so export it and import it in the Administrator."_s
-                        .arg(code.name);
+            if (library && !library->isEnabledFor(m_id))
+                changeOf(*library).isEnabled = true;
+            if (sides.isDeletedThere(id)) {
+                refuse(
+                    u"The code template \"%1\" has been deleted on the server. Delete it here too, or copy its code into a new one."_s
+                        .arg(code.name));
+            } else if (!library) {
+                addNewTemplate(code);
             } else if (state == SyncState::ChangedBoth) {
                 refuse(u"The code template \"%1\" has changed both here and on the server."_s.arg(
                     code.name));
@@ -206,19 +221,45 @@ private:
                     u"The code template \"%1\" has changed on the server. The checks have used the one here."_s
                         .arg(code.name));
             } else if (state == SyncState::ChangedHere) {
-                addTemplate(*findTemplate(sides.there, id), code);
+                addTemplate(findTemplate(sides.there, id), code);
             }
         }
     }
 
-    void addTemplate(const CodeTemplate &before, const CodeTemplate &after)
+    template<typename Library>
+    PushedLibrary &changeOf(const Library &library)
+    {
+        std::vector<PushedLibrary> &changes = m_plan.record.libraries;
+        const auto found = std::ranges::find(changes, library.id, &PushedLibrary::id);
+        return found != changes.end()
+            ? *found
+            : changes.emplace_back(PushedLibrary{library.id, library.name});
+    }
+
+    void addNewTemplate(const CodeTemplate &code)
+    {
+        const CodeTemplateLibrary &ours = *libraryWith(m_facts.comparison.here, code.id);
+        const CodeTemplateLibrary *theirs = counterpart(ours, m_facts.comparison.there);
+        if (theirs && std::ranges::count(theirs->templates, code.name, &CodeTemplate::name) > 0)
+            return refuse(
+                u"On the server, the library \"%1\" has another code template named \"%2\"."_s.arg(
+                    theirs->name, code.name));
+        PushedLibrary &change = changeOf(theirs ? *theirs : ours);
+        change.isCreated = !theirs;
+        change.isEnabled = !theirs || !theirs->isEnabledFor(m_id);
+        change.newTemplates += code.id;
+        addTemplate(std::nullopt, code);
+    }
+
+    void addTemplate(const std::optional<CodeTemplate> &before, const CodeTemplate &after)
     {
         const PropertyTree element = templateElement(after);
         if (hasFileReference(element))
             refuse(u"The code template \"%1\" refers to another file."_s.arg(after.name));
-        m_plan.record.templates.push_back({after.id, after.name,
-                                           writeProperties(templateElement(before)),
-                                           writeProperties(element), fingerprint(before)});
+        m_plan.record.templates.push_back(
+            {after.id, after.name,
+             before ? writeProperties(templateElement(*before)) : QByteArray(),
+             writeProperties(element), before ? fingerprint(*before) : QString()});
         const auto text = [](const CodeTemplate &code) {
             QByteArray all = "// " + code.name.toUtf8() + '\n' + code.code + "\n// Runs in:";
             for (const CodeContext context : code.contexts)
@@ -226,17 +267,45 @@ private:
             return QString::fromUtf8(all);
         };
         m_plan.review.differences.push_back(
-            {u"Code template "_s + after.name, diffLines(text(before), text(after))});
-        QStringList users;
-        for (const PropertyTree &other : m_facts.server.channels) {
-            if (&other != m_there
-                && m_facts.comparison.there.templatesOf(other.trimmed("id")).contains(after.id))
-                users += other.string("name");
+            {(before ? u"Code template "_s : u"New code template "_s) + after.name,
+             diffLines(before ? text(*before) : QString(), text(after))});
+    }
+
+    void describeLibraries()
+    {
+        for (const PushedLibrary &change : m_plan.record.libraries) {
+            if (change.isEnabled)
+                m_plan.review.differences.push_back(
+                    {(change.isCreated ? u"New library "_s : u"Library "_s) + change.name,
+                     {u"+ Enabled for this channel"_s}});
         }
-        if (!users.isEmpty())
-            warn(
-                u"These channels get the new code template \"%1\" when they are next deployed: %2"_s
-                    .arg(after.name, users.join(u", "_s)));
+    }
+
+    // Says which templates and channels belong together on the server after the push.
+    void warnOfOtherUsers()
+    {
+        const Comparison &sides = m_facts.comparison;
+        Inventory after = sides.there;
+        const Result<void> added = addToLibraries(after.libraries, m_plan.record.libraries, m_id);
+        MILLRACE_CHECK(added.ok());
+        const QStringList ours = sides.here.templatesOf(m_id);
+        for (const QString &id : after.templatesOf(m_id)) {
+            if (!ours.contains(id))
+                warn(u"On the server, the channel also gets the code template \"%1\"."_s.arg(
+                    findTemplate(after, id)->name));
+        }
+        for (const PushedItem &item : m_plan.record.templates) {
+            QStringList users;
+            for (const PropertyTree &other : m_facts.server.channels) {
+                if (&other != m_there
+                    && libraryWith(after, item.id)->isEnabledFor(other.trimmed("id")))
+                    users += other.string("name");
+            }
+            if (!users.isEmpty())
+                warn(
+                    u"These channels get the new code template \"%1\" when they are next deployed: %2"_s
+                        .arg(item.name, users.join(u", "_s)));
+        }
     }
 
     void identifyVersions()
@@ -245,6 +314,9 @@ private:
             (m_plan.record.channel.replaced + fingerprint(m_facts.channel)).toLatin1();
         for (const PushedItem &item : m_plan.record.templates)
             identity += item.replaced.toLatin1() + item.after;
+        for (const PushedLibrary &change : m_plan.record.libraries)
+            identity += change.id.toUtf8() + flagText(change.isCreated)
+                + flagText(change.isEnabled);
         m_plan.review.token = QString::fromLatin1(
             QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex());
     }
@@ -261,6 +333,14 @@ private:
                 same->before = item.before;
             else if (m_facts.comparison.stateOf(item.id) == SyncState::Same)
                 record.templates.push_back(item);
+        }
+        for (const PushedLibrary &before : earlier.libraries) {
+            if (std::ranges::count(m_facts.server.libraries, before.id, &CodeTemplateLibrary::id)
+                == 0)
+                continue;
+            PushedLibrary &change = changeOf(before);
+            change.isCreated |= before.isCreated;
+            change.isEnabled |= before.isEnabled;
         }
     }
 

@@ -52,6 +52,14 @@ QJsonObject pushToJson(const PushRecord &push)
     QJsonArray templates;
     for (const PushedItem &item : push.templates)
         templates += itemToJson(item);
+    QJsonArray libraries;
+    for (const PushedLibrary &library : push.libraries)
+        libraries += QJsonObject{
+            {u"id"_s, library.id},
+            {u"name"_s, library.name},
+            {u"created"_s, library.isCreated},
+            {u"enabled"_s, library.isEnabled},
+            {u"templates"_s, QJsonArray::fromStringList(library.newTemplates)}};
     return {{u"stage"_s, int(push.stage)},
             {u"channel"_s, itemToJson(push.channel)},
             {u"templates"_s, templates},
@@ -59,7 +67,7 @@ QJsonObject pushToJson(const PushRecord &push)
             {u"stateToKeep"_s, int(push.stateToKeep)},
             {u"unverifiedRevision"_s, push.unverifiedRevision},
             {u"stamp"_s, push.stamp},
-
+            {u"libraries"_s, libraries},
             {u"ranOtherVersion"_s, push.ranOtherVersion}};
 }
 
@@ -72,10 +80,13 @@ PushRecord pushFromJson(const QJsonValue &json)
                     ChannelState(json[u"stateToKeep"].toInt()),
                     json[u"unverifiedRevision"].toInteger(),
                     json[u"stamp"].toInteger(),
-
                     json[u"ranOtherVersion"].toBool()};
     for (const QJsonValue item : json[u"templates"].toArray())
         push.templates.push_back(itemFromJson(item));
+    for (const QJsonValue library : json[u"libraries"].toArray())
+        push.libraries.push_back({library[u"id"].toString(), library[u"name"].toString(),
+                                  library[u"created"].toBool(), library[u"enabled"].toBool(),
+                                  library[u"templates"].toVariant().toStringList()});
     return push;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/oie/pushed_libraries.h"
 #include "engine/oie/versions.h"
 #include "engine/store/configuration_store.h"
 
@@ -50,8 +51,8 @@ struct PushRecord
     /// The revision that was written but has not been read back, or zero.
     qint64 unverifiedRevision = 0;
     Timestamp stamp = 0; ///< The date that was written with that revision.
-
     bool ranOtherVersion = false; ///< Whether the server was not running `before`.
+    std::vector<PushedLibrary> libraries = {};
 };
 
 /// Everything that the workspace keeps about one server.

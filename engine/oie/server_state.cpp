@@ -62,7 +62,28 @@ ChannelScripts globalScriptsIn(const PropertyTree &map)
             scripts[u"Undeploy"_s]};
 }
 
+// With the channels, the server would omit the libraries that apply by Include New Channels.
+constexpr char librariesPath[] = "/codeTemplateLibraries?includeCodeTemplates=true";
+
+Result<std::vector<CodeTemplateLibrary>> librariesIn(const PropertyTree &list, const Client &client)
+{
+    std::vector<CodeTemplateLibrary> libraries;
+    for (const PropertyTree &element : list.children) {
+        const Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(element);
+        if (!library)
+            return client.malformed(librariesPath, library.error().message);
+        libraries.push_back(*library);
+    }
+    return libraries;
+}
+
 } // namespace
+
+Result<std::vector<CodeTemplateLibrary>> readServerLibraries(Client &client)
+{
+    ASSIGN_OR_RETURN(const PropertyTree list, client.get(librariesPath, "list"));
+    return librariesIn(list, client);
+}
 
 const PropertyTree *ServerState::channel(const ChannelId &id) const
 {
@@ -81,15 +102,8 @@ Result<ServerState> readServerState(Client &client)
 
     ASSIGN_OR_RETURN(PropertyTree channels, client.get("/channels", "list"));
     state.channels = std::move(channels.children);
-    // With the channels, the server would omit the libraries that apply by Include New Channels.
-    const QByteArray librariesPath = "/codeTemplateLibraries?includeCodeTemplates=true";
     ASSIGN_OR_RETURN(state.libraryList, client.get(librariesPath, "list"));
-    for (const PropertyTree &element : state.libraryList.children) {
-        const Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(element);
-        if (!library)
-            return client.malformed(librariesPath, library.error().message);
-        state.libraries.push_back(*library);
-    }
+    ASSIGN_OR_RETURN(state.libraries, librariesIn(state.libraryList, client));
     ASSIGN_OR_RETURN(state.globalScriptMap, client.get("/server/globalScripts", "map"));
     state.globalScripts = globalScriptsIn(state.globalScriptMap);
     ASSIGN_OR_RETURN(state.statuses, readStatuses(client, {}));

@@ -44,6 +44,8 @@ struct ServerState
 };
 
 Result<ServerState> readServerState(Client &client);
+/// Reads the libraries with their code templates.
+Result<std::vector<CodeTemplateLibrary>> readServerLibraries(Client &client);
 /// Reads the status of one channel. One that the server lacks is undeployed.
 Result<ChannelStatus> readChannelStatus(Client &client, const ChannelId &id);
 

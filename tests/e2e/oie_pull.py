@@ -81,7 +81,7 @@ def a_pull_keeps_local_edits(box):
     expect(box.status()["compared"], "same")
     box.edit_template_here("return 1;", "return 2;")
     expect(box.status()["compared"], "changed-here")
-    assert '"ward" was changed here' in box.do("pull", "--accept", "all")
+    assert '"t1" was changed here' in box.do("pull", "--accept", "all")
     box.edit_there("description", "theirs")
     expect(
         [box.status()[key] for key in ("compared", "note")],

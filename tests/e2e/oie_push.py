@@ -12,7 +12,7 @@ import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "support"))
 from harness import check, expect, main, use_connector
-from oie_sandbox import REAL_URL, SCRIPT, STEP, OieSandbox
+from oie_sandbox import REAL_URL, SCRIPT, STEP, OieSandbox, library_xml, template_xml
 
 FIX = "var fixed = 1;"
 TAG = (
@@ -25,6 +25,7 @@ METADATA = (
     "</pruneMetaDataDays><archiveEnabled>true</archiveEnabled></pruningSettings></metadata>"
 )
 COLUMN = "<metaDataColumn><name>MRN</name><type>STRING</type><mappingName>m</mappingName></metaDataColumn>"
+WARD, BED = "function ward() { return 1; }", "function bed() { return 2; }"
 DATE = "exportData/metadata/lastModified/time"
 
 
@@ -290,6 +291,67 @@ def code_templates_go_with_their_channel(box):
 
 
 @check
+def new_code_templates_are_pushed_and_rolled_back(box):
+    box.save_template(WARD)
+    prepare(box, "bad")
+    box.add_templates_here("wards", template_xml("t1", WARD), template_xml("t2", BED))
+    box.edit_here(SCRIPT, "bed();")
+    assert "New code template t2" in box.do("push", "--yes")
+    box.edit_here(SCRIPT, "bed(ward());")
+    box.do("push", "--yes")
+    expect([box.templates_there(), box.status()["compared"]], [{"wards": ["t1", "t2"]}, "same"])
+    box.do("deploy")
+    assert "it was sent" in box.do("reprocess", "--id", 1)
+    box.do("rollback")
+    expect(box.templates_there(), {"wards": ["t1"]})
+    expect(len(box.oie.tree("/codeTemplates?codeTemplateId=t2")), 0)
+
+    box.do("push", "--yes")
+    box.oie.call("DELETE", "/codeTemplates/t2")
+    assert "Someone else has changed" in box.do("deploy", code=1)
+    assert "has been deleted on the server" in box.do("push", "--yes", code=1)
+
+
+@check
+def a_library_is_created_or_enabled_for_the_pushed_channel_only(box):
+    box.save_template(WARD, includes_new_channels=False)
+    prepare(box)
+    box.add_templates_here("wards", template_xml("t1", WARD))
+    box.add_templates_here("beds", template_xml("t2", BED))
+    said = box.do("push", "--yes")
+    assert "Library wards" in said and "New library beds" in said, said
+    expect(box.templates_there(), {"wards": ["t1"], "beds": ["t2"]})
+    expect(box.templates_there("other"), {"wards": [], "beds": []})
+    assert "has this version already" in box.do("push", "--yes")
+    box.do("rollback")
+    expect(box.templates_there(), {"wards": []})
+
+    def add_library(forward):
+        libraries = box.oie.tree("/codeTemplateLibraries")
+        libraries.append(ET.fromstring(library_xml("theirs", "")))
+        box.oie.call("PUT", "/codeTemplateLibraries?override=true", ET.tostring(libraries))
+        return forward()
+
+    when(box, "POST", "_bulkUpdate", add_library)
+    assert "Someone else has changed the code template libraries" in box.do("push", "--yes", code=1)
+    expect(box.templates_there(), {"wards": [], "theirs": []})
+
+
+@check
+def a_rollback_keeps_a_new_code_template_that_a_later_channel_may_need(box):
+    box.save_template(WARD)
+    prepare(box)
+    box.add_templates_here("wards", template_xml("t1", WARD), template_xml("t2", BED))
+    box.do("push", "--yes")
+    later = box.name + "-later"
+    box.callback(box.oie.remove, later)
+    box.run("import", box.channel(later, step="bed();"))
+    box.run("oie", "push", "prod", "--channel", later, "--yes")
+    assert f"stays, because these channels may need it: {later}." in box.do("rollback")
+    expect(box.templates_there(later), {"wards": ["t1", "t2"]})
+
+
+@check
 def a_created_channel_is_deleted_only_without_messages(box):
     box.add_server("--access", "read-write")
     box.run("import", "-", stdin=box.channel_xml().encode())
@@ -311,6 +373,8 @@ def cut_each_request(box, state):
     box.serve()
     box.edit_here(SCRIPT, FIX)
     box.edit_template_here("return 0;", "return 1;")
+    if box.options.library:
+        box.add_templates_here("beds", template_xml("t2", BED))
     steps = ["push", "--yes"], ["deploy"], ["rollback"]
     turns = itertools.cycle(["finish", "rollback", "rollback"])
 
@@ -335,6 +399,9 @@ def cut_each_request(box, state):
             assert "connection" in said, said
         has_fix = script_there(box) == FIX
         expect(f"return {int(has_fix)};" in box.oie.call("GET", "/codeTemplates/t1"), True)
+        expect(
+            box.templates_there().get("beds"), ["t2"] if has_fix and box.options.library else None
+        )
         expect(running(box)[0], state)
         expect(box.oie.tree(box.path).findtext("properties/initialState"), "STARTED")
         if has_fix:
@@ -435,4 +502,4 @@ def a_template_edit_of_a_colleague_needs_consent(box):
     box.do("deploy", "--yes")
 
 
-sys.exit(main(__doc__, OieSandbox, stopped=1))
+sys.exit(main(__doc__, OieSandbox, stopped=1, library=0))

@@ -106,10 +106,13 @@ class FakeOie:
         if path in self.settings and method == "PUT":
             self.settings[path] = body.decode()
             return 200, "<boolean>true</boolean>"
+        if path == "/codeTemplateLibraries/_bulkUpdate":
+            return self.update_libraries(body.decode())
         if path == "/codeTemplateLibraries":
             libraries = ET.fromstring(self.settings[path])
             for library in libraries.iter("codeTemplates"):
-                library[:] = [self.templates.get(each.findtext("id"), each) for each in library]
+                ids = [each.findtext("id") for each in library]
+                library[:] = [self.templates[each] for each in ids if each in self.templates]
             return 200, text_of(libraries)
         if path in self.settings:
             return 200, self.settings[path]
@@ -127,6 +130,9 @@ class FakeOie:
             return 200, listed(self.status(each) for each in chosen if each in self.channels)
         if path == "/channels" and method == "GET":
             return 200, listed(each.xml() for each in self.channels.values())
+        if path == "/codeTemplates":
+            found = self.templates.get(query["codeTemplateId"])
+            return 200, listed([] if found is None else [text_of(found)])
         if match := re.fullmatch("/codeTemplates/(.+)", path):
             return self.code_template(method, match[1], query, body)
         if method in ("POST", "PUT") and re.fullmatch("/channels(/[^/]+)?", path):
@@ -142,14 +148,30 @@ class FakeOie:
             return self.message_call(channel, method, rest, query, body)
         return self.control(channel, rest, query) if rest else (200, channel.xml())
 
+    def update_libraries(self, form):
+        """Refuses a list that lacks a library without naming it as removed."""
+        parts = dict(re.findall(r'name="(\w+)"\r\n.*?\r\n\r\n(.*?)\r\n--', form, re.S))
+        named = {each.findtext("id") for each in ET.fromstring(parts["libraries"])}
+        named |= {each.text for each in ET.fromstring(parts["removedLibraryIds"])}
+        stored = ET.fromstring(self.settings["/codeTemplateLibraries"])
+        if any(each.findtext("id") not in named for each in stored):
+            return 200, "<result><overrideNeeded>true</overrideNeeded></result>"
+        self.settings["/codeTemplateLibraries"] = parts["libraries"]
+        return 200, "<result><librariesSuccess>true</librariesSuccess></result>"
+
     def code_template(self, method, template_id, query, body):
         old = self.templates.get(template_id)
         if method == "GET":
-            return (204, "") if old is None else (200, text_of(old))
+            return (404, "") if old is None else (200, text_of(old))
+        if method == "DELETE":
+            self.templates.pop(template_id, None)
+            return 204, ""
         new, revision = ET.fromstring(body), 0 if old is None else int(old.findtext("revision"))
         if revision and query["override"] != "true" and int(new.findtext("revision")) != revision:
             return 200, "<boolean>false</boolean>"
         new.find("revision").text = str(revision + 1)
+        new[:] = [each for each in new if each.tag != "lastModified"]
+        new.append(ET.fromstring(f"<lastModified><time>{now()}</time></lastModified>"))
         self.templates[template_id] = new
         return 200, "<boolean>true</boolean>"
 

@@ -46,6 +46,28 @@ def forward_to_real_server(method, target, headers, body):
     return reply.status, reply.read().decode(), {"Set-Cookie": cookie} if cookie else {}
 
 
+def template_xml(name, code):
+    """Its ID is its name."""
+    return (
+        f"<codeTemplate version='4.5.2'><id>{name}</id><name>{name}</name><revision>1</revision>"
+        "<contextSet><delegate><contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate>"
+        "</contextSet><properties class='com.mirth.connect.model.codetemplates."
+        f"BasicCodeTemplateProperties'><type>FUNCTION</type><code>{code}</code></properties>"
+        "</codeTemplate>"
+    )
+
+
+def library_xml(name, templates, includes_new_channels=True):
+    """Its ID is its name."""
+    return (
+        f"<codeTemplateLibrary version='4.5.2'><id>{name}</id><name>{name}</name>"
+        "<revision>1</revision><description/>"
+        f"<includeNewChannels>{str(includes_new_channels).lower()}</includeNewChannels>"
+        f"<enabledChannelIds/><disabledChannelIds/><codeTemplates>{templates}</codeTemplates>"
+        "</codeTemplateLibrary>"
+    )
+
+
 class OieSandbox(Sandbox):
     """Millrace knows the server as "prod" and reaches it through `front`. `oie` bypasses that."""
 
@@ -106,25 +128,39 @@ class OieSandbox(Sandbox):
             change(channel)
         self.run("import", "--replace", "-", stdin=ET.tostring(channel))
 
-    def save_template(self, code):
-        """Gives all channels of the server a code template, through Include New Channels."""
-        template = (
-            "<codeTemplate version='4.5.2'><id>t1</id><name>ward</name><revision>1</revision>"
-            "<contextSet><delegate><contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate>"
-            "</contextSet><properties class='com.mirth.connect.model.codetemplates."
-            f"BasicCodeTemplateProperties'><type>FUNCTION</type><code>{code}</code></properties>"
-            "</codeTemplate>"
-        )
-        libraries = (
-            "<list><codeTemplateLibrary version='4.5.2'><id>l1</id><name>wards</name>"
-            "<revision>1</revision><description/><includeNewChannels>true</includeNewChannels>"
-            f"<enabledChannelIds/><disabledChannelIds/><codeTemplates>{template}</codeTemplates>"
-            "</codeTemplateLibrary></list>"
-        )
-        path = "/codeTemplateLibraries?override=true"
-        self.callback(self.oie.call, "PUT", path, self.oie.call("GET", "/codeTemplateLibraries"))
-        self.oie.call("PUT", path, libraries)
+    def keep_libraries(self):
+        """Restores the server's libraries at the end, and deletes the tests' templates."""
+        path = "/codeTemplateLibraries"
+        self.callback(self.oie.call, "PUT", path + "?override=true", self.oie.call("GET", path))
+        for template_id in "t1", "t2":
+            self.callback(self.oie.call, "DELETE", "/codeTemplates/" + template_id)
+
+    def save_template(self, code, includes_new_channels=True):
+        """Replaces the server's libraries with "wards", which has the code template "t1"."""
+        template = template_xml("t1", code)
+        library = library_xml("wards", template, includes_new_channels)
+        self.keep_libraries()
+        self.oie.call("PUT", "/codeTemplateLibraries?override=true", f"<list>{library}</list>")
         self.oie.call("PUT", "/codeTemplates/t1?override=true", template)
+
+    def add_templates_here(self, library, *templates):
+        """Imports a library that all channels get."""
+        xml = f"<list>{library_xml(library, ''.join(templates))}</list>"
+        self.run("import", "--replace", "--accept", "all", "-", stdin=xml.encode())
+
+    def templates_there(self, channel=None):
+        """Returns the IDs of the code templates that the server gives to a channel, by library."""
+        result, channel = {}, channel or self.name
+        for library in self.oie.tree("/codeTemplateLibraries?includeCodeTemplates=true"):
+            enabled, disabled = (
+                channel in [each.text for each in library.iterfind(kind + "ChannelIds/*")]
+                for kind in ("enabled", "disabled")
+            )
+            if library.findtext("includeNewChannels") == "true":
+                enabled = enabled or not disabled
+            ids = [each.text for each in library.iterfind("codeTemplates/*/id")]
+            result[library.findtext("name")] = ids if enabled else []
+        return result
 
     def edit_template_here(self, old, new):
         channel = self.output("export", "--channel", self.name)
