@@ -503,6 +503,21 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
     case CE_ProgressBarGroove:
         paintBox(painter, option->rect, tokens[Token::QuietSelection], {}, markRadius);
         return;
+    case CE_ProgressBarContents:
+        if (const auto *bar = qstyleoption_cast<const QStyleOptionProgressBar *>(option)) {
+            if (bar->maximum > bar->minimum) {
+                QRect done = bar->rect;
+                done.setWidth(sliderPositionFromValue(bar->minimum, bar->maximum,
+                                                      std::max(bar->progress, bar->minimum),
+                                                      done.width()));
+                paintBox(painter, done, tokens[Token::Accent], {}, markRadius);
+            } else { // The base style animates a bar without a range.
+                QStyleOptionProgressBar copy = *bar;
+                copy.palette.setColor(QPalette::Highlight, tokens[Token::Accent]);
+                QProxyStyle::drawControl(element, &copy, painter, widget);
+            }
+        }
+        return;
     default: QProxyStyle::drawControl(element, option, painter, widget);
     }
 }
