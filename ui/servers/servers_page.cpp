@@ -177,29 +177,32 @@ const ServerProfile *ServersPage::profile() const
     return found == m_profiles.end() ? nullptr : &*found;
 }
 
-void ServersPage::loadProfiles(const QString &current)
+void ServersPage::loadProfiles(const QString &current, Then then)
 {
-    whenReady(
-        this, m_service.servers(),
-        [this, current, round = ++m_round](const Result<std::vector<ServerProfile>> &profiles) {
-            if (round != m_round)
-                return;
-            if (!profiles)
-                return m_bar->show(BarKind::Error, tr("The servers can't be listed."),
-                                   profiles.error().message);
-            m_profiles = *profiles;
-            m_server->clear();
-            for (const ServerProfile &each : m_profiles)
-                m_server->addItem(each.name);
-            m_server->setCurrentIndex(std::max(0, m_server->findText(current)));
-            if (std::exchange(m_current, m_server->currentText()) != m_server->currentText()) {
-                m_overview = {};
-                m_proofs.clear();
-                m_notes.clear();
-            }
-            showChannels();
-            refresh();
-        });
+    whenReady(this, m_service.servers(),
+              [this, current, then,
+               round = ++m_round](const Result<std::vector<ServerProfile>> &profiles) {
+                  if (round != m_round)
+                      return;
+                  if (!profiles)
+                      return m_bar->show(BarKind::Error, tr("The servers can't be listed."),
+                                         profiles.error().message);
+                  m_profiles = *profiles;
+                  m_server->clear();
+                  for (const ServerProfile &each : m_profiles)
+                      m_server->addItem(each.name);
+                  m_server->setCurrentIndex(std::max(0, m_server->findText(current)));
+                  if (std::exchange(m_current, m_server->currentText())
+                      != m_server->currentText()) {
+                      m_overview = {};
+                      m_proofs.clear();
+                      m_notes.clear();
+                  }
+                  showChannels();
+                  m_status->clear();
+                  if (then == Then::Connect)
+                      refresh();
+              });
 }
 
 void ServersPage::refresh()
@@ -250,6 +253,7 @@ void ServersPage::editProfile(const ServerProfile &original)
 
 void ServersPage::checkCertificate(const ServerProfile &saved)
 {
+    loadProfiles(saved.name, Then::Wait); // The user may close the question instead of answering.
     m_bar->show(BarKind::Info, tr("Connecting…"));
     whenReady(this, m_service.readCertificate(saved.url),
               [this, saved](const Result<ServerCertificate> &presented) {

@@ -51,7 +51,8 @@ private:
     CompactRow *makeServerRow();
     CompactRow *makeChannelRow();
     const ServerProfile *profile() const;
-    void loadProfiles(const QString &current);
+    enum class Then { Connect, Wait };
+    void loadProfiles(const QString &current, Then then = Then::Connect);
     void refresh();
     void editProfile(const ServerProfile &profile);
     void checkCertificate(const ServerProfile &profile);
