@@ -18281,12 +18281,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Auf %1 neu verarbeiten</translation>
     </message>
     <message>
-        <source>The server sends each ticked message to the destinations at which it has failed. After a timeout, a receiver may have it already.</source>
-        <translation>Der Server sendet jede angekreuzte Nachricht an die Ziele, bei denen sie fehlgeschlagen ist. Nach einer Zeitüberschreitung kann ein Empfänger sie schon haben.</translation>
-    </message>
-    <message>
         <source>Reprocess</source>
         <translation>Neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>The server sends each ticked message to the destinations at which it has failed, or to all if it has failed at the source. After a timeout, a receiver may have it already.</source>
+        <translation>Der Server sendet jede angekreuzte Nachricht an die Ziele, bei denen sie fehlgeschlagen ist, oder an alle, wenn sie in der Quelle fehlgeschlagen ist. Nach einer Zeitüberschreitung kann ein Empfänger sie schon haben.</translation>
     </message>
 </context>
 <context>

@@ -181,7 +181,8 @@ void openReprocessDialog(const QString &server, const std::vector<PulledFailure>
     QPushButton *button = openConfirmation(
         ServerDialogs::tr("Reprocess on %1").arg(server),
         ServerDialogs::tr("The server sends each ticked message to the destinations at which it "
-                          "has failed. After a timeout, a receiver may have it already."),
+                          "has failed, or to all if it has failed at the source. After a timeout, "
+                          "a receiver may have it already."),
         list, ServerDialogs::tr("Reprocess"), parent, [ticked, chosen] { chosen(ticked()); });
     button->setEnabled(false);
     QObject::connect(list, &QListWidget::itemChanged, button,
