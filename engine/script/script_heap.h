@@ -3,6 +3,7 @@
 
 #include <quickjs/quickjs.h>
 
+#include <array>
 #include <cstddef>
 
 namespace millrace {
@@ -17,6 +18,7 @@ class ScriptHeap
 {
 public:
     explicit ScriptHeap(size_t limit) : m_limit(limit), m_hardLimit(limit + reserve) {}
+    ~ScriptHeap();
     ScriptHeap(const ScriptHeap &) = delete;
     ScriptHeap &operator=(const ScriptHeap &) = delete;
 
@@ -34,6 +36,15 @@ private:
     static constexpr size_t grant = 256u << 10;
     static constexpr int maxGrants = 32;
 
+    /// Scripts create and free small objects all the time, so some freed blocks are kept for reuse.
+    /// They do not count as used.
+    struct SpareBlock
+    {
+        SpareBlock *next;
+        size_t size;
+    };
+    static constexpr size_t sizeClassCount = 32;
+
     bool allows(size_t size);
     static void *allocate(JSMallocState *state, size_t size);
     static void release(JSMallocState *state, void *memory);
@@ -43,6 +54,8 @@ private:
     size_t m_hardLimit;
     size_t m_used = 0;
     int m_grants = 0;
+    std::array<SpareBlock *, sizeClassCount> m_spareBlocks{}; ///< A list for each size class.
+    size_t m_spareBytes = 0;
 };
 
 } // namespace millrace
