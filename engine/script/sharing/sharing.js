@@ -230,11 +230,13 @@ const operations = {
         const found = Reflect.getOwnPropertyDescriptor(object, key);
         return found && record(found);
     },
-    apply: (object, self, ...args) => Reflect.apply(object, self, args),
-    construct: (object, ...args) => Reflect.construct(object, args),
 };
 const perform = (object, operation, ...args) => {
     try {
+        if (operation === 'apply')
+            return Reflect.apply(object, args.shift(), args);
+        if (operation === 'construct')
+            return Reflect.construct(object, args);
         return (operations[operation] ?? Reflect[operation])(object, ...args);
     } catch (error) {
         return thrownRecipe(error);
@@ -254,7 +256,6 @@ class Forwarder {
         this.shape = shape;
     }
     #ask(...args) { return this.handle.forward(false, ...args); }
-    #call(...args) { return this.handle.forward(this.shape === userFunctionShape, ...args); }
     get(target, key, receiver) {
         const value =
             key === handleKey ? this.handle : this.#methods?.[key] ?? this.#ask('get', key);
@@ -285,8 +286,8 @@ class Forwarder {
     getPrototypeOf() { return this.#ask('getPrototypeOf'); }
     setPrototypeOf(target, prototype) { return this.#ask('setPrototypeOf', prototype); }
     preventExtensions() { throw new TypeError('Freeze or seal an object before sharing it'); }
-    apply(target, self, args) { return this.#call('apply', self, ...args); }
-    construct(target, args) { return this.#call('construct', ...args); }
+    apply(target, self, args) { return this.handle.forward(this.shape === userFunctionShape, 'apply', self, ...args); }
+    construct(target, args) { return this.handle.forward(this.shape === userFunctionShape, 'construct', ...args); }
 }
 // The handle refers to its proxy weakly, so that both are freed without the cycle collector.
 const proxyOf = (handle, shape) => {
