@@ -70,10 +70,12 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         host/xml_output.cpp
         host/xslt.cpp
         host/xslt_values.cpp
+        java/calendar_natives.cpp
         java/changed_files.cpp
         java/charset_natives.cpp
         java/crypto_natives.cpp
         java/date_natives.cpp
+        java/decimal_natives.cpp
         java/file_natives.cpp
         java/http_natives.cpp
         java/java_box.cpp
@@ -81,6 +83,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         java/regex_natives.cpp
         java/run_resources.cpp
         java/system_natives.cpp
+        java/time_natives.cpp
         java/xml_natives.cpp
         java/zip_natives.cpp
         java/zone_natives.cpp

@@ -12,12 +12,18 @@ millrace_add_module(millrace_text
         charset.cpp
         collation.cpp
         deflate.cpp
+        gregorian_calendar.cpp
         java_calendar.cpp
         java_date_format.cpp
+        java_decimal.cpp
         java_double.cpp
         java_locale.cpp
         java_regex.cpp
         java_regex_cache.cpp
+        java_time_fields.cpp
+        java_time_parser.cpp
+        java_time_pattern.cpp
+        java_time_printer.cpp
         java_time_zone.cpp
         json_text.cpp
         json_tokenizer.cpp

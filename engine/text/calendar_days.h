@@ -21,12 +21,13 @@ constexpr Timestamp firstZoneRule = -2'208'988'800'000; ///< java.util has no ru
 /// Returns the remainder with the sign of the positive `divisor`.
 constexpr qint64 floorMod(qint64 value, qint64 divisor)
 {
-    return (value % divisor + divisor) % divisor;
+    const qint64 rest = value % divisor;
+    return rest < 0 ? rest + divisor : rest;
 }
 /// Divides by the positive `divisor`, rounding down.
 constexpr qint64 floorDiv(qint64 value, qint64 divisor)
 {
-    return (value - floorMod(value, divisor)) / divisor;
+    return value / divisor - (value % divisor < 0 ? 1 : 0);
 }
 /// Returns the last `weekday` that is not after `day`.
 constexpr qint64 onOrBefore(qint64 day, qint64 weekday)
@@ -42,6 +43,14 @@ constexpr qint64 firstWeek(qint64 first, WeekRules week)
 
 /// Returns the first day of `month`, which may lie outside the year.
 qint64 firstOfMonth(System system, qint64 year, qint64 month);
+/// A month of some year.
+struct Month
+{
+    qint64 count; ///< The months since January of the year 0.
+    qint64 firstDay;
+};
+/// Returns the month that contains `day`.
+Month monthOf(System system, qint64 day);
 /// Returns the offset from UTC in milliseconds, as java.util.TimeZone has it.
 int utcOffset(Timestamp time, const QTimeZone &zone);
 /// Returns the fields of a local time that is encoded as if it were UTC. The offsets are 0.

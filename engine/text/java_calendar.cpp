@@ -231,6 +231,17 @@ qint64 firstOfMonth(System system, qint64 year, qint64 month)
     return system == System::Julian ? julian : julian - floorDiv(y, 100) + floorDiv(y, 400) + 2;
 }
 
+Month monthOf(System system, qint64 day)
+{
+    // 400 years have 4800 months. The estimate is never too early.
+    const qint64 estimate = system == System::Julian ? floorDiv(day * 4800, 146'100)
+                                                     : floorDiv(day * 4800, 146'097);
+    Month month{1970 * 12 + estimate + 1, 0};
+    while ((month.firstDay = firstOfMonth(system, 0, month.count)) > day)
+        --month.count;
+    return month;
+}
+
 int utcOffset(Timestamp time, const QTimeZone &zone)
 {
     if (time >= firstZoneRule)
@@ -242,22 +253,21 @@ CalendarFields fieldsOf(qint64 localMillis, WeekRules week)
 {
     const qint64 day = floorDiv(localMillis, millis);
     const System system = day < cutover ? System::Julian : System::Gregorian;
-    qint64 months = 1970 * 12 + floorDiv(day * 4800, system == System::Julian ? 146'100 : 146'097)
-        + 1;
-    while (firstOfMonth(system, 0, months) > day)
-        --months;
+    const auto [months, firstDay] = monthOf(system, day);
     const qint64 year = floorDiv(months, 12);
     const auto start = [](qint64 monthCount) {
         const qint64 gregorian = firstOfMonth(System::Gregorian, 0, monthCount);
         return gregorian < cutover ? firstOfMonth(System::Julian, 0, monthCount) : gregorian;
     };
-    const auto weekIn = [&](qint64 monthCount) {
-        return floorDiv(day - firstWeek(start(monthCount), week), 7) + 1;
+    const auto weekSince = [&](qint64 first) {
+        return floorDiv(day - firstWeek(first, week), 7) + 1;
     };
-    qint64 weekOfYear = weekIn(year * 12);
+    const qint64 yearStart = start(year * 12);
+    const qint64 monthStart = start(months);
+    qint64 weekOfYear = weekSince(yearStart);
     if (weekOfYear < 1)
-        weekOfYear = weekIn(year * 12 - 12);
-    else if (weekIn(year * 12 + 12) == 1)
+        weekOfYear = weekSince(start(year * 12 - 12));
+    else if (months == year * 12 + 11 && weekSince(start(months + 1)) == 1)
         weekOfYear = 1;
 
     const int time = int(floorMod(localMillis, millis));
@@ -267,11 +277,11 @@ CalendarFields fieldsOf(qint64 localMillis, WeekRules week)
                      int(year > 0 ? year : 1 - year),
                      int(floorMod(months, 12)),
                      int(weekOfYear),
-                     int(weekIn(months)),
-                     int(day - firstOfMonth(system, 0, months) + 1),
-                     int(day - start(year * 12) + 1),
+                     int(weekSince(monthStart)),
+                     int(day - firstDay + 1),
+                     int(day - yearStart + 1),
                      int(floorMod(day + 4, 7) + 1),
-                     int((day - start(months)) / 7 + 1),
+                     int((day - monthStart) / 7 + 1),
                      hour / 12,
                      hour % 12,
                      hour,

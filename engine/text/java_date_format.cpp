@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/text/calendar_days.h"
 #include "engine/text/java_time_zone.h"
+#include "engine/text/padded_number.h"
 
 #include <QCache>
 #include <QDateTime>
@@ -29,12 +30,32 @@ char letterOf(const DatePatternToken &token)
 // Returns the calendar field that a pattern letter stands for, or Count.
 DateField fieldOf(char letter)
 {
-    constexpr QByteArrayView inFieldOrder("GyMwWdDEFaKHmsSZ");
-    constexpr QByteArrayView variants("YLuhkzX");
-    constexpr QByteArrayView originals("yMEKHZZ");
-    const qsizetype variant = variants.indexOf(letter);
-    const qsizetype index = inFieldOrder.indexOf(variant < 0 ? letter : originals[variant]);
-    return index < 0 ? CalendarFields::Count : DateField(index);
+    switch (letter) {
+    case 'G': return CalendarFields::Era;
+    case 'y':
+    case 'Y': return CalendarFields::Year;
+    case 'M':
+    case 'L': return CalendarFields::Month;
+    case 'w': return CalendarFields::WeekOfYear;
+    case 'W': return CalendarFields::WeekOfMonth;
+    case 'd': return CalendarFields::DayOfMonth;
+    case 'D': return CalendarFields::DayOfYear;
+    case 'E':
+    case 'u': return CalendarFields::DayOfWeek;
+    case 'F': return CalendarFields::DayOfWeekInMonth;
+    case 'a': return CalendarFields::AmPm;
+    case 'K':
+    case 'h': return CalendarFields::Hour;
+    case 'H':
+    case 'k': return CalendarFields::HourOfDay;
+    case 'm': return CalendarFields::Minute;
+    case 's': return CalendarFields::Second;
+    case 'S': return CalendarFields::Millisecond;
+    case 'Z':
+    case 'z':
+    case 'X': return CalendarFields::ZoneOffset;
+    default: return CalendarFields::Count;
+    }
 }
 
 Result<DateTokens> checkedTokens(const QString &pattern)
@@ -72,9 +93,10 @@ Result<std::shared_ptr<const DateTokens>> compiledPattern(const QString &pattern
 // A month that is the only field of a pattern has its standalone name.
 char contextLetter(const DatePatternToken &token, const DateTokens &tokens)
 {
-    const bool isAlone = letterOf(token) == 'M'
+    const char letter = letterOf(token);
+    const bool isAlone = letter == 'M' && token.text.size() >= 3
         && std::count_if(tokens.begin(), tokens.end(), letterOf) == 1;
-    return isAlone ? 'L' : letterOf(token);
+    return isAlone ? 'L' : letter;
 }
 
 // Returns the names for a field, or null if it is a number or a zone.
@@ -93,21 +115,19 @@ const QStringList *namesOf(const JavaLocale &locale, char letter, qsizetype coun
     }
 }
 
-QString padded(qint64 number, int width)
+void appendOffset(QString &text, int millis, char letter, int count)
 {
-    const QString digits = QString::number(std::abs(number)).rightJustified(width, u'0');
-    return number < 0 ? u'-' + digits : digits;
-}
-
-QString offsetText(int millis, char letter, int count)
-{
-    if (letter == 'X' && millis == 0)
-        return u"Z"_s;
+    if (letter == 'X' && millis == 0) {
+        text += u'Z';
+        return;
+    }
     const int minutes = std::abs(millis) / 60'000;
-    const QString hours = QLatin1Char(millis <= -60'000 ? '-' : '+') + padded(minutes / 60, 2);
-    if (letter == 'X' && count == 1)
-        return hours;
-    return hours + QLatin1String(letter == 'X' && count == 3 ? ":" : "") + padded(minutes % 60, 2);
+    text += millis <= -60'000 ? u'-' : u'+';
+    appendPadded(text, minutes / 60, 2);
+    if (letter == 'X' && count == 3)
+        text += u':';
+    if (letter != 'X' || count > 1)
+        appendPadded(text, minutes % 60, 2);
 }
 
 int weekYear(const CalendarFields &fields)
@@ -121,18 +141,18 @@ int weekYear(const CalendarFields &fields)
     return values[CalendarFields::Month] == 11 && week == 1 ? year + 1 : year;
 }
 
-QString numberText(const CalendarFields &fields, char letter, int count)
+int numberFor(const CalendarFields &fields, char letter, int count)
 {
     const int value = letter == 'Y' ? weekYear(fields) : fields.values[fieldOf(letter)];
     switch (letter) {
     case 'y':
-    case 'Y': return padded(count == 2 ? value % 100 : value, count);
+    case 'Y': return count == 2 ? value % 100 : value;
     case 'M':
-    case 'L': return padded(value + 1, count);
-    case 'u': return padded(value == 1 ? 7 : value - 1, count);
-    case 'k': return padded(value == 0 ? 24 : value, count);
-    case 'h': return padded(value == 0 ? 12 : value, count);
-    default: return padded(value, count);
+    case 'L': return value + 1;
+    case 'u': return value == 1 ? 7 : value - 1;
+    case 'k': return value == 0 ? 24 : value;
+    case 'h': return value == 0 ? 12 : value;
+    default: return value;
     }
 }
 
@@ -155,9 +175,9 @@ Result<QString> formatFields(const QString &pattern, Timestamp time, int offset,
         else if (letter == 'z')
             result += zoneName(count);
         else if (letter == 'Z' || letter == 'X')
-            result += offsetText(offset, letter, count);
+            appendOffset(result, offset, letter, count);
         else
-            result += numberText(fields, letter, count);
+            appendPadded(result, numberFor(fields, letter, count), count);
     }
     return result;
 }
@@ -179,6 +199,8 @@ public:
             const char letter = contextLetter(tokens[i], tokens);
             if (letter ? !read(letter, count, isAdjacent ? m_position + count : m_text.size())
                        : !readLiteral(tokens[i].text)) {
+                if (m_missingZone)
+                    return *m_missingZone;
                 return ScannedDate{std::nullopt, m_position, m_zoneId};
             }
         }
@@ -265,7 +287,7 @@ private:
         int plain = 0;
         qsizetype at = m_position;
         for (; at < std::min(end, m_position + maxPlainDigits) && isAsciiDigit(m_text[at]); ++at)
-            plain = 10 * plain + m_text[at].digitValue();
+            plain = 10 * plain + (m_text[at].unicode() - u'0');
         const auto mayContinue = [](QChar c) {
             return c.unicode() >= 0x80 || c == u'E' || isAsciiDigit(c);
         };
@@ -367,15 +389,20 @@ private:
             return readOffset(gmt);
         if (readNameOf(m_settings.zone) || readNameOf(defaultTimeZone()))
             return true;
+        std::optional<Error> missing;
         // Java goes on to search all zones. These are the ones it finds for the common names.
         for (const char *id :
              {"America/Los_Angeles", "America/Denver", "America/Chicago", "America/New_York",
               "Pacific/Honolulu", "America/Anchorage", "America/Halifax", "America/St_Johns",
               "Europe/Paris", "Asia/Jerusalem", "Asia/Tokyo", "Europe/Bucharest", "UTC",
               "Europe/London", "Australia/Sydney"}) {
-            if (readNameOf(javaTimeZone(id)))
+            const Result<QTimeZone> zone = installedTimeZone(id);
+            if (!zone)
+                missing = missing.value_or(zone.error());
+            else if (readNameOf(*zone))
                 return true;
         }
+        m_missingZone = missing;
         return false;
     }
 
@@ -444,6 +471,7 @@ private:
     std::optional<int> m_weekYear;
     bool m_isCenturyOpen = false;
     QByteArray m_zoneId;
+    std::optional<Error> m_missingZone; // Set if a name may belong to a zone without data.
 };
 
 // Calls `use` with the data of the US locale.

@@ -144,4 +144,11 @@ const JavaLocale *findJavaLocale(QByteArrayView id)
     return nullptr;
 }
 
+Result<const JavaLocale *> supportedJavaLocale(QByteArrayView id)
+{
+    if (const JavaLocale *locale = findJavaLocale(id))
+        return locale;
+    return Error{ErrorCode::Exhausted, u"there is no data for "_s + QString::fromUtf8(id)};
+}
+
 } // namespace millrace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/result.h"
+
 #include <QStringList>
 
 namespace millrace {
@@ -37,5 +39,7 @@ struct JavaLocale
 /// comes from ICU and changes with its version, so this returns null for all but the locales that
 /// are known to match Java 17. The result lives until the program ends. Thread-safe.
 const JavaLocale *findJavaLocale(QByteArrayView id);
+/// Like findJavaLocale(), but fails with ErrorCode::Exhausted instead of returning null.
+Result<const JavaLocale *> supportedJavaLocale(QByteArrayView id);
 
 } // namespace millrace

@@ -13,6 +13,7 @@
 #include <unicode/timezone.h>
 #include <unicode/tznames.h>
 
+#include <cstdlib>
 #include <memory>
 
 namespace millrace {
@@ -75,6 +76,20 @@ ZoneNames zoneNames(icu::TimeZoneNames *(*create)(const icu::Locale &, UErrorCod
     return ZoneNames(create(icu::Locale::getUS(), status));
 }
 
+// If Qt finds no file for a name such as CET, it takes the name for a POSIX rule with the offset 0.
+bool comesFromDatabase(const QTimeZone &zone)
+{
+    return zone.isValid()
+        && (zone.id().contains('/')
+            || zone.previousTransition(QDateTime::currentDateTimeUtc()).atUtc.isValid());
+}
+
+QTimeZone databaseZone(const QByteArray &id)
+{
+    const QTimeZone zone(id);
+    return comesFromDatabase(zone) ? zone : QTimeZone();
+}
+
 QTimeZone lookUpZone(const QByteArray &id)
 {
     if (id == "UTC" || id == "Z" || id == "UT")
@@ -89,8 +104,11 @@ QTimeZone lookUpZone(const QByteArray &id)
         const int seconds = match.captured(1) == "-"_L1 ? -size : size;
         return fixedZone(gmtOffsetName(seconds), seconds);
     }
-    if (id == QTimeZone::systemTimeZoneId())
-        return QTimeZone::systemTimeZone();
+    if (id == QTimeZone::systemTimeZoneId()) {
+        const QTimeZone system = QTimeZone::systemTimeZone();
+        if (comesFromDatabase(system) || canonicalZoneId(id).isEmpty())
+            return system;
+    }
     // Check first, because the constructor would also accept a POSIX rule or "UTC+01:00".
     if (id.contains('/') && QTimeZone::isTimeZoneIdAvailable(id))
         return QTimeZone(id);
@@ -98,15 +116,16 @@ QTimeZone lookUpZone(const QByteArray &id)
     if (canonical.isEmpty())
         return {};
     // Aliases such as US/Eastern and PST may be missing from the system's database.
-    QTimeZone zone = id.size() > 3 || id.endsWith("ET") ? QTimeZone(id) : QTimeZone();
+    QTimeZone zone = id.size() > 3 || id.endsWith("ET") ? databaseZone(id) : QTimeZone();
     if (!zone.isValid())
-        zone = QTimeZone(fromIcu(canonical).toUtf8());
+        zone = databaseZone(fromIcu(canonical).toUtf8());
     for (int i = 0; !zone.isValid() && i < icu::TimeZone::countEquivalentIDs(canonical); ++i) {
         const QByteArray other = fromIcu(icu::TimeZone::getEquivalentID(canonical, i)).toUtf8();
         if (QTimeZone::isTimeZoneIdAvailable(other))
             zone = QTimeZone(other);
     }
-    return zone;
+    const bool needsNoData = canonical == u"Etc/UTC" || canonical == u"Etc/GMT";
+    return !zone.isValid() && needsNoData ? QTimeZone::utc() : zone;
 }
 
 // The zones that one thread has looked up.
@@ -122,12 +141,15 @@ struct KnownZones
 KnownZones &knownZones()
 {
     thread_local KnownZones known;
-    const QByteArray variable = qgetenv("TZ");
+    // Unlike qgetenv(), this neither locks nor allocates. Only tests change the variable.
+    const QByteArrayView variable(std::getenv("TZ"));
     if (variable != known.variable || known.expiry.hasExpired()) {
-        known.variable = variable;
+        known.variable = variable.toByteArray();
         known.expiry.setRemainingTime(std::chrono::seconds(1));
         known.system = QTimeZone::systemTimeZone();
         known.systemId = QTimeZone::systemTimeZoneId();
+        if (!comesFromDatabase(known.system))
+            known.system = lookUpZone(known.systemId);
         known.byId.clear();
     }
     return known;
@@ -154,6 +176,31 @@ QTimeZone javaTimeZone(const QByteArray &id)
     if (zone.isValid())
         known.insert(id, new QTimeZone(zone));
     return zone;
+}
+
+Result<QTimeZone> installedTimeZone(const QByteArray &id)
+{
+    QTimeZone zone = javaTimeZone(id);
+    if (zone.isValid() || canonicalZoneId(id).isEmpty())
+        return zone;
+    return Error{ErrorCode::Io,
+                 u"This system has no data for the time zone %1. "
+                 "Install or update the package tzdata."_s.arg(QString::fromUtf8(id))};
+}
+
+Result<QTimeZone> installedDefaultTimeZone()
+{
+    const QTimeZone zone = defaultTimeZone();
+    return zone.isValid() ? zone : installedTimeZone(defaultTimeZoneId());
+}
+
+Result<void> checkZoneName(QByteArrayView zoneId, int letters, QByteArrayView locale)
+{
+    // Only the abbreviation of UTC is the same in all languages.
+    if (locale == "en" || locale == "en_US"
+        || (letters < 4 && (zoneId == "UTC" || zoneId == "Etc/UTC")))
+        return {};
+    return Error{ErrorCode::Exhausted, u"time zones have names only in US English"_s};
 }
 
 Timestamp instantOfLocalTime(qint64 localMillis, const QTimeZone &zone)

@@ -5,6 +5,7 @@
 /// Java's rules for time zones, on top of QTimeZone. Thread-safe.
 
 #include "engine/base/ids.h"
+#include "engine/base/result.h"
 
 #include <QTimeZone>
 
@@ -19,6 +20,11 @@ QByteArray defaultTimeZoneId();
 /// Returns the zone for a Java zone ID: an IANA name, "UTC", "GMT", "Z" or an offset such as
 /// "GMT+02:00". Returns an invalid zone for an unknown ID.
 QTimeZone javaTimeZone(const QByteArray &id);
+/// Like javaTimeZone(), but fails with ErrorCode::Io and names the remedy if the zone exists and
+/// only its data is missing from the system. Qt would treat such a zone as UTC.
+Result<QTimeZone> installedTimeZone(const QByteArray &id);
+/// Like defaultTimeZone(), but fails as installedTimeZone() does.
+Result<QTimeZone> installedDefaultTimeZone();
 
 /// Returns the instant at which the clocks of `zone` show `localMillis`, a local time encoded as
 /// if it were UTC. As in java.time, a skipped time moves forward by the length of the gap, and a
@@ -28,5 +34,7 @@ Timestamp instantOfLocalTime(qint64 localMillis, const QTimeZone &zone);
 /// Returns the English name of the zone of `time` for a pattern of `letters` times 'z': an
 /// abbreviation such as "EST", or the full name for four or more.
 QString javaZoneName(const QDateTime &time, int letters);
+/// Fails with ErrorCode::Exhausted if that name may be another one in the locale with this ID.
+Result<void> checkZoneName(QByteArrayView zoneId, int letters, QByteArrayView locale);
 
 } // namespace millrace

@@ -142,7 +142,7 @@ const unsupported = (target, args, reason) => {
 };
 const checked = (target, counts, method, unsupportedCounts = []) => function(...args) {
     if (counts.includes(args.length)) {
-        const result = method.apply(this, args.map(kit.builtInCopy));
+        const result = method.apply(this, kit.builtInCopies(args));
         return kit.isOnJvm && native.isCalledByUser() ? kit.jvm().realValue(result) : result;
     }
     if (unsupportedCounts.includes(args.length))

@@ -22,7 +22,7 @@ namespace {
 // The data of a checked function.
 struct Checked
 {
-    enum Index { Name, Method, Choose, Plans, HandOver, AnyProxy, Count };
+    enum Index { Name, Method, Choose, Plans, ResultHook, AnyProxy, Count };
 };
 
 // The types that a plan is made for. Each fits in four bits, and none is 0.
@@ -220,13 +220,14 @@ JSValue callChecked(JSContext *context, JSValueConst self, int argc, JSValueCons
     JavaKind kind;
     if (JSValueConst primitive; !JS_IsObject(value) || javaBox(value, kind, primitive))
         return result.release();
-    return JS_Call(context, data[Checked::HandOver], JS_UNDEFINED, 1, &value);
+    const js::Owned hook(context, JS_GetPropertyUint32(context, data[Checked::ResultHook], 0));
+    return JS_IsNull(hook) ? result.release() : JS_Call(context, hook, JS_UNDEFINED, 1, &value);
 }
 
-// checkedFunction(name, method, choose, plans, handOver, anyProxy, boxesText) returns a function
-// that calls `method` as plans[key] says, and passes a resulting object through handOver(). Without
-// a plan it asks choose(arguments, key) for [plan, arguments] or [null, result]. The key is
-// undefined if the plan cannot be kept.
+// checkedFunction(name, method, choose, plans, resultHook, anyProxy, boxesText) returns a function
+// that calls `method` as plans[key] says, and passes a resulting object through resultHook[0]
+// unless that is null. Without a plan it asks choose(arguments, key) for [plan, arguments] or
+// [null, result]. The key is undefined if the plan cannot be kept.
 JSValue checkedFunction(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
     return JS_NewCFunctionData(context, callChecked, 0, JS_ToBool(context, argv[Checked::Count]),
@@ -245,6 +246,20 @@ JSValue currentCall(JSContext *context, JSValueConst, int, JSValueConst *)
                                                  : listOfArguments(context, call->arguments);
     return JS_IsException(list) ? list
                                 : js::newArray(context, {JS_DupValue(context, call->name), list});
+}
+
+JSValue callIgnoringNew(JSContext *context, JSValueConst, int argc, JSValueConst *argv, int,
+                        JSValue *function)
+{
+    return JS_Call(context, *function, JS_UNDEFINED, argc, argv);
+}
+
+// constructorFor(function): a function that calls `function`, whether or not it is used with `new`.
+JSValue constructorFor(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const JSValue made = JS_NewCFunctionData(context, callIgnoringNew, 0, 0, 1, argv);
+    JS_SetConstructorBit(context, made, true);
+    return made;
 }
 
 JSValue callWithoutNegativeZero(JSContext *context, JSValueConst self, int argc, JSValueConst *argv,
@@ -268,6 +283,7 @@ void addCheckedCallFunctions(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
                {{"checkedFunction", checkedFunction, Checked::Count + 1},
+                {"constructorFor", constructorFor, 1},
                 {"currentCall", currentCall, 0},
                 {"withoutNegativeZero", withoutNegativeZero, 1}});
 }

@@ -342,8 +342,12 @@ const isGiven = (value) =>
     value !== undefined && !(sortOf(value) === 'array' && value.length === 0);
 // A mutable object may be part of another, so it must keep its identity.
 const handOver = (result) =>
-    (kit.isOnJvm && kit.jvm().isImmutable(result) && isCalledByUser() ? kit.jvm().realValue(result)
-                                                                      : result);
+    (kit.jvm().isImmutable(result) && isCalledByUser() ? kit.jvm().realValue(result) : result);
+const resultHook = [null]; // Holds handOver() if scripts use the JVM.
+const useJvm = () => {
+    kit.isOnJvm = true;
+    resultHook[0] = handOver;
+};
 const anyProxy = new Proxy({}, {});
 const maxPlans = 32;
 // Returns a function that checks its arguments and calls `method`. With `boxesText`, it returns a
@@ -382,7 +386,7 @@ const guarded = (name, method, signatures, {boxesText = false, parameters = meth
         const given = values === args ? args : args.splice(0, args.length, ...values);
         return fitted(args, key) ?? [null, callMissing(name, this, given)];
     };
-    const made = checkedFunction(name, method, choose, plans, handOver, anyProxy, boxesText);
+    const made = checkedFunction(name, method, choose, plans, resultHook, anyProxy, boxesText);
     const takes = (count) =>
         (signatures === undefined
              ? count <= (most ??= mostArguments(parameters))
@@ -415,17 +419,20 @@ const checked = (className, holder, table) => {
 // Makes `table` the signatures of all methods of `type`, including inherited ones. A method that is
 // not listed takes no arguments. The class must return only whole numbers, which have no -0.
 const declared = (type, table = {}) => {
-    const signatures = {new: '', equals: 'any'}, methods = {};
+    const signatures = {new: '', equals: 'any'}, methods = {}, internal = {};
     for (let at = type.prototype; at !== Object.prototype; at = Object.getPrototypeOf(at)) {
         for (const name of Object.getOwnPropertyNames(at)) {
-            const method = Object.getOwnPropertyDescriptor(at, name).value;
+            const property = Object.getOwnPropertyDescriptor(at, name), method = property.value;
+            // An inherited member is slow to read, because watchMethods() puts a link in between.
+            if (name.endsWith('_') && !Object.hasOwn(internal, name))
+                Object.defineProperty(internal, name, property);
             if (typeof method !== 'function' || ['constructor', 'toJSON'].includes(name)
                 || name.endsWith('_') || Object.hasOwn(methods, name))
                 continue;
             methods[name] = withoutNegativeZero(method);
         }
     }
-    kit.define(type.prototype, methods);
+    kit.define(kit.define(type.prototype, internal), methods);
     for (const name of [...Object.keys(methods), ...Object.getOwnPropertyNames(type)]) {
         if (!Object.hasOwn(signatures, name))
             signatures[name] = '';
@@ -449,6 +456,7 @@ kit.calls = Object.freeze({
     isNumber,
     simpleName,
     guarded,
+    useJvm,
     signaturesOf,
     checked,
     declared

@@ -660,7 +660,7 @@ class JavaDate {
     setHours(hours) { this.#set(11, hours); }
     setMinutes(minutes) { this.#set(12, minutes); }
     setSeconds(seconds) { this.#set(13, seconds); }
-    constructor(time) { this.#time = time === undefined ? Date.now() : Math.trunc(Number(time)); }
+    constructor(time) { this.#millis = time === undefined ? Date.now() : Math.trunc(Number(time)); }
     getTime() { return this.#time; }
     setTime(time) { this.#time = Math.trunc(Number(time)); }
     get time() { return this.#time; }
@@ -669,7 +669,7 @@ class JavaDate {
     () { return this.getClass(); }
     // Takes the number of a field of java.util.Calendar.
     #field(field) {
-        return native.calendarFields(native.localZone(), 1, 1, true, this.#time)[field];
+        return native.calendarField(null, this.#time, field);
     }
     getYear() { return this.#field(1) - 1900; }
     getMonth() { return this.#field(2); }

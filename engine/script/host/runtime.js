@@ -89,6 +89,7 @@ let jvm = null;
 kit.jvm = () => jvm ??= native.part('jvm')(kit);
 // Returns the built-in equivalent of an object of the JVM, and any other value itself.
 kit.builtInCopy = (value) => (jvm === null ? value : jvm.builtInCopy(value));
+kit.builtInCopies = (values) => (jvm === null ? values : values.map(kit.builtInCopy));
 // Converts the dates, numbers and bytes among `values`. A collection keeps its identity.
 kit.builtInValues = (values) => (jvm === null ? values : values.map(jvm.builtInValue));
 parts.javaCalls(kit);
@@ -164,7 +165,8 @@ kit.defineLazily = (object, name, make) => Object.defineProperty(object, name, {
     set(value) { Object.defineProperty(this, name, {value, writable: true, configurable: true}); },
 });
 // Defines a global that is created on first use. Each file runs at most once per realm.
-const lazily = (name, make) => kit.defineLazily(base, name, make);
+const lazily = (name, make) =>
+    kit.defineLazily(base, name, () => define(base, {[name]: make()})[name]);
 const onDemand = (part) => {
     let made = null;
     return () => made || (made = part(kit));

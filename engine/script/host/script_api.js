@@ -273,8 +273,11 @@ const DateUtil = {
         return javaString(native.formatDate(textArgument(pattern), date.getTime()));
     },
     getDate: (pattern, text) =>
-        new JavaDate(native.parseDate(textArgument(pattern), textArgument(text))[0]),
-    convertDate: (from, to, text) => DateUtil.formatDate(to, DateUtil.getDate(from, text)),
+        new JavaDate(native.parseDate(textArgument(pattern), textArgument(text))),
+    convertDate(from, to, text) {
+        const time = native.parseDate(textArgument(from), textArgument(text));
+        return javaString(native.formatDate(textArgument(to), time));
+    },
 };
 provide('DateUtil', () => DateUtil);
 

@@ -1,94 +1,51 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Exposes Java's date patterns to DateUtil, java.text, java.time and Joda-Time.
-#include "engine/script/host/host.h"
+// Exposes Java's date patterns and locales to DateUtil, java.util and Joda-Time.
+#include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
-#include "engine/text/java_calendar.h"
+#include "engine/text/gregorian_calendar.h"
 #include "engine/text/java_time_zone.h"
 
 namespace millrace {
 
 namespace {
 
-JSValue throwUnsupportedDate(JSContext *context, const QString &reason)
+Result<QString> formatInDefaultZone(const QString &pattern, double millis)
 {
-    const js::Owned text(context, js::newString(context, reason));
-    JSValueConst arguments[] = {text};
-    return JS_Call(context, Host::of(context).helper(HostHelper::Refuse), JS_UNDEFINED, 1,
-                   arguments);
+    ASSIGN_OR_RETURN(const Timestamp time, supportedTime(millis));
+    RETURN_IF_ERROR(installedDefaultTimeZone());
+    return formatJavaDate(pattern, time);
 }
 
-JSValue throwDateError(JSContext *context, const Error &error)
-{
-    if (error.code == ErrorCode::Exhausted)
-        return throwUnsupportedDate(context, error.message);
-    return throwJava(context,
-                     error.code == ErrorCode::NotFound ? "java.text.ParseException"
-                                                       : "java.lang.IllegalArgumentException",
-                     error.message);
-}
-
-// Returns an empty ID, meaning the system's zone, if the argument is absent.
-std::optional<QByteArray> zoneIdArgument(const NativeArguments &arguments, int index)
-{
-    return arguments.isAbsent(index) ? QByteArray() : arguments.utf8(index);
-}
-
-std::optional<Timestamp> timeArgument(JSContext *context, const NativeArguments &arguments,
-                                      int index)
-{
-    const auto millis = arguments.number(index);
-    if (!millis)
-        return std::nullopt;
-    if (std::abs(*millis) <= 8.64e15)
-        return Timestamp(*millis);
-    throwUnsupportedDate(context, u"The time %1 is not supported"_s.arg(*millis));
-    return std::nullopt;
-}
-
-// formatDate(pattern, time, zone)
+// formatDate(pattern, time), in the system's zone.
 JSValue formatDate(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
     const auto pattern = arguments.text(0);
-    const auto millis = pattern ? timeArgument(context, arguments, 1) : std::nullopt;
-    const auto zone = millis ? zoneIdArgument(arguments, 2) : std::nullopt;
-    if (!zone)
+    const auto millis = pattern ? arguments.number(1) : std::nullopt;
+    if (!millis)
         return JS_EXCEPTION;
-    const Timestamp time = *millis;
-    const Result<QString> text = zone->isEmpty()
-        ? formatJavaDate(*pattern, time)
-        : formatJavaDate(*pattern, time, javaTimeZone(*zone));
+    const Result<QString> text = formatInDefaultZone(*pattern, *millis);
     return text ? js::newString(context, *text) : throwDateError(context, text.error());
 }
 
-// checkDatePattern(pattern): throws if SimpleDateFormat does not accept it.
-JSValue checkDatePattern(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    const auto pattern = NativeArguments(context, argc, argv).text(0);
-    if (!pattern)
-        return JS_EXCEPTION;
-    const Result<void> checked = checkJavaDatePattern(*pattern);
-    return checked ? JS_UNDEFINED : throwDateError(context, checked.error());
-}
-
-// parseDate(pattern, text, zone, isStrict): [time, number of characters consumed].
+// parseDate(pattern, text): the time. It is read leniently, in the system's zone.
 JSValue parseDate(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
     const auto pattern = arguments.text(0);
     const auto text = pattern ? arguments.text(1) : std::nullopt;
-    const auto id = text ? zoneIdArgument(arguments, 2) : std::nullopt;
-    if (!id)
+    if (!text)
         return JS_EXCEPTION;
-    const QTimeZone zone = id->isEmpty() ? defaultTimeZone() : javaTimeZone(*id);
-    const auto parsing = JS_ToBool(context, arguments.value(3)) ? DateParsing::Strict
-                                                                : DateParsing::Lenient;
-    const Result<ParsedDate> date = parseJavaDate(*pattern, *text, zone, parsing);
-    if (!date)
-        return throwDateError(context, date.error());
-    return js::newArray(context,
-                        {JS_NewInt64(context, date->time), JS_NewInt64(context, date->length)});
+    const Result<QTimeZone> zone = installedDefaultTimeZone();
+    if (!zone)
+        return throwDateError(context, zone.error());
+    const Result<ParsedDate> date = parseJavaDate(*pattern, *text, *zone, DateParsing::Lenient);
+    if (date)
+        return JS_NewInt64(context, date->time);
+    return date.error().code == ErrorCode::NotFound
+        ? throwDateError(context, date.error(), "java.text.ParseException")
+        : throwDateError(context, date.error());
 }
 
 template<typename Items, typename Convert>
@@ -101,97 +58,20 @@ JSValue arrayOfItems(JSContext *context, const Items &items, Convert convert)
     return array;
 }
 
-// The natives of Calendar and SimpleDateFormat start with the arguments zone, first day of the
-// week, minimal days in the first week and isLenient.
-constexpr int afterSettings = 4;
-std::optional<CalendarSettings> calendarSettings(JSContext *context,
-                                                 const NativeArguments &arguments)
-{
-    const auto id = arguments.utf8(0);
-    WeekRules week;
-    if (!id || JS_ToInt32(context, &week.firstDay, arguments.value(1)) < 0
-        || JS_ToInt32(context, &week.minimalDays, arguments.value(2)) < 0) {
-        return std::nullopt;
-    }
-    return CalendarSettings{javaTimeZone(*id), week,
-                            JS_ToBool(context, arguments.value(3)) ? DateParsing::Lenient
-                                                                   : DateParsing::Strict};
-}
-
-const JavaLocale *localeArgument(JSContext *context, const NativeArguments &arguments, int index)
-{
-    const auto id = arguments.utf8(index);
-    const JavaLocale *locale = id ? findJavaLocale(*id) : nullptr;
-    if (id && !locale) {
-        throwUnsupportedDate(context,
-                             u"The locale %1 is not supported"_s.arg(QString::fromUtf8(*id)));
-    }
-    return locale;
-}
-
-// calendarFields(settings..., time): the values of all fields.
-JSValue calendarFields(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+// calendarField(zone, time, field): a field of java.util.Calendar, with the weeks of the US.
+JSValue calendarField(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const auto settings = calendarSettings(context, arguments);
-    const auto time = settings ? timeArgument(context, arguments, afterSettings) : std::nullopt;
-    if (!time)
+    const auto id = arguments.isAbsent(0) ? defaultTimeZoneId() : arguments.utf8(0);
+    const auto millis = id ? arguments.number(1) : std::nullopt;
+    if (!millis)
         return JS_EXCEPTION;
-    return arrayOfItems(context, calendarFieldsAt(*time, *settings).values,
-                        [&](int value) { return JS_NewInt32(context, value); });
-}
-
-// calendarTime(settings..., values..., stamps...)
-JSValue calendarTime(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    const NativeArguments arguments(context, argc, argv);
-    const auto settings = calendarSettings(context, arguments);
-    if (!settings)
-        return JS_EXCEPTION;
-    CalendarFields fields;
-    int index = afterSettings;
-    for (auto *numbers : {&fields.values, &fields.stamps}) {
-        for (int &number : *numbers) {
-            if (JS_ToInt32(context, &number, arguments.value(index++)) < 0)
-                return JS_EXCEPTION;
-        }
-    }
-    const Result<Timestamp> time = resolveCalendarFields(fields, *settings);
-    return time ? JS_NewInt64(context, *time) : throwDateError(context, time.error());
-}
-
-// formatLocalDate(settings..., locale, pattern, time)
-JSValue formatLocalDate(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    const NativeArguments arguments(context, argc, argv);
-    const auto settings = calendarSettings(context, arguments);
-    const JavaLocale *locale = settings ? localeArgument(context, arguments, afterSettings)
-                                        : nullptr;
-    const auto pattern = locale ? arguments.text(afterSettings + 1) : std::nullopt;
-    const auto time = pattern ? timeArgument(context, arguments, afterSettings + 2) : std::nullopt;
-    if (!time)
-        return JS_EXCEPTION;
-    const Result<QString> text = formatJavaDate(*pattern, *time, *settings, *locale);
-    return text ? js::newString(context, *text) : throwDateError(context, text.error());
-}
-
-// scanLocalDate(settings..., locale, pattern, text): [time or null, position, zone].
-JSValue scanLocalDate(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    const NativeArguments arguments(context, argc, argv);
-    const auto settings = calendarSettings(context, arguments);
-    const JavaLocale *locale = settings ? localeArgument(context, arguments, afterSettings)
-                                        : nullptr;
-    const auto pattern = locale ? arguments.text(afterSettings + 1) : std::nullopt;
-    const auto text = pattern ? arguments.text(afterSettings + 2) : std::nullopt;
-    if (!text)
-        return JS_EXCEPTION;
-    const Result<ScannedDate> date = scanJavaDate(*pattern, *text, *settings, *locale);
-    if (!date)
-        return throwDateError(context, date.error());
-    return js::newArray(context,
-                        {date->time ? JS_NewInt64(context, *date->time) : JS_NULL,
-                         JS_NewInt64(context, date->position), js::newUtf8(context, date->zoneId)});
+    const Result<QTimeZone> zone = installedTimeZone(*id);
+    const Result<Timestamp> time = supportedTime(*millis);
+    if (!zone || !time)
+        return throwDateError(context, zone ? time.error() : zone.error());
+    const auto field = size_t(arguments.whole(2, 0, CalendarFields::Count - 1));
+    return JS_NewInt32(context, calendarFieldsAt(*time, {*zone, {}}).values[field]);
 }
 
 // localeData(id): the members of JavaLocale, or null.
@@ -250,13 +130,9 @@ JSValue datePatternTokens(JSContext *context, JSValueConst, int argc, JSValueCon
 void addDateNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"formatDate", formatDate, 3},
-                {"checkDatePattern", checkDatePattern, 1},
-                {"parseDate", parseDate, 4},
-                {"calendarFields", calendarFields, 5},
-                {"calendarTime", calendarTime, 4},
-                {"formatLocalDate", formatLocalDate, 7},
-                {"scanLocalDate", scanLocalDate, 7},
+               {{"formatDate", formatDate, 2},
+                {"parseDate", parseDate, 2},
+                {"calendarField", calendarField, 3},
                 {"localeData", localeData, 1},
                 {"datePatternTokens", datePatternTokens, 1}});
 }

@@ -3,8 +3,8 @@
 (function(kit) {
 'use strict';
 
-const {java, JavaBytes, define} = kit;
-const {Array, BigInt, DataView, Float64Array, Math, Number, String, Symbol} = kit.builtIns;
+const {native, java, JavaBytes, define} = kit;
+const {Array, BigInt, DataView, Float64Array, Map, Math, Number, String, Symbol} = kit.builtIns;
 const {fail, int, unsupported} = java;
 
 const absolute = (value) => (value < 0n ? -value : value);
@@ -12,12 +12,12 @@ const smallPowers = Array.from({length: 19}, (unused, exponent) => 10n ** BigInt
 const power = (exponent) => smallPowers[exponent] ?? 10n ** BigInt(exponent);
 const digitCount = (value) => (value === 0n ? 1 : absolute(value).toString().length);
 
-java.enumeration(
-    'java.math.RoundingMode',
-    ['UP', 'DOWN', 'CEILING', 'FLOOR', 'HALF_UP', 'HALF_DOWN', 'HALF_EVEN', 'UNNECESSARY']);
 const modes =
     ['UP', 'DOWN', 'CEILING', 'FLOOR', 'HALF_UP', 'HALF_DOWN', 'HALF_EVEN', 'UNNECESSARY'];
-const modeOf = (mode) => modes[java.isNumber(mode) ? int(mode) : modes.indexOf(String(mode))]
+const RoundingMode = java.enumeration('java.math.RoundingMode', modes);
+const modesOfConstants = new Map(modes.map((name) => [RoundingMode[name], name]));
+const modeOf = (mode) => modesOfConstants.get(mode)
+    ?? modes[java.isNumber(mode) ? int(mode) : modes.indexOf(String(mode))]
     ?? fail('java.lang.IllegalArgumentException', 'Invalid rounding mode');
 // Hashes the 32-bit words of the magnitude, most significant first.
 const magnitudeHash = (value) => {
@@ -32,13 +32,13 @@ const divided = (value, divisor, mode) => {
     if (rest === 0n)
         return quotient;
     const away = (value < 0n) !== (divisor < 0n) ? -1n : 1n;
-    const twice = absolute(rest) * 2n, half = absolute(divisor);
+    const twice = rest * (rest < 0n ? -2n : 2n), half = divisor < 0n ? -divisor : divisor;
     switch (mode) {
+    case 'HALF_UP': return twice >= half ? quotient + away : quotient;
     case 'UP': return quotient + away;
     case 'DOWN': return quotient;
     case 'CEILING': return away > 0n ? quotient + 1n : quotient;
     case 'FLOOR': return away < 0n ? quotient - 1n : quotient;
-    case 'HALF_UP': return twice >= half ? quotient + away : quotient;
     case 'HALF_DOWN': return twice > half ? quotient + away : quotient;
     case 'HALF_EVEN':
         return twice > half || (twice === half && quotient % 2n !== 0n) ? quotient + away
@@ -216,12 +216,6 @@ const exactDouble = (number) => {
                          : [value * 5n ** BigInt(-exponent), -exponent];
 };
 const parsed = (text) => {
-    if (/^-?\d+(?:\.\d+)?$/y.test(text)) {
-        const point = text.indexOf('.');
-        return point < 0
-            ? [BigInt(text), 0]
-            : [BigInt(text.slice(0, point) + text.slice(point + 1)), text.length - point - 1];
-    }
     const found = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/.exec(asciiDigits(text, 10));
     if (!found || (found[2] === '' && !found[3]))
         fail(
@@ -276,52 +270,53 @@ class BigDecimal {
     static implements = ['java.lang.Number', 'java.lang.Comparable'];
     #value; // unscaled
     #scale;
-    constructor(first, second) {
-        const parts = typeof first === 'bigint' ? [first, second]
-            : typeof first === 'string'         ? parsed(first)
-            : first instanceof BigInteger
-            ? [BigInteger.of(first), java.isNumber(second) ? int(second) : 0]
-            : java.isNumber(first)
-            ? exactDouble(Number(first))
-            : parsed(first instanceof kit.JavaChars ? String.fromCharCode(...first)
-                                                    : String(first));
-        this.#value = parts[0];
-        this.#scale = parts[1];
-        if (second instanceof MathContext)
-            return this.round(second);
+    constructor(value, scale) {
+        this.#value = value;
+        this.#scale = scale;
     }
+    static construct = (first, second) => {
+        const small = typeof first === 'string' ? native.smallUnscaled(first) : null;
+        let made;
+        if (small !== null) {
+            const point = first.indexOf('.');
+            made = new BigDecimal(small, point < 0 ? 0 : first.length - point - 1);
+        } else if (first instanceof BigInteger) {
+            made = new BigDecimal(BigInteger.of(first), java.isNumber(second) ? int(second) : 0);
+        } else if (java.isNumber(first)) {
+            made = new BigDecimal(...exactDouble(Number(first)));
+        } else {
+            made = new BigDecimal(...parsed(
+                first instanceof kit.JavaChars ? String.fromCharCode(...first) : String(first)));
+        }
+        return second && second instanceof MathContext ? made.round(second) : made;
+    };
     static of(value) {
         return value instanceof BigDecimal
             ? value
-            : new BigDecimal(java.isNumber(value) ? String(Number(value)) : value);
+            : BigDecimal.construct(java.isNumber(value) ? String(Number(value)) : value);
     }
     static valueOf(value, scale) {
         if (scale !== undefined)
             return new BigDecimal(BigInt(Math.trunc(value)), int(scale));
-        return new BigDecimal(kit.native.javaNumberText(Number(value)));
+        return BigDecimal.construct(native.javaNumberText(Number(value)));
     }
-    #aligned(other) {
-        const scale = Math.max(this.#scale, other.#scale);
-        return [
-            this.#value * power(scale - this.#scale), other.#value * power(scale - other.#scale),
-            scale
-        ];
+    // These are static because a private method would add a property to each object.
+    static #valueAt(decimal, scale) {
+        return scale > decimal.#scale ? decimal.#value * power(scale - decimal.#scale) : decimal.#value;
     }
-    #made(value, scale, context) {
+    static #made(value, scale, context) {
         const made = new BigDecimal(value, scale);
         return context ? made.round(context) : made;
     }
-    add(other, context) {
-        const [a, b, scale] = this.#aligned(BigDecimal.of(other));
-        return this.#made(a + b, scale, context);
+    static #sum(a, b, sign, context) {
+        const scale = Math.max(a.#scale, b.#scale);
+        return BigDecimal.#made(BigDecimal.#valueAt(a, scale) + sign * BigDecimal.#valueAt(b, scale), scale, context);
     }
-    subtract(other, context) {
-        const [a, b, scale] = this.#aligned(BigDecimal.of(other));
-        return this.#made(a - b, scale, context);
-    }
+    add(other, context) { return BigDecimal.#sum(this, BigDecimal.of(other), 1n, context); }
+    subtract(other, context) { return BigDecimal.#sum(this, BigDecimal.of(other), -1n, context); }
     multiply(other, context) {
         const by = BigDecimal.of(other);
-        return this.#made(this.#value * by.#value, this.#scale + by.#scale, context);
+        return BigDecimal.#made(this.#value * by.#value, this.#scale + by.#scale, context);
     }
     divide(other, second, third) {
         const by = BigDecimal.of(other);
@@ -396,13 +391,13 @@ class BigDecimal {
             .round(context);
     }
     setScale(scale, mode) {
-        const to = int(scale), shift = to - this.#scale;
+        const shift = scale - this.#scale;
         const rounding = mode === undefined ? 'UNNECESSARY' : modeOf(mode);
-        if (Math.abs(shift) > 100000)
+        if (shift > 100000 || shift < -100000)
             fail('java.lang.ArithmeticException', 'Overflow');
         return new BigDecimal(shift >= 0 ? this.#value * power(shift)
                                          : divided(this.#value, power(-shift), rounding),
-                              to);
+                              scale);
     }
     stripTrailingZeros() { return new BigDecimal(...stripped(this.#value, this.#scale, -100000)); }
     movePointLeft(places) { return this.movePointRight(-places); }
@@ -418,7 +413,8 @@ class BigDecimal {
     unscaledValue() { return new BigInteger(this.#value); }
     signum() { return this.#value > 0n ? 1 : this.#value < 0n ? -1 : 0; }
     compareTo(other) {
-        const [a, b] = this.#aligned(BigDecimal.of(other));
+        const to = BigDecimal.of(other);
+        const a = BigDecimal.#valueAt(this, to.#scale), b = BigDecimal.#valueAt(to, this.#scale);
         return a < b ? -1 : a > b ? 1 : 0;
     }
     max(other) { return this.compareTo(other) >= 0 ? this : other; }
@@ -439,24 +435,9 @@ class BigDecimal {
             ? Number(value)
             : fail('java.lang.ArithmeticException', 'Overflow');
     }
-    static plain(decimal) {
-        if (decimal.#scale <= 0)
-            return (decimal.#value * power(-decimal.#scale)).toString();
-        const digits = absolute(decimal.#value).toString().padStart(decimal.#scale + 1, '0');
-        return (decimal.#value < 0n ? '-' : '') + digits.slice(0, -decimal.#scale) + '.'
-            + digits.slice(-decimal.#scale);
-    }
-    static text(decimal) {
-        const digits = absolute(decimal.#value).toString();
-        const exponent = digits.length - 1 - decimal.#scale;
-        if (decimal.#scale >= 0 && exponent >= -6)
-            return BigDecimal.plain(decimal);
-        return (decimal.#value < 0n ? '-' : '') + digits[0]
-            + (digits.length > 1 ? '.' + digits.slice(1) : '') + 'E' + (exponent < 0 ? '' : '+')
-            + exponent;
-    }
-    toPlainString() { return BigDecimal.plain(this); }
-    toString() { return BigDecimal.text(this); }
+    static text(decimal) { return native.decimalText(decimal.#value, decimal.#scale, false); }
+    toPlainString() { return native.decimalText(this.#value, this.#scale, true); }
+    toString() { return native.decimalText(this.#value, this.#scale, false); }
     valueOf() { return Number(BigDecimal.text(this)); }
     toJSON() { return this.valueOf(); }
     static ZERO = new BigDecimal(0n, 0);

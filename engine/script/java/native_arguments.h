@@ -8,7 +8,9 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 
+#include <algorithm>
 #include <cerrno>
+#include <cmath>
 #include <optional>
 
 namespace millrace {
@@ -62,6 +64,18 @@ public:
         double result = 0;
         return JS_ToFloat64(m_context, &result, value(index)) == 0 ? std::optional(result)
                                                                    : std::nullopt;
+    }
+    /// Returns a number without its fraction, limited to a range. Anything else counts as 0, so
+    /// this cannot fail and runs no script.
+    qint64 whole(int index, qint64 minimum, qint64 maximum) const
+    {
+        const JSValueConst given = value(index);
+        qint64 result = 0;
+        if (JS_VALUE_GET_TAG(given) == JS_TAG_INT)
+            result = JS_VALUE_GET_INT(given);
+        else if (JS_IsNumber(given) && !std::isnan(JS_VALUE_GET_FLOAT64(given)))
+            result = qint64(std::clamp(JS_VALUE_GET_FLOAT64(given), -9e18, 9e18));
+        return std::clamp(result, minimum, maximum);
     }
     std::optional<QByteArray> bytes(int index) const
     {

@@ -90,6 +90,9 @@ void addJavaFunctions(JSContext *context, JSValueConst native)
     addSystemNatives(context, native);
     addCharsetNatives(context, native);
     addDateNatives(context, native);
+    addCalendarNatives(context, native);
+    addTimeNatives(context, native);
+    addDecimalNatives(context, native);
     addZoneNatives(context, native);
     addRegexNatives(context, native);
     addFileNatives(context, native);

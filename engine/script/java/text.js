@@ -34,52 +34,27 @@ class ParsePosition {
     }
 }
 
-const isDate = (value) => JavaDate.is(value) || value instanceof Date;
+// The objects are those of calendar_natives.cpp.
 class SimpleDateFormat {
-    #pattern;
-    #locale;
-    #zone = native.localZone();
-    #isLenient = true;
-    static construct = (pattern = defaultLocale().pattern_(3, 3), locale = defaultLocale()) =>
-        new SimpleDateFormat(pattern, locale);
-    constructor(pattern, locale) {
-        this.#locale = locale;
-        this.#apply(pattern);
-    }
-    // Calls a native function with the settings, and then `last`.
-    #with(action, pattern, last) {
-        const {firstDay, minimalDays} = this.#locale.data_();
-        return action(this.#zone, firstDay, minimalDays, this.#isLenient, this.#locale.id_(),
-                      pattern, last);
-    }
-    #apply(pattern) {
-        this.#locale.data_(); // Refuses an unknown locale.
-        native.checkDatePattern(pattern);
-        this.#pattern = pattern;
-    }
-    #has(letter) {
-        return this.#pattern.includes(letter)
-            && this.#pattern.replace(/'[^']*'/g, '').includes(letter);
-    }
+    static construct = (pattern = defaultLocale().pattern_(3, 3), locale) => {
+        const made = native.newCalendar(SimpleDateFormat.prototype, null, locale?.id_());
+        native.calendarSetPattern(made, pattern);
+        return made;
+    };
+    settings_() { return native.calendarSettings(this); }
     format(date) {
         if (date === null)
             fail('java.lang.NullPointerException', 'date must not be null');
-        if (!isDate(date) && !isNumber(date))
-            invalid('Cannot format given Object as a Date');
-        const text = this.#with(native.formatLocalDate, this.#pattern,
-                                isDate(date) ? date.getTime() : Math.trunc(Number(date)));
-        // Only the abbreviation of UTC is the same in all languages.
-        if (this.#has('z') && (this.#has('zzzz') || !/^(Etc\/)?UTC$/.test(this.#zone)))
-            this.#locale.checkZoneNames_();
-        return text;
+        if (JavaDate.is(date) || date instanceof Date)
+            return native.calendarFormat(this, date.getTime());
+        return isNumber(date) ? native.calendarFormat(this, Math.trunc(Number(date)))
+                              : invalid('Cannot format given Object as a Date');
     }
     parse(text, position) {
         const start = position ? position.getIndex() : 0;
         if (start < 0 || start > text.length)
             refuse('the position is outside the text');
-        const {0: time, 1: end, 2: zone} =
-            this.#with(native.scanLocalDate, this.#pattern, text.slice(start));
-        this.#zone = zone || this.#zone; // Java keeps the zone that it has read.
+        const {0: time, 1: end} = native.calendarScan(this, start > 0 ? text.slice(start) : text);
         if (time === null || (!position && end === 0)) {
             return position ? (position.setErrorIndex(start + end), null)
                             : fail('java.text.ParseException', 'Unparseable date: "' + text + '"');
@@ -87,18 +62,17 @@ class SimpleDateFormat {
         position?.setIndex(start + end);
         return new JavaDate(time);
     }
-    setLenient(isLenient) { this.#isLenient = isLenient; }
-    isLenient() { return this.#isLenient; }
-    setTimeZone(zone) { this.#zone = zone.id_; }
-    getTimeZone() { return new (java.type('java.util.TimeZone'))(this.#zone); }
-    applyPattern(pattern) { this.#apply(pattern); }
-    toPattern() { return this.#pattern; }
+    setLenient(isLenient) { native.calendarSetLenient(this, isLenient); }
+    isLenient() { return this.settings_()[3]; }
+    setTimeZone(zone) { native.calendarSetZone(this, zone.id_); }
+    getTimeZone() { return new (java.type('java.util.TimeZone'))(this.settings_()[0]); }
+    applyPattern(pattern) { native.calendarSetPattern(this, pattern); }
+    toPattern() { return this.settings_()[5]; }
     equals(other) {
         return other instanceof SimpleDateFormat
-            && String(other.#with(Array, other.#pattern))
-            === String(this.#with(Array, this.#pattern));
+            && String(other.settings_()) === String(this.settings_());
     }
-    hashCode() { return hashOf(this.#pattern); }
+    hashCode() { return hashOf(this.settings_()[5]); }
 }
 
 const styledFormat = (dateStyle, timeStyle, locale = defaultLocale()) => {
@@ -106,7 +80,7 @@ const styledFormat = (dateStyle, timeStyle, locale = defaultLocale()) => {
         if (style < 0 || style > 3)
             invalid('Illegal ' + part + ' style ' + style);
     }
-    return new SimpleDateFormat(locale.pattern_(dateStyle, timeStyle), locale);
+    return SimpleDateFormat.construct(locale.pattern_(dateStyle, timeStyle), locale);
 };
 const styles = {
     FULL: 0,
@@ -149,7 +123,7 @@ const elementFormat = (type, style, locale) => {
     case 'time': {
         const index = keyword === '' ? 2 : keyword === 'DEFAULT' ? undefined : styles[keyword];
         if (index === undefined)
-            return new SimpleDateFormat(style, locale);
+            return SimpleDateFormat.construct(style, locale);
         return /date/i.test(type) ? styledFormat(index, null, locale)
                                   : styledFormat(null, index, locale);
     }

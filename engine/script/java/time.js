@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.time. Dates are stored as days since 1970 and times as nanoseconds of the day. Zone offsets
-// come from zone_natives.cpp, amounts from time_amounts.js and formats from time_format.js. See
-// classes.js.
+// java.time. Dates are stored as days since 1970 and times as nanoseconds of the day. Their
+// arithmetic comes from time_natives.cpp, zone offsets from zone_natives.cpp, amounts from
+// time_amounts.js and formats from time_format.js. See classes.js.
 (function(kit) {
 'use strict';
 
 const {native, java, define, hashOf} = kit;
 const {Array, BigInt, Date, Math, Number, Object, String} = kit.builtIns;
+const {newTemporal, dateParts, monthLength, plusMonths, checkedDate, checkedYearDay, checkedTime, isoText} = native;
 const {fail} = java;
 const {refuse, declared} = kit.calls;
 
@@ -29,7 +30,6 @@ const {
     unsupportedType
 } = java.part('javaTimeAmounts');
 const wrong = (message) => fail('java.time.DateTimeException', message);
-const two = (number) => String(number).padStart(2, '0');
 
 // The calendar
 const days = ['MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY', 'SATURDAY', 'SUNDAY'];
@@ -37,126 +37,13 @@ const months = [
     'JANUARY', 'FEBRUARY', 'MARCH', 'APRIL', 'MAY', 'JUNE', 'JULY', 'AUGUST', 'SEPTEMBER',
     'OCTOBER', 'NOVEMBER', 'DECEMBER'
 ];
-const isLeap = (year) => (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-// The month and day may be out of range. Years that start in March end with the leap day.
-const epochDay = (year, month, day) => {
-    const y = year + Math.floor((month - 3) / 12);
-    return 365 * y + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400)
-        + Math.floor((153 * floorMod(month - 3, 12) + 2) / 5) + day - 719469;
-};
-const monthLength = (year, month) => epochDay(year, month + 1, 1) - epochDay(year, month, 1);
-// Returns the year, month and day. Formats ask for the same day once for each field.
-let lastDay = null, lastParts = null;
-const dateParts = (day) => {
-    if (day === lastDay)
-        return lastParts;
-    let count = 1970 * 12 + Math.floor(day / 30.436875) + 1, first;
-    while ((first = epochDay(0, count + 1, 1)) > day)
-        --count;
-    lastParts = [Math.floor(count / 12), floorMod(count, 12) + 1, day - first + 1];
-    lastDay = day;
-    return lastParts;
-};
-const clampedDate = (year, month, day) =>
-    epochDay(year, month, Math.min(day, monthLength(year, month)));
-const plusMonths = (day, count) => {
-    const [year, month, date] = dateParts(day);
-    return clampedDate(year, month + count, date);
-};
-const weekdayOf = (day) => floorMod(day + 3, 7) + 1;
+const isLeap = (year) => monthLength(year, 2) === 29;
 
-// A field needs one part of a value, has a range, and has functions to get it and to compute the
-// day and nanosecond after setting it.
-const timeField = (size, count, first = 0) => ({
-    part: 'nano_',
-    range: [first, count - 1 + first],
-    get: (t) => Math.floor(t.nano_ / size) % count || first * count,
-    set: (t,
-          value) => [t.day_, t.nano_ + (value % count - Math.floor(t.nano_ / size) % count) * size],
-});
-const fractionField = (size, whole) => ({
-    ...timeField(size, whole / size),
-    set: (t, value) => [t.day_, t.nano_ - t.nano_ % whole + value * size],
-});
-const dateField = (range, get, set) => ({
-    part: 'day_',
-    range,
-    get(t) {
-        const parts = dateParts(t.day_);
-        return get(t.day_, parts[0], parts[1], parts[2]);
-    },
-    set: (t, value) => [set ? set(value, ...dateParts(t.day_))
-                            : t.day_ + value - get(t.day_, ...dateParts(t.day_)),
-                        t.nano_],
-});
-const dayOfYear = (day, year) => day - epochDay(year, 1, 0);
-const alignedWeek = (last, index) => {
-    const field = dateField([1, last], (...date) => Math.floor((index(...date) - 1) / 7) + 1);
-    return {...field, set: (t, value) => [t.day_ + 7 * (value - field.get(t)), t.nano_]};
-};
-const maxYear = 999999999;
-const fields = {
-    NANO_OF_SECOND: fractionField(1, 1e9),
-    NANO_OF_DAY: fractionField(1, dayNanos),
-    MICRO_OF_SECOND: fractionField(1e3, 1e9),
-    MICRO_OF_DAY: fractionField(1e3, dayNanos),
-    MILLI_OF_SECOND: fractionField(1e6, 1e9),
-    MILLI_OF_DAY: fractionField(1e6, dayNanos),
-    SECOND_OF_MINUTE: timeField(1e9, 60),
-    SECOND_OF_DAY: timeField(1e9, 86400),
-    MINUTE_OF_HOUR: timeField(60e9, 60),
-    MINUTE_OF_DAY: timeField(60e9, 1440),
-    HOUR_OF_AMPM: timeField(3600e9, 12),
-    CLOCK_HOUR_OF_AMPM: timeField(3600e9, 12, 1),
-    HOUR_OF_DAY: timeField(3600e9, 24),
-    CLOCK_HOUR_OF_DAY: timeField(3600e9, 24, 1),
-    AMPM_OF_DAY: timeField(43200e9, 2),
-    DAY_OF_WEEK: dateField([1, 7], weekdayOf),
-    ALIGNED_DAY_OF_WEEK_IN_MONTH: dateField([1, 7], (day, y, m, d) => (d - 1) % 7 + 1),
-    ALIGNED_DAY_OF_WEEK_IN_YEAR: dateField([1, 7], (day, y) => (dayOfYear(day, y) - 1) % 7 + 1),
-    DAY_OF_MONTH:
-        dateField([1, 31, '28/31'], (day, y, m, d) => d, (d, y, m) => checkedDate(y, m, d)),
-    DAY_OF_YEAR: dateField([1, 366, '365/366'], dayOfYear, (d, y) => checkedYearDay(y, d)),
-    EPOCH_DAY: dateField([-365243219162, 365241780471], (day) => day),
-    ALIGNED_WEEK_OF_MONTH: alignedWeek(5, (day, y, m, d) => d),
-    ALIGNED_WEEK_OF_YEAR: alignedWeek(53, dayOfYear),
-    MONTH_OF_YEAR:
-        dateField([1, 12], (day, y, m) => m, (month, y, m, d) => clampedDate(y, month, d)),
-    PROLEPTIC_MONTH: dateField([-maxYear * 12, maxYear * 12 + 11], (day, y, m) => y * 12 + m - 1,
-                               (month, y, m, d) => clampedDate(0, month + 1, d)),
-    YEAR_OF_ERA:
-        dateField([1, maxYear + 1, '999999999/1000000000'], (day, y) => (y > 0 ? y : 1 - y),
-                  (year, y, m, d) => clampedDate(y > 0 ? year : 1 - year, m, d)),
-    YEAR: dateField([-maxYear, maxYear], (day, y) => y, (year, y, m, d) => clampedDate(year, m, d)),
-    ERA: dateField([0, 1], (day, y) => (y > 0 ? 1 : 0),
-                   (era, y, m, d) => clampedDate((y > 0) === (era === 1) ? y : 1 - y, m, d)),
-    INSTANT_SECONDS: {part: 'offset_', range: [-Infinity, Infinity], get: (t) => secondsOf(t)},
-    OFFSET_SECONDS: {part: 'offset_', range: [-64800, 64800], get: (t) => t.offset_},
-};
+// `part` is the property of a value that has the field.
+const fields = Object.fromEntries(
+    native.chronoFields().map(([name, part, isInt], index) => [name, {index, part, isInt}]));
 const ChronoField = camelCaseEnum('java.time.temporal.ChronoField', Object.keys(fields));
-const valid = (name, value) => {
-    const {range} = fields[name];
-    return value >= range[0] && value <= range[1]
-        ? value
-        : wrong(`Invalid value for ${ChronoField[name]} (valid values ${range[0]} - ${
-              range[2] ?? range[1]}): ${value}`);
-};
-const checkedDate = (year, month, day) => {
-    valid('YEAR', year);
-    valid('MONTH_OF_YEAR', month);
-    if (valid('DAY_OF_MONTH', day) > 28 && day > monthLength(year, month))
-        wrong(day === 29 ? "Invalid date 'February 29' as '" + year + "' is not a leap year"
-                         : "Invalid date '" + months[month - 1] + ' ' + day + "'");
-    return epochDay(year, month, day);
-};
-const checkedYearDay = (year, day) => {
-    if (!isLeap(valid('YEAR', year)) && day === 366)
-        wrong("Invalid date 'DayOfYear 366' as '" + year + "' is not a leap year");
-    return epochDay(year, 1, valid('DAY_OF_YEAR', day));
-};
-const timeOf = (hour, minute = 0, second = 0, nano = 0) => valid('HOUR_OF_DAY', hour) * 3600e9
-    + valid('MINUTE_OF_HOUR', minute) * 60e9 + valid('SECOND_OF_MINUTE', second) * 1e9
-    + valid('NANO_OF_SECOND', nano);
+const valid = (name, value) => native.checkedTimeField(fields[name].index, value);
 const exactSeconds = (seconds) =>
     (Number.isSafeInteger(seconds) ? seconds : refuse('the time has more than 53 bits'));
 const wallSeconds = (t) => exactSeconds(t.day_ * 86400 + Math.floor(t.nano_ / 1e9));
@@ -184,9 +71,9 @@ const cyclicEnum = (name, constants, field, letter, extra = {}, signatures = {})
         minus(count) { return this.plus(-count); }
         getDisplayName(style, locale) {
             const [width, standalone] = String(style).split('_');
-            return java.text(formats.namesOf(letter[standalone ? 1 : 0],
-                                             {SHORT: 3, FULL: 4, NARROW: 5}[width],
-                                             locale)[this.value_ - 1]);
+            return java.text(native.timeFieldName(letter[standalone ? 1 : 0],
+                                                  {SHORT: 3, FULL: 4, NARROW: 5}[width],
+                                                  locale.id_(), this.value_ - 1));
         }
     }
     define(Members.prototype, extra);
@@ -211,21 +98,20 @@ const monthOf = cyclicEnum('Month', months, 'MONTH_OF_YEAR', 'ML', {
 const unobtainable = (name, t) => wrong('Unable to obtain ' + name + ' from TemporalAccessor: '
                                         + (t instanceof Parsed ? 'the parsed fields' : t));
 // A value has a day, a nanosecond of the day, an offset in seconds and a zone, each of which is
-// null if it does not apply.
+// null if it does not apply. The constructors return an object of newTemporal() in place of `this`.
 class Accessor {
-    constructor(day, nano, offset, zone) {
-        if (day !== null)
-            valid('EPOCH_DAY', day);
-        define(this, {day_: day, nano_: nano, offset_: offset, zone_: zone});
-    }
     has_(name) { return this[fields[name].part] !== null; }
     field_(name) {
-        return this.has_(name) ? fields[name].get(this)
-                               : unsupportedType('Unsupported field: ' + ChronoField[name]);
+        if (!this.has_(name))
+            unsupportedType('Unsupported field: ' + ChronoField[name]);
+        const {index, part} = fields[name];
+        if (part !== 'offset_')
+            return native.timeField(index, this[part]);
+        return name === 'OFFSET_SECONDS' ? this.offset_ : secondsOf(this);
     }
     get(field) {
         const name = String(field.name()), value = this.field_(name);
-        return fields[name].range[1] < 2 ** 31
+        return fields[name].isInt
             ? value
             : unsupportedType("Invalid field '" + field
                               + "' for get() method, use getLong() instead");
@@ -233,22 +119,24 @@ class Accessor {
     getLong(field) { return this.field_(String(field.name())); }
     isSupported(field) { return this.has_(String(field.name())); }
 }
+// Only an Instant does not offer its day and time as fields.
+define(Accessor.prototype,
+       {day_: null, nano_: null, offset_: null, zone_: null, rest_: null, hasFields_: true});
 // What DateTimeFormatter.parse() returns. `rest` has the fields that make up no date or time.
 class Parsed extends Accessor {
     static construct = null;
     constructor(day, nano, offset, zone, rest) {
-        super(day, nano, offset, zone);
-        define(this, {rest_: rest});
+        return define(newTemporal(Parsed.prototype, day, nano, offset, zone), {rest_: rest});
     }
     has_(name) {
         if (name !== 'INSTANT_SECONDS')
-            return name in this.rest_ || super.has_(name);
+            return this.rest_?.[name] !== undefined || this[fields[name].part] !== null;
         return this.day_ !== null && this.nano_ !== null && (this.offset_ ?? this.zone_) !== null;
     }
     field_(name) {
         if (name === 'INSTANT_SECONDS' && this.has_(name) && this.offset_ === null)
             return secondsOf(zonedAt(this.day_, this.nano_, this.zone_));
-        return this.rest_[name] ?? super.field_(name);
+        return this.rest_?.[name] ?? super.field_(name);
     }
     hashCode() { return java.identityHash(this); }
     toString() { return refuse('convert the result with a method such as LocalDate.from'); }
@@ -257,23 +145,24 @@ class Parsed extends Accessor {
 // Subclasses have with_(day, nano), which returns a modified copy, and from().
 class Temporal extends Accessor {
     static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
-    hasUnit_(unit) { return (unit.isDateBased() ? this.day_ : this.nano_) !== null; }
+    // Takes the size_ of a unit.
+    hasUnit_(size) { return (size < 0 || size >= dayNanos ? this.day_ : this.nano_) !== null; }
+    // Returns the size_ of `unit`.
     checkUnit_(unit) {
-        if (!this.hasUnit_(unit))
-            unsupportedType('Unsupported unit: ' + unit);
+        const size = unit.size_;
+        return this.hasUnit_(size) ? size : unsupportedType('Unsupported unit: ' + unit);
     }
     // Like with_(), for a change of the instant rather than of the local time.
     shifted_(day, nano) { return this.with_(day, nano); }
     moved_(count, unit) {
-        this.checkUnit_(unit);
+        const size = this.checkUnit_(unit);
+        if (size < 0)
+            return this.with_(plusMonths(this.day_, Number(count) * -size), this.nano_);
+        if (size >= dayNanos)
+            return this.with_(this.day_ + Number(count) * (size / dayNanos), this.nano_);
         if (unit === ChronoUnit.HALF_DAYS && Math.abs(count) >= 256 && this.has_('EPOCH_DAY'))
             refuse('Java miscounts 256 or more half days');
-        if (unit.size_ < 0)
-            return this.with_(plusMonths(this.day_, Number(count) * -unit.size_), this.nano_);
-        if (unit.size_ >= dayNanos)
-            return this.with_(this.day_ + Number(count) * (unit.size_ / dayNanos), this.nano_);
-        const nanos = BigInt(this.nano_) + BigInt(count) * BigInt(unit.size_),
-              day = BigInt(dayNanos);
+        const nanos = BigInt(this.nano_) + BigInt(count) * BigInt(size), day = BigInt(dayNanos);
         return this.shifted_(this.day_ + Number(floorDiv(nanos, day)),
                              Number(floorMod(nanos, day)));
     }
@@ -289,8 +178,11 @@ class Temporal extends Accessor {
     withField_(name, value) {
         valid(name, value);
         this.field_(name);
-        return fields[name].set ? this.with_(...fields[name].set(this, value))
-                                : refuse('the field cannot be set');
+        const {index, part} = fields[name];
+        if (part === 'offset_')
+            refuse('the field cannot be set');
+        const changed = native.withTimeField(index, this[part], value);
+        return part === 'day_' ? this.with_(changed, this.nano_) : this.with_(this.day_, changed);
     }
     with(first, second) {
         if (second !== undefined)
@@ -306,8 +198,8 @@ class Temporal extends Accessor {
     // Returns the nanoseconds to `other`, in local time for a unit of dates.
     distance_(other, unit) {
         const end = this.aligned_(other);
-        this.checkUnit_(unit);
-        const offsets = unit.isDateBased() ? 0 : end.offset_ - this.offset_;
+        const size = this.checkUnit_(unit);
+        const offsets = size < 0 || size >= dayNanos ? 0 : end.offset_ - this.offset_;
         return BigInt(end.day_ - this.day_) * BigInt(dayNanos)
             + BigInt(end.nano_ - this.nano_ - offsets * 1e9);
     }
@@ -389,7 +281,7 @@ const dateMembers = {
     }),
     getMonthValue() { return this.field_('MONTH_OF_YEAR'); },
     getMonth() { return monthOf(this.field_('MONTH_OF_YEAR')); },
-    getDayOfWeek() { return dayOf(weekdayOf(this.day_)); },
+    getDayOfWeek() { return dayOf(this.field_('DAY_OF_WEEK')); },
     isEqual(other) { return this.order_(other) === 0; },
     format(formatter) { return formatter.format(this); },
 };
@@ -423,40 +315,24 @@ const zonedMembers = {
     toLocalDateTime() { return new LocalDateTime(this.day_, this.nano_); },
 };
 // Returns the static members that all classes but Instant have. `convert` returns the class for
-// a value that has `needs`, the names of fields.
-const factories = (name, format, needs, convert) => {
-    const from = (t) =>
-        (needs.every((field) => t.has_(field)) && convert(t)) || unobtainable(name, t);
+// a value, or something falsy if that lacks a part.
+const factories = (name, format, convert) => {
+    const from = (t) => (t.hasFields_ && convert(t)) || unobtainable(name, t);
     return {
         construct: null,
         from,
-        parse: (text, formatter = formats.iso[format]) => formatter.read_(text, from),
+        parse: (text, formatter = formats[format]) => formatter.read_(text, from),
         now: (zone = ZoneId.systemDefault()) => from(zonedFrom(Instant.now(), zone)),
         ofInstant: (instant, zone) => from(zonedFrom(instant, zone)),
     };
 };
 
-const dateText = (day) => {
-    const {0: year, 1: month, 2: date} = dateParts(day);
-    return (year < 0          ? '-'
-                : year > 9999 ? '+'
-                              : '')
-        + String(Math.abs(year)).padStart(4, '0') + '-' + two(month) + '-' + two(date);
-};
-const timeText = (nano, alwaysSeconds) => {
-    const fraction = nano % 1e9 === 0
-        ? ''
-        : ('.' + String(nano % 1e9).padStart(9, '0')).replace(/\.0{9}$|(000){1,2}$/, '');
-    return two(Math.floor(nano / 3600e9)) + ':' + two(Math.floor(nano / 60e9) % 60)
-        + (alwaysSeconds || nano % 60e9 > 0 ? ':' + two(Math.floor(nano / 1e9) % 60) + fraction
-                                            : '');
-};
 const offsetText = (seconds) =>
-    (seconds === 0 ? 'Z' : (seconds < 0 ? '-' : '+') + timeText(Math.abs(seconds) * 1e9));
+    (seconds === 0 ? 'Z' : (seconds < 0 ? '-' : '+') + isoText(null, Math.abs(seconds) * 1e9));
 const monthNumber = (month) => (typeof month === 'number' ? month : month.value_);
 
 class LocalDate extends Temporal {
-    constructor(day) { super(day, null, null, null); }
+    constructor(day) { return newTemporal(LocalDate.prototype, day); }
     with_(day) { return new LocalDate(day); }
     static of(year, month, day) {
         return new LocalDate(checkedDate(year, monthNumber(month), day));
@@ -479,7 +355,7 @@ class LocalDate extends Temporal {
     isLeapYear() { return isLeap(this.getYear()); }
     toEpochDay() { return this.day_; }
     atTime(...time) {
-        return new LocalDateTime(this.day_, time.length > 1 ? timeOf(...time) : time[0].nano_);
+        return new LocalDateTime(this.day_, time.length > 1 ? checkedTime(...time) : time[0].nano_);
     }
     atStartOfDay(zone) {
         return zone ? zonedAt(this.day_, 0, zone) : new LocalDateTime(this.day_, 0);
@@ -490,25 +366,25 @@ class LocalDate extends Temporal {
         return kit.javaStream(Array.from({length: end.day_ - this.day_},
                                          (unused, i) => new LocalDate(this.day_ + i)));
     }
-    toString() { return dateText(this.day_); }
-    static MIN = new LocalDate(fields.EPOCH_DAY.range[0]);
-    static MAX = new LocalDate(fields.EPOCH_DAY.range[1]);
+    toString() { return isoText(this.day_); }
+    static MIN = LocalDate.of(-999999999, 1, 1);
+    static MAX = LocalDate.of(999999999, 12, 31);
     static EPOCH = new LocalDate(0);
 }
 define(LocalDate.prototype, dateMembers);
 define(LocalDate,
-       factories('LocalDate', 'ISO_LOCAL_DATE', ['EPOCH_DAY'], (t) => new LocalDate(t.day_)));
+       factories('LocalDate', 'ISO_LOCAL_DATE', (t) => t.day_ !== null && new LocalDate(t.day_)));
 
 class LocalTime extends Temporal {
-    constructor(nano) { super(null, nano, null, null); }
+    constructor(nano) { return newTemporal(LocalTime.prototype, null, nano); }
     with_(day, nano) { return new LocalTime(nano); }
-    static of(...time) { return new LocalTime(timeOf(...time)); }
+    static of(...time) { return new LocalTime(checkedTime(...time)); }
     static ofSecondOfDay(second) { return new LocalTime(valid('SECOND_OF_DAY', second) * 1e9); }
     static ofNanoOfDay(nano) { return new LocalTime(valid('NANO_OF_DAY', nano)); }
     toSecondOfDay() { return Math.floor(this.nano_ / 1e9); }
     toNanoOfDay() { return this.nano_; }
     atDate(date) { return new LocalDateTime(date.day_, this.nano_); }
-    toString() { return timeText(this.nano_); }
+    toString() { return isoText(null, this.nano_); }
     static MIDNIGHT = new LocalTime(0);
     static NOON = new LocalTime(12 * 3600e9);
     static MIN = new LocalTime(0);
@@ -516,16 +392,16 @@ class LocalTime extends Temporal {
 }
 define(LocalTime.prototype, timeMembers);
 define(LocalTime,
-       factories('LocalTime', 'ISO_LOCAL_TIME', ['NANO_OF_DAY'], (t) => new LocalTime(t.nano_)));
+       factories('LocalTime', 'ISO_LOCAL_TIME', (t) => t.nano_ !== null && new LocalTime(t.nano_)));
 
 class LocalDateTime extends Temporal {
-    constructor(day, nano) { super(day, nano, null, null); }
+    constructor(day, nano) { return newTemporal(LocalDateTime.prototype, day, nano); }
     with_(day, nano) { return new LocalDateTime(day, nano); }
     static of(first, ...rest) {
         if (first instanceof Temporal)
             return new LocalDateTime(first.day_, (rest[0] || first).nano_);
         return new LocalDateTime(checkedDate(first, monthNumber(rest[0]), rest[1]),
-                                 timeOf(...rest.slice(2)));
+                                 checkedTime(...rest.slice(2)));
     }
     static ofEpochSecond(second, nano, offset) {
         return LocalDateTime.ofInstant(instantAt(second, valid('NANO_OF_SECOND', nano)), offset);
@@ -534,12 +410,11 @@ class LocalDateTime extends Temporal {
     atOffset(offset) { return new OffsetDateTime(this.day_, this.nano_, offset.seconds_); }
     toInstant(offset) { return this.atOffset(offset).toInstant(); }
     toEpochSecond(offset) { return secondsOf(this.atOffset(offset)); }
-    toString() { return dateText(this.day_) + 'T' + timeText(this.nano_); }
+    toString() { return isoText(this.day_, this.nano_); }
 }
 define(LocalDateTime.prototype, dateTimeMembers);
 define(LocalDateTime,
-       factories('LocalDateTime', 'ISO_LOCAL_DATE_TIME', ['EPOCH_DAY', 'NANO_OF_DAY'],
-                 (t) => new LocalDateTime(t.day_, t.nano_)));
+       factories('LocalDateTime', 'ISO_LOCAL_DATE_TIME', (t) => t.day_ !== null && t.nano_ !== null && new LocalDateTime(t.day_, t.nano_)));
 
 class ZoneRules {
     static construct = null;
@@ -558,7 +433,7 @@ class ZoneId {
     // `seconds` is the offset if it is fixed.
     constructor(id, seconds = null) { define(this, {id_: id, seconds_: seconds}); }
     static of(id) {
-        if (id === lastRegion && native.zoneExists(id))
+        if (id === lastRegion)
             return new ZoneId(id);
         if (id.length <= 1 || /^[+-]/.test(id))
             return ZoneOffset.of(id);
@@ -569,8 +444,7 @@ class ZoneId {
         }
         if (!/^[A-Za-z][A-Za-z0-9~\/._+-]+$/.test(id))
             wrong('Invalid ID for region-based ZoneId, invalid format: ' + id);
-        // Only java.util.TimeZone knows abbreviations such as EST.
-        if (/^(?![CEMW]ET|PRC|ROK|UCT)[A-Z]{3}$/.test(id) || !native.zoneExists(id))
+        if (!native.isRegion(id))
             fail('java.time.zone.ZoneRulesException', 'Unknown time-zone ID: ' + id);
         lastRegion = id;
         return new ZoneId(id);
@@ -619,10 +493,10 @@ const instantAt = (second, nano) =>
     new Instant(floorDiv(exactSeconds(second), 86400), floorMod(second, 86400) * 1e9 + nano);
 class Instant extends Temporal {
     static construct = null;
-    constructor(day, nano) { super(day, nano, 0, null); }
+    constructor(day, nano) { return newTemporal(Instant.prototype, day, nano); }
     with_(day, nano) { return new Instant(day, nano); }
     has_(name) { return name === 'INSTANT_SECONDS' || name.endsWith('_OF_SECOND'); }
-    hasUnit_(unit) { return unit.size_ > 0 && unit.size_ <= dayNanos; }
+    hasUnit_(size) { return size > 0 && size <= dayNanos; }
     static ofEpochMilli(time) {
         return instantAt(floorDiv(time, 1000), floorMod(time, 1000) * 1e6);
     }
@@ -634,7 +508,7 @@ class Instant extends Temporal {
         return t.has_('INSTANT_SECONDS') ? instantAt(t.field_('INSTANT_SECONDS'), t.nano_ % 1e9)
                                          : unobtainable('Instant', t);
     }
-    static parse(text) { return formats.iso.ISO_INSTANT.read_(text, Instant.from); }
+    static parse(text) { return formats.ISO_INSTANT.read_(text, Instant.from); }
     toEpochMilli() {
         return exactLong(BigInt(secondsOf(this)) * 1000n
                          + BigInt(Math.floor(this.nano_ % 1e9 / 1e6)));
@@ -644,13 +518,13 @@ class Instant extends Temporal {
     atZone(zone) { return zonedFrom(this, zone); }
     atOffset(offset) { return OffsetDateTime.ofInstant(this, offset); }
     hashCode() { return (longHash(secondsOf(this)) + Math.imul(51, this.getNano())) | 0; }
-    toString() { return dateText(this.day_) + 'T' + timeText(this.nano_, true) + 'Z'; }
+    toString() { return isoText(this.day_, this.nano_, true) + 'Z'; }
     static EPOCH = new Instant(0, 0);
 }
-define(Instant.prototype, {...arithmetic('Seconds', 'Millis', 'Nanos'), truncatedTo});
+define(Instant.prototype, {...arithmetic('Seconds', 'Millis', 'Nanos'), truncatedTo, offset_: 0, hasFields_: false});
 
 class OffsetDateTime extends Temporal {
-    constructor(day, nano, offset) { super(day, nano, offset, null); }
+    constructor(day, nano, offset) { return newTemporal(OffsetDateTime.prototype, day, nano, offset); }
     with_(day, nano) { return new OffsetDateTime(day, nano, this.offset_); }
     aligned_(other) { return OffsetDateTime.from(other).withOffsetSameInstant(this.getOffset()); }
     static of(...parts) { return LocalDateTime.of(...parts.slice(0, -1)).atOffset(parts.at(-1)); }
@@ -661,19 +535,18 @@ class OffsetDateTime extends Temporal {
     }
     toZonedDateTime() { return zonedFrom(this, this.getOffset()); }
     toString() {
-        return dateText(this.day_) + 'T' + timeText(this.nano_) + offsetText(this.offset_);
+        return isoText(this.day_, this.nano_) + offsetText(this.offset_);
     }
 }
 define(OffsetDateTime.prototype, zonedMembers);
 define(OffsetDateTime,
-       factories('OffsetDateTime', 'ISO_OFFSET_DATE_TIME', ['INSTANT_SECONDS', 'OFFSET_SECONDS'],
-                 (t) => new OffsetDateTime(t.day_, t.nano_, t.offset_)));
+       factories('OffsetDateTime', 'ISO_OFFSET_DATE_TIME', (t) => t.has_('INSTANT_SECONDS') && t.offset_ !== null && new OffsetDateTime(t.day_, t.nano_, t.offset_)));
 
 // Returns the instant of `t` in `zone`.
 const zonedFrom = (t, zone) => {
     const second = t.field_('INSTANT_SECONDS'), offset = zone.offsetAt_(second);
-    const local = instantAt(second + offset, t.nano_ % 1e9);
-    return new ZonedDateTime(local.day_, local.nano_, offset, zone);
+    const local = exactSeconds(second + offset), day = floorDiv(local, 86400);
+    return new ZonedDateTime(day, (local - day * 86400) * 1e9 + t.nano_ % 1e9, offset, zone);
 };
 // Returns a local time in `zone`, with the `preferred` offset if the time occurs twice.
 const zonedAt = (day, nano, zone, preferred = zone.seconds_) => {
@@ -686,6 +559,9 @@ const zonedAt = (day, nano, zone, preferred = zone.seconds_) => {
 };
 const zoneOf = (t) => t.zone_ ?? (t.has_('OFFSET_SECONDS') ? new ZoneOffset(t.offset_) : null);
 class ZonedDateTime extends Temporal {
+    constructor(day, nano, offset, zone) {
+        return newTemporal(ZonedDateTime.prototype, day, nano, offset, zone);
+    }
     with_(day, nano) { return zonedAt(day, nano, this.zone_, this.offset_); }
     shifted_(day, nano) {
         return zonedFrom(new OffsetDateTime(day, nano, this.offset_), this.zone_);
@@ -708,8 +584,7 @@ class ZonedDateTime extends Temporal {
 }
 define(ZonedDateTime.prototype, zonedMembers);
 define(ZonedDateTime,
-       factories('ZonedDateTime', 'ISO_ZONED_DATE_TIME', ['INSTANT_SECONDS'],
-                 (t) => (t instanceof ZonedDateTime ? t : zoneOf(t) && zonedFrom(t, zoneOf(t)))));
+       factories('ZonedDateTime', 'ISO_ZONED_DATE_TIME', (t) => (t instanceof ZonedDateTime ? t : t.has_('INSTANT_SECONDS') && zoneOf(t) && zonedFrom(t, zoneOf(t)))));
 
 class Year {
     static construct = null;
@@ -795,25 +670,5 @@ java.define({
     'java.time.format.Parsed': declared(Parsed, shared),
 });
 
-const formats = native.part('javaTimeFormat')({
-    ...kit,
-    time: {
-        fields,
-        ChronoField,
-        valid,
-        dateParts,
-        checkedDate,
-        checkedYearDay,
-        epochDay,
-        monthLength,
-        timeOf,
-        zonedFrom,
-        ZoneId,
-        ZoneOffset,
-        Instant,
-        Parsed,
-        dayNanos,
-        floorMod
-    }
-});
+const formats = native.part('javaTimeFormat')({...kit, time: {zonedFrom, ZoneId, Instant, Parsed}});
 })

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Time zones, by their names in the zone database.
+#include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/text/java_calendar.h"
@@ -12,19 +13,32 @@ namespace millrace {
 
 namespace {
 
+// Returns the zone that the first argument names. It is invalid if there is no such zone.
+std::optional<QTimeZone> zoneArgument(JSContext *context, const NativeArguments &arguments)
+{
+    const auto name = arguments.utf8(0);
+    if (!name)
+        return std::nullopt;
+    Result<QTimeZone> zone = installedTimeZone(*name);
+    if (zone)
+        return std::move(*zone);
+    throwDateError(context, zone.error());
+    return std::nullopt;
+}
+
 // The zone and time arguments of a function.
 struct ZoneTime
 {
     QTimeZone zone;
     QDateTime time;
 };
-std::optional<ZoneTime> zoneTime(const NativeArguments &arguments)
+std::optional<ZoneTime> zoneTime(JSContext *context, const NativeArguments &arguments)
 {
-    const auto name = arguments.utf8(0);
-    const auto millis = name ? arguments.number(1) : std::nullopt;
+    const auto zone = zoneArgument(context, arguments);
+    const auto millis = zone ? arguments.number(1) : std::nullopt;
     if (!millis)
         return std::nullopt;
-    return ZoneTime{javaTimeZone(*name), QDateTime::fromMSecsSinceEpoch(qint64(*millis), Qt::UTC)};
+    return ZoneTime{*zone, QDateTime::fromMSecsSinceEpoch(qint64(*millis), Qt::UTC)};
 }
 
 JSValue localZone(JSContext *context, JSValueConst, int, JSValueConst *)
@@ -34,8 +48,8 @@ JSValue localZone(JSContext *context, JSValueConst, int, JSValueConst *)
 
 JSValue zoneExists(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const auto name = NativeArguments(context, argc, argv).utf8(0);
-    return name ? JS_NewBool(context, javaTimeZone(*name).isValid()) : JS_EXCEPTION;
+    const auto zone = zoneArgument(context, {context, argc, argv});
+    return zone ? JS_NewBool(context, zone->isValid()) : JS_EXCEPTION;
 }
 
 JSValue zoneIds(JSContext *context, JSValueConst, int, JSValueConst *)
@@ -51,21 +65,21 @@ JSValue zoneIds(JSContext *context, JSValueConst, int, JSValueConst *)
 // zoneOffset(zone, time): seconds to add to UTC.
 JSValue zoneOffset(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const auto at = zoneTime(NativeArguments(context, argc, argv));
+    const auto at = zoneTime(context, {context, argc, argv});
     return at ? JS_NewInt32(context, at->zone.offsetFromUtc(at->time)) : JS_EXCEPTION;
 }
 
 // zoneSavings(zone): the milliseconds that daylight saving time adds at present.
 JSValue zoneSavings(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const auto name = NativeArguments(context, argc, argv).utf8(0);
-    return name ? JS_NewInt32(context, daylightSavings(javaTimeZone(*name))) : JS_EXCEPTION;
+    const auto zone = zoneArgument(context, {context, argc, argv});
+    return zone ? JS_NewInt32(context, daylightSavings(*zone)) : JS_EXCEPTION;
 }
 
 // zoneInstant(zone, local time): see instantOfLocalTime().
 JSValue zoneInstant(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const auto wall = zoneTime(NativeArguments(context, argc, argv));
+    const auto wall = zoneTime(context, {context, argc, argv});
     if (!wall)
         return JS_EXCEPTION;
     return JS_NewInt64(context, instantOfLocalTime(wall->time.toMSecsSinceEpoch(), wall->zone));
@@ -75,13 +89,13 @@ JSValue zoneInstant(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 JSValue zoneName(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const auto name = arguments.utf8(0);
-    const auto letters = name ? arguments.number(2) : std::nullopt;
+    const auto zone = zoneArgument(context, arguments);
+    const auto letters = zone ? arguments.number(2) : std::nullopt;
     if (!letters)
         return JS_EXCEPTION;
     const auto type = JS_ToBool(context, arguments.value(1)) ? QTimeZone::DaylightTime
                                                              : QTimeZone::StandardTime;
-    return js::newString(context, javaZoneName(javaTimeZone(*name), type, int(*letters)));
+    return js::newString(context, javaZoneName(*zone, type, int(*letters)));
 }
 
 } // namespace

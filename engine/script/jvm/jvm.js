@@ -405,7 +405,7 @@ const canCall = (value, name) => isBuiltInObject(value)
 // Strings remain boxes, because copying them for every call would be slow. These methods take or
 // return other objects.
 const useForBoxes = () => {
-    kit.isOnJvm = true;
+    kit.calls.useJvm();
     const prototypes = native.javaPrototypes;
     const names = 'chars formatted getBytes lines split toCharArray toLowerCase toUpperCase';
     for (const name of names.split(' ')) {

@@ -5,6 +5,8 @@
 #include "tests/support/test_main.h"
 
 #include <QDateTime>
+#include <QFile>
+#include <QProcess>
 #include <QTest>
 
 namespace tst_java_date_format {
@@ -19,6 +21,7 @@ private Q_SLOTS:
     void formats_data();
     void formats();
     void localTime();
+    void missingZoneData();
     void refuses_data();
     void refuses();
 };
@@ -84,6 +87,36 @@ void TestJavaDateFormat::localTime()
     tzset();
     QCOMPARE(defaultTimeZoneId(), "UTC");
     QCOMPARE(*formatJavaDate(u"HH:mm z"_s, summer), u"12:00 UTC"_s);
+}
+
+// The test runs itself again in a mount namespace in which the zone database is empty.
+void TestJavaDateFormat::missingZoneData()
+{
+    const bool hasData = QFile::exists(u"/usr/share/zoneinfo/Europe/Berlin"_s);
+    for (const QByteArray id : {"America/Chicago", "US/Eastern", "PST", "CET", "Japan"}) {
+        qputenv("TZ", id);
+        for (const auto &zone : {installedTimeZone(id), installedDefaultTimeZone()}) {
+            QVERIFY2(zone.ok() == hasData, id);
+            QVERIFY(hasData ? zone->standardTimeOffset(QDateTime::currentDateTimeUtc()) != 0
+                            : zone.error().message.endsWith(u"the package tzdata."));
+        }
+    }
+    qputenv("TZ", "Etc/UTC");
+    QCOMPARE(*formatJavaDate(u"HH z"_s, 0), u"00 UTC"_s);
+    qputenv("TZ", "UTC");
+    for (const QByteArray id : {"UTC", "Etc/UTC", "GMT", "GMT+2", "EST"})
+        QVERIFY2(installedTimeZone(id)->isValid(), id);
+    QVERIFY(!installedTimeZone("No/Such")->isValid());
+    if (!hasData)
+        return;
+
+    const QStringList hide{u"-rm"_s, u"sh"_s, u"-c"_s,
+                           u"mount -t tmpfs none /usr/share/zoneinfo && exec \"$@\""_s, u"sh"_s};
+    if (QProcess::execute(u"unshare"_s, hide + QStringList{u"true"_s}) != 0)
+        QSKIP("unshare is missing or not permitted");
+    const QStringList self{QCoreApplication::applicationFilePath(), u"tst_java_date_format"_s,
+                           u"missingZoneData"_s};
+    QCOMPARE(QProcess::execute(u"unshare"_s, hide + self), 0);
 }
 
 void TestJavaDateFormat::refuses_data()
