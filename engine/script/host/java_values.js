@@ -668,9 +668,7 @@ class JavaDate {
     get class
     () { return this.getClass(); }
     // Takes the number of a field of java.util.Calendar.
-    #field(field) {
-        return native.calendarField(null, this.#time, field);
-    }
+    #field(field) { return native.calendarField(null, this.#time, field); }
     getYear() { return this.#field(1) - 1900; }
     getMonth() { return this.#field(2); }
     getDate() { return this.#field(5); }

@@ -19,12 +19,14 @@ class TimeZone {
     static getTimeZone(id) {
         const name =
             typeof id === 'string' ? id : id.id_.replace(/^Z$/, 'UTC').replace(/^(?=[+-])/, 'GMT');
-        const offset = name.startsWith('GMT') && /^GMT([+-])([01]?\d|2[0-3])(?::?([0-5]\d))?$/.exec(name);
+        const offset =
+            name.startsWith('GMT') && /^GMT([+-])([01]?\d|2[0-3])(?::?([0-5]\d))?$/.exec(name);
         if (offset)
             return new TimeZone('GMT' + offset[1] + offset[2].padStart(2, '0') + ':'
                                 + (offset[3] || '00'));
         // Java also falls back to GMT.
-        return new TimeZone(name !== 'Z' && name !== 'UT' && native.zoneExists(name) ? name : 'GMT');
+        return new TimeZone(name !== 'Z' && name !== 'UT' && native.zoneExists(name) ? name
+                                                                                     : 'GMT');
     }
     static getDefault() { return new TimeZone(native.localZone()); }
     static getAvailableIDs() { return java.array(native.zoneIds().map(native.javaString)); }
@@ -39,11 +41,16 @@ class TimeZone {
             refuse('the zone has no daylight saving time');
         return native.zoneName(this.id_, isDaylight, style === 1 ? 4 : 1);
     }
-    getOffset(time) { return native.calendarField(this.id_, time, ZONE_OFFSET) + native.calendarField(this.id_, time, DST_OFFSET); }
+    getOffset(time) {
+        return native.calendarField(this.id_, time, ZONE_OFFSET)
+            + native.calendarField(this.id_, time, DST_OFFSET);
+    }
     getRawOffset() { return native.calendarField(this.id_, Date.now(), ZONE_OFFSET); }
     getDSTSavings() { return native.zoneSavings(this.id_); }
     useDaylightTime() { return this.getDSTSavings() !== 0; }
-    inDaylightTime(date) { return native.calendarField(this.id_, date.getTime(), DST_OFFSET) !== 0; }
+    inDaylightTime(date) {
+        return native.calendarField(this.id_, date.getTime(), DST_OFFSET) !== 0;
+    }
     toZoneId() {
         const id = {
             EST: '-05:00',
@@ -267,7 +274,8 @@ class DateType {
     static isInstance = (value) => JavaDate.is(value);
     static construct = (first, month, day, hour, minute, second) => {
         if (month !== undefined)
-            return GregorianCalendar.construct(first + 1900 | 0, month, day, hour, minute, second).getTime();
+            return GregorianCalendar.construct(first + 1900 | 0, month, day, hour, minute, second)
+                .getTime();
         if (first === undefined || typeof first === 'number')
             return new JavaDate(first);
         if (first === null)

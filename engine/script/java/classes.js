@@ -181,7 +181,8 @@ const originalLength = new Map();
 
 // Creates the script-visible class object, which can be called with or without `new`.
 const facade = (name, construct, statics, isInstance) => {
-    const type = native.constructorFor(construct || ((...args) => unsupported('new ' + name, args)));
+    const type =
+        native.constructorFor(construct || ((...args) => unsupported('new ' + name, args)));
     define(type, statics);
     const text = () => '[JavaClass ' + name + ']';
     const ownText =

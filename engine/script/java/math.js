@@ -302,7 +302,8 @@ class BigDecimal {
     }
     // These are static because a private method would add a property to each object.
     static #valueAt(decimal, scale) {
-        return scale > decimal.#scale ? decimal.#value * power(scale - decimal.#scale) : decimal.#value;
+        return scale > decimal.#scale ? decimal.#value * power(scale - decimal.#scale)
+                                      : decimal.#value;
     }
     static #made(value, scale, context) {
         const made = new BigDecimal(value, scale);
@@ -310,7 +311,8 @@ class BigDecimal {
     }
     static #sum(a, b, sign, context) {
         const scale = Math.max(a.#scale, b.#scale);
-        return BigDecimal.#made(BigDecimal.#valueAt(a, scale) + sign * BigDecimal.#valueAt(b, scale), scale, context);
+        return BigDecimal.#made(
+            BigDecimal.#valueAt(a, scale) + sign * BigDecimal.#valueAt(b, scale), scale, context);
     }
     add(other, context) { return BigDecimal.#sum(this, BigDecimal.of(other), 1n, context); }
     subtract(other, context) { return BigDecimal.#sum(this, BigDecimal.of(other), -1n, context); }

@@ -7,7 +7,16 @@
 
 const {native, java, define, hashOf} = kit;
 const {Array, BigInt, Date, Math, Number, Object, String} = kit.builtIns;
-const {newTemporal, dateParts, monthLength, plusMonths, checkedDate, checkedYearDay, checkedTime, isoText} = native;
+const {
+    newTemporal,
+    dateParts,
+    monthLength,
+    plusMonths,
+    checkedDate,
+    checkedYearDay,
+    checkedTime,
+    isoText
+} = native;
 const {fail} = java;
 const {refuse, declared} = kit.calls;
 
@@ -111,10 +120,9 @@ class Accessor {
     }
     get(field) {
         const name = String(field.name()), value = this.field_(name);
-        return fields[name].isInt
-            ? value
-            : unsupportedType("Invalid field '" + field
-                              + "' for get() method, use getLong() instead");
+        return fields[name].isInt ? value
+                                  : unsupportedType("Invalid field '" + field
+                                                    + "' for get() method, use getLong() instead");
     }
     getLong(field) { return this.field_(String(field.name())); }
     isSupported(field) { return this.has_(String(field.name())); }
@@ -414,7 +422,8 @@ class LocalDateTime extends Temporal {
 }
 define(LocalDateTime.prototype, dateTimeMembers);
 define(LocalDateTime,
-       factories('LocalDateTime', 'ISO_LOCAL_DATE_TIME', (t) => t.day_ !== null && t.nano_ !== null && new LocalDateTime(t.day_, t.nano_)));
+       factories('LocalDateTime', 'ISO_LOCAL_DATE_TIME',
+                 (t) => t.day_ !== null && t.nano_ !== null && new LocalDateTime(t.day_, t.nano_)));
 
 class ZoneRules {
     static construct = null;
@@ -521,10 +530,13 @@ class Instant extends Temporal {
     toString() { return isoText(this.day_, this.nano_, true) + 'Z'; }
     static EPOCH = new Instant(0, 0);
 }
-define(Instant.prototype, {...arithmetic('Seconds', 'Millis', 'Nanos'), truncatedTo, offset_: 0, hasFields_: false});
+define(Instant.prototype,
+       {...arithmetic('Seconds', 'Millis', 'Nanos'), truncatedTo, offset_: 0, hasFields_: false});
 
 class OffsetDateTime extends Temporal {
-    constructor(day, nano, offset) { return newTemporal(OffsetDateTime.prototype, day, nano, offset); }
+    constructor(day, nano, offset) {
+        return newTemporal(OffsetDateTime.prototype, day, nano, offset);
+    }
     with_(day, nano) { return new OffsetDateTime(day, nano, this.offset_); }
     aligned_(other) { return OffsetDateTime.from(other).withOffsetSameInstant(this.getOffset()); }
     static of(...parts) { return LocalDateTime.of(...parts.slice(0, -1)).atOffset(parts.at(-1)); }
@@ -534,13 +546,13 @@ class OffsetDateTime extends Temporal {
         return new OffsetDateTime(this.day_, this.nano_, offset.seconds_);
     }
     toZonedDateTime() { return zonedFrom(this, this.getOffset()); }
-    toString() {
-        return isoText(this.day_, this.nano_) + offsetText(this.offset_);
-    }
+    toString() { return isoText(this.day_, this.nano_) + offsetText(this.offset_); }
 }
 define(OffsetDateTime.prototype, zonedMembers);
 define(OffsetDateTime,
-       factories('OffsetDateTime', 'ISO_OFFSET_DATE_TIME', (t) => t.has_('INSTANT_SECONDS') && t.offset_ !== null && new OffsetDateTime(t.day_, t.nano_, t.offset_)));
+       factories('OffsetDateTime', 'ISO_OFFSET_DATE_TIME',
+                 (t) => t.has_('INSTANT_SECONDS') && t.offset_ !== null
+                     && new OffsetDateTime(t.day_, t.nano_, t.offset_)));
 
 // Returns the instant of `t` in `zone`.
 const zonedFrom = (t, zone) => {
@@ -584,7 +596,10 @@ class ZonedDateTime extends Temporal {
 }
 define(ZonedDateTime.prototype, zonedMembers);
 define(ZonedDateTime,
-       factories('ZonedDateTime', 'ISO_ZONED_DATE_TIME', (t) => (t instanceof ZonedDateTime ? t : t.has_('INSTANT_SECONDS') && zoneOf(t) && zonedFrom(t, zoneOf(t)))));
+       factories('ZonedDateTime', 'ISO_ZONED_DATE_TIME',
+                 (t) => (t instanceof ZonedDateTime
+                             ? t
+                             : t.has_('INSTANT_SECONDS') && zoneOf(t) && zonedFrom(t, zoneOf(t)))));
 
 class Year {
     static construct = null;

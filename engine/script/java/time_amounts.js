@@ -57,9 +57,11 @@ const sizes = {
     FOREVER: null
 };
 class UnitMembers {
-    #size;
-    constructor(size) { this.#size = size; }
-    get size_() { return this.#size ?? refuse('the unit is not built in'); }
+    constructor(size) {
+        if (size !== null)
+            define(this, {size_: size});
+    }
+    get size_() { return refuse('the unit is not built in'); }
     between(from, to) { return from.until(to, this); }
     isDateBased() { return this.size_ < 0 || this.size_ >= dayNanos; }
     isTimeBased() { return !this.isDateBased(); }

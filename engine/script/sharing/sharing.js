@@ -286,8 +286,12 @@ class Forwarder {
     getPrototypeOf() { return this.#ask('getPrototypeOf'); }
     setPrototypeOf(target, prototype) { return this.#ask('setPrototypeOf', prototype); }
     preventExtensions() { throw new TypeError('Freeze or seal an object before sharing it'); }
-    apply(target, self, args) { return this.handle.forward(this.shape === userFunctionShape, 'apply', self, ...args); }
-    construct(target, args) { return this.handle.forward(this.shape === userFunctionShape, 'construct', ...args); }
+    apply(target, self, args) {
+        return this.handle.forward(this.shape === userFunctionShape, 'apply', self, ...args);
+    }
+    construct(target, args) {
+        return this.handle.forward(this.shape === userFunctionShape, 'construct', ...args);
+    }
 }
 // The handle refers to its proxy weakly, so that both are freed without the cycle collector.
 const proxyOf = (handle, shape) => {
