@@ -36,6 +36,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/index.cpp
         cli/commands/java.cpp
         cli/commands/listing.cpp
+        cli/commands/lookup.cpp
         cli/commands/message_jobs.cpp
         cli/commands/message_queries.cpp
         cli/commands/message_reports.cpp

@@ -8661,6 +8661,18 @@
         <source>CSV files (*.csv *.tsv *.txt);;All files (*)</source>
         <translation>CSV-Dateien (*.csv *.tsv *.txt);;Alle Dateien (*)</translation>
     </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>No row contains &quot;%1&quot;.</source>
+        <translation>Keine Zeile enthält „%1“.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::CodeTemplateForm</name>
@@ -11391,6 +11403,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Discard them and delete</source>
         <translation>Verwerfen und löschen</translation>
     </message>
+    <message>
+        <source>Lookup tables</source>
+        <translation>Nachschlagetabellen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::FilterEdit</name>
@@ -12005,6 +12021,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Resources (folders of Java code)</source>
         <translation>Ressourcen (Ordner mit Java-Code)</translation>
+    </message>
+    <message>
+        <source>Lookup tables</source>
+        <translation>Nachschlagetabellen</translation>
     </message>
 </context>
 <context>
@@ -12885,6 +12905,117 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>User interface language</source>
         <translation>Sprache des Fensters</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::LookupTablesPage</name>
+    <message>
+        <source>New table</source>
+        <translation>Neue Tabelle</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Scripts read these with LookupHelper.get(table, key). Saved changes apply at once.</source>
+        <translation>Skripte lesen sie mit LookupHelper.get(table, key). Gespeicherte Änderungen gelten sofort.</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>Tabellen</translation>
+    </message>
+    <message>
+        <source>Lookup tables</source>
+        <translation>Nachschlagetabellen</translation>
+    </message>
+    <message>
+        <source>Rename table</source>
+        <translation>Tabelle umbenennen</translation>
+    </message>
+    <message>
+        <source>There are no lookup tables. Use them for codes that several channels translate, or that change without a deployment.</source>
+        <translation>Es gibt keine Nachschlagetabellen. Sie eignen sich für Codes, die mehrere Kanäle übersetzen oder die sich ohne Bereitstellung ändern.</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Find a key or value</source>
+        <translation>Schlüssel oder Wert suchen</translation>
+    </message>
+    <message>
+        <source>Change description</source>
+        <translation>Beschreibung ändern</translation>
+    </message>
+    <message>
+        <source>Change rows</source>
+        <translation>Zeilen ändern</translation>
+    </message>
+    <message>
+        <source>The table &quot;%1&quot; has the key &quot;%2&quot; twice.</source>
+        <translation>Die Tabelle „%1“ enthält den Schlüssel „%2“ zweimal.</translation>
+    </message>
+    <message>
+        <source>Rows: %L1</source>
+        <translation>Zeilen: %L1</translation>
+    </message>
+    <message>
+        <source>Recover edits</source>
+        <translation>Änderungen wiederherstellen</translation>
+    </message>
+    <message>
+        <source>The lookup tables were not saved.</source>
+        <translation>Die Nachschlagetabellen wurden nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Delete table</source>
+        <translation>Tabelle löschen</translation>
+    </message>
+    <message>
+        <source>Import lookup table</source>
+        <translation>Nachschlagetabelle importieren</translation>
+    </message>
+    <message>
+        <source>Lookup tables (*.csv *.tsv *.json);;All files (*)</source>
+        <translation>Nachschlagetabellen (*.csv *.tsv *.json);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Export lookup table</source>
+        <translation>Nachschlagetabelle exportieren</translation>
+    </message>
+    <message>
+        <source>BridgeLink&apos;s format (*.json);;CSV files (*.csv)</source>
+        <translation>Format von BridgeLink (*.json);;CSV-Dateien (*.csv)</translation>
+    </message>
+    <message>
+        <source>Nothing was imported.</source>
+        <translation>Es wurde nichts importiert.</translation>
+    </message>
+    <message>
+        <source>The table was not exported.</source>
+        <translation>Die Tabelle wurde nicht exportiert.</translation>
+    </message>
+    <message>
+        <source>The lookup tables can&apos;t be read.</source>
+        <translation>Die Nachschlagetabellen können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The lookup tables were changed elsewhere.</source>
+        <translation>Die Nachschlagetabellen wurden an anderer Stelle geändert.</translation>
     </message>
 </context>
 <context>

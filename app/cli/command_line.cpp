@@ -147,6 +147,7 @@ CommandParser::CommandParser()
     commands::addChannelCommands(*this);
     commands::addImportCommands(*this);
     commands::addWorkspaceCommands(*this);
+    commands::addLookupCommands(*this);
     commands::addConnectorActionCommands(*this);
     commands::addMessageReportCommands(*this);
     commands::addMessageJobCommands(*this);

@@ -31,6 +31,7 @@ struct ImportOutcome
     std::vector<HeldChange> held = {}; ///< Import the file again, accepting these, to apply them.
     QStringList migration = {}; ///< What was converted from an old format, and what to check.
     int skipped = 0; ///< The number of items that were unreadable or rejected.
+    QStringList lookupTables = {};
 };
 
 /// Lists, saves, validates, imports and exports channels.

@@ -7,6 +7,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
 #include "engine/model/java_settings.h"
+#include "engine/model/lookup_table.h"
 #include "engine/model/original.h"
 #include "engine/model/workspace.h"
 
@@ -47,6 +48,14 @@ public:
     virtual ConfigurationMap configurationMap() const = 0;
     virtual QFuture<Result<void>> saveConfigurationMap(
         const ConfigurationMap &map, const Original<ConfigurationMap> &original = {}) = 0;
+
+    /// Returns all lookup tables, sorted by name. They can be large, so an attached client does not
+    /// hold a copy.
+    virtual QFuture<Result<LookupTables>> lookupTables() = 0;
+    /// Replaces all tables. Running scripts see them with their next call. Fails with Invalid if
+    /// checkLookupTables() rejects them.
+    virtual QFuture<Result<void>> saveLookupTables(const LookupTables &tables,
+                                                   const Original<LookupTables> &original = {}) = 0;
 
     /// Returns the library resources, which always include the default one. A channel loads their
     /// libraries when it is deployed.
@@ -99,7 +108,8 @@ public:
     virtual QFuture<QStringList> checkPortability(const QByteArrayList &exportedFiles) = 0;
 
 Q_SIGNALS:
-    /// Emitted after the result of any getter, or the Data Pruner's settings, may have changed.
+    /// Emitted after the result of any getter, the lookup tables or the Data Pruner's settings may
+    /// have changed.
     void workspaceChanged();
 };
 

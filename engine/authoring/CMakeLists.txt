@@ -41,6 +41,7 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
         mapping/functions_step.cpp
         mapping/hl7_messages.cpp
         mapping/inputs.cpp
+        mapping/lookup_files.cpp
         mapping/row_reader.cpp
         mapping/row_writer.cpp
         mapping/scope.cpp

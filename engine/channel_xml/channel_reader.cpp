@@ -397,7 +397,8 @@ private:
     {
         return m_file.channels.empty() && m_file.alerts.empty() && m_file.groups.empty()
             && m_file.tags.empty() && m_file.libraries.empty() && !m_file.configurationMap
-            && !m_file.globalScripts && m_file.templates.empty() && m_file.resources.empty();
+            && !m_file.globalScripts && m_file.templates.empty() && m_file.resources.empty()
+            && m_file.lookupTables.empty();
     }
 
     ImportFile m_file;
@@ -565,11 +566,13 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
         for (const PropertyTree &column : columns->children)
             m_file.newChannelColumns->push_back(readMetaDataColumn(column));
     }
-    if (const PropertyTree *plugins = configuration.child("pluginProperties"))
+    if (const PropertyTree *plugins = configuration.child("pluginProperties")) {
         m_file.settings = readMillraceSettings(*plugins, m_file.warnings);
+        m_file.lookupTables = readLookupTables(*plugins, m_file.warnings);
+    }
     QStringList leftOut;
     for (const PropertyTree &part : configuration.children) {
-        const bool isOwn = m_file.settings
+        const bool isOwn = (m_file.settings || !m_file.lookupTables.empty())
             && (part.name == "pluginProperties" || part.name == "serverSettings");
         if (!taken.contains(part.name) && !isOwn && !part.children.empty())
             leftOut += part.name == "serverSettings" ? u"some serverSettings"_s : text(part.name);

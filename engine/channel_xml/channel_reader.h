@@ -35,6 +35,7 @@ struct ImportFile
     std::vector<LibraryResource> resources = {};
     std::optional<ConfigurationMap> configurationMap;
     std::optional<ChannelScripts> globalScripts;
+    LookupTables lookupTables = {}; ///< Only in backups written by Millrace.
     /// Whether redeploying all channels clears the global map.
     std::optional<bool> clearGlobalMap;
     /// The default metadata columns of new channels.

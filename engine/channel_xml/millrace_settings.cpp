@@ -9,6 +9,7 @@ namespace millrace {
 namespace {
 
 constexpr char productName[] = "Millrace";
+constexpr char lookupEntryName[] = "Millrace lookup tables";
 constexpr char prunerPrefix[] = "pruner.";
 
 // A value that was understood is written back unchanged.
@@ -88,6 +89,34 @@ PropertyTree writeMillraceSettings(const MillraceSettings &settings)
     plugins.children.push_back(
         {"entry", {}, {}, {element("string", productName), std::move(properties)}});
     return plugins;
+}
+
+LookupTables readLookupTables(const PropertyTree &pluginProperties, QStringList &warnings)
+{
+    LookupTables tables;
+    for (const PropertyTree &plugin : pluginProperties.children) {
+        if (plugin.children.size() != 2 || plugin.children[0].text.trimmed() != lookupEntryName)
+            continue;
+        for (const PropertyTree &property : plugin.children[1].children) {
+            if (const Result<LookupTable> table = readLookupJson(property.text))
+                putLookupTable(tables, *table);
+            else
+                warnings << u"A lookup table was skipped: "_s + table.error().message;
+        }
+    }
+    return tables;
+}
+
+// The properties are numbered, because a table's name may have characters that XML cannot hold.
+PropertyTree writeLookupTables(const LookupTables &tables)
+{
+    PropertyTree properties = element("properties");
+    for (const LookupTable &table : tables) {
+        const QByteArray name = "table"
+            + QByteArray::number(qint64(properties.children.size() + 1));
+        properties.children.push_back({"property", {{"name", name}}, writeLookupJson(table), {}});
+    }
+    return {"entry", {}, {}, {element("string", lookupEntryName), std::move(properties)}};
 }
 
 std::map<QString, QString> readSmtpSettings(const PropertyTree &serverSettings)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/lookup_table.h"
 #include "engine/model/property_tree.h"
 #include "engine/model/pruner_settings.h"
 #include "engine/model/workspace.h"
@@ -22,6 +23,12 @@ std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginP
                                                      QStringList &warnings);
 /// Returns the element that readMillraceSettings() reads. Cannot fail.
 PropertyTree writeMillraceSettings(const MillraceSettings &settings);
+
+/// Reads the lookup tables from `<pluginProperties>`. One that is invalid is reported in
+/// `warnings`.
+LookupTables readLookupTables(const PropertyTree &pluginProperties, QStringList &warnings);
+/// Returns the entry of `<pluginProperties>` that readLookupTables() reads. Cannot fail.
+PropertyTree writeLookupTables(const LookupTables &tables);
 
 /// Returns all settings of the mail server in OIE's `<serverSettings>`, by name. Missing ones get
 /// their defaults, so that an import cannot combine its server with the workspace's password.

@@ -77,8 +77,12 @@ QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &
         root.children.push_back(std::move(settings));
     if (workspace.globalScripts)
         root.children.push_back(globalScripts(*workspace.globalScripts));
-    if (workspace.settings)
-        root.children.push_back(writeMillraceSettings(*workspace.settings));
+    PropertyTree plugins = workspace.settings ? writeMillraceSettings(*workspace.settings)
+                                              : element("pluginProperties");
+    if (!workspace.lookupTables.empty())
+        plugins.children.push_back(writeLookupTables(workspace.lookupTables));
+    if (!plugins.children.empty())
+        root.children.push_back(std::move(plugins));
     if (!workspace.resources.empty()) {
         root.children.push_back({"resourceProperties",
                                  {{"version", writtenVersion}},

@@ -24,6 +24,7 @@ millrace_add_module(millrace_model
         java_settings.cpp
         jdbc_paths.cpp
         jdbc_secrets.cpp
+        lookup_table.cpp
         message.cpp
         message_document.cpp
         message_json.cpp

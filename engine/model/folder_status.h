@@ -25,7 +25,8 @@ enum class FolderItemKind {
     Groups,
     Tags,
     DocumentTypes,
-    As4
+    As4,
+    LookupTables
 };
 
 /// One of the two places that have a version of an item.

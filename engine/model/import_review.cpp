@@ -10,9 +10,9 @@ namespace {
 // In the order of ImportPart.
 QStringList importPartNames()
 {
-    return {u"code-templates"_s, u"global-scripts"_s,    u"configuration-map"_s,
-            u"alerts"_s,         u"settings"_s,          u"pruner"_s,
-            u"resources"_s,      u"script-permissions"_s};
+    return {u"code-templates"_s, u"global-scripts"_s, u"configuration-map"_s,
+            u"alerts"_s,         u"settings"_s,       u"pruner"_s,
+            u"resources"_s,      u"lookup-tables"_s,  u"script-permissions"_s};
 }
 
 } // namespace
@@ -26,7 +26,7 @@ ImportParts allPartsExceptPermissions()
 {
     return {ImportPart::CodeTemplates, ImportPart::GlobalScripts, ImportPart::ConfigurationMap,
             ImportPart::Alerts,        ImportPart::Settings,      ImportPart::Pruner,
-            ImportPart::Resources};
+            ImportPart::Resources,     ImportPart::LookupTables};
 }
 
 Result<ImportParts> importPartsFromNames(const QStringList &names)

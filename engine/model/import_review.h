@@ -23,6 +23,7 @@ enum class ImportPart {
     Settings,
     Pruner,
     Resources,
+    LookupTables,
     ScriptPermissions
 };
 using ImportParts = std::set<ImportPart>;
@@ -38,7 +39,7 @@ Result<ImportParts> importPartsFromNames(const QStringList &names);
 struct HeldChange
 {
     ImportPart part = ImportPart::CodeTemplates;
-    QString name; ///< The template, script, key, alert, setting or resource.
+    QString name; ///< The template, script, key, alert, setting, resource or table.
     QString current; ///< As in the workspace; empty for a new item. May contain secrets.
     QString proposed; ///< As in the file. May contain secrets.
 };

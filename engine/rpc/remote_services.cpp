@@ -390,6 +390,12 @@ public:
     {
         return call(__func__, map, original);
     }
+    QFuture<Result<LookupTables>> lookupTables() override { return call(__func__); }
+    QFuture<Result<void>> saveLookupTables(const LookupTables &tables,
+                                           const Original<LookupTables> &original) override
+    {
+        return call(__func__, tables, original);
+    }
     std::vector<LibraryResource> resources() const override
     {
         return mirror().shared(&SharedState::resources);

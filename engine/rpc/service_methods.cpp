@@ -241,6 +241,8 @@ Methods serviceMethods(const EngineServices &services)
                       &ConfigurationService::exportCodeTemplateLibrary);
     configuration.add("saveConfigurationMap", &ConfigurationService::saveConfigurationMap,
                       Everything);
+    configuration.add("lookupTables", &ConfigurationService::lookupTables);
+    configuration.add("saveLookupTables", &ConfigurationService::saveLookupTables, Everything);
     configuration.add("saveResources", &ConfigurationService::saveResources, Everything);
     configuration.add("resourceLibraries", &ConfigurationService::resourceLibraries);
     configuration.add("importCertificate", &ConfigurationService::importCertificate, Everything);

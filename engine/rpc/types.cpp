@@ -237,13 +237,13 @@ ENUM(ExportRequest::Archive, None, Zip, TarGz, TarBz2);
 ENUM(ExportRequest::Credentials, Masked, Included);
 ENUM(FolderIssue::Kind, Conflict, NeedsReview, Deleted, Error, SetAside);
 ENUM(FolderItemKind, Channel, GlobalScripts, CodeTemplates, Alerts, Groups, Tags, DocumentTypes,
-     As4);
+     As4, LookupTables);
 ENUM(FolderTrust, Untrusted, Trusted);
 ENUM(UndeliveredMessages, Protect, Discard);
 ENUM(FolderSide, Workspace, Files);
 ENUM(HistorySubject::Kind, Channel, Library, GlobalScripts);
 ENUM(ImportPart, CodeTemplates, GlobalScripts, ConfigurationMap, Alerts, Settings, Pruner,
-     Resources, ScriptPermissions);
+     Resources, LookupTables, ScriptPermissions);
 ENUM(Indexing, Disabled, Enabled);
 ENUM(InitialState, Started, Paused, Stopped);
 ENUM(JavaChoice::Reason, None, Setting, Libraries, Class, Driver);
@@ -345,7 +345,8 @@ STRUCT(ActionOutcome, message, changes, question);
 STRUCT(ActionCall, connector, action, answers);
 STRUCT(HeldChange, part, name, current, proposed);
 STRUCT(ImportOutcome, channels, alerts, groups, tags, libraries, resources, configurationEntries,
-       globalScripts, warnings, held, migration, skipped);
+       globalScripts, warnings, held, migration, skipped, lookupTables);
+STRUCT(LookupTable, name, description, values);
 STRUCT(ChannelAccess, kind, target, where);
 STRUCT(ChannelReview, name, accesses);
 STRUCT(ChannelFailure, id, error);

@@ -151,6 +151,7 @@ set(runtime_parts
     services=host/services.js
     channelUtil=host/channel_util.js
     mail=host/mail.js
+    lookup=host/lookup.js
     dicom=host/dicom.js
     rowSet=host/row_set.js
     xmlJson=host/xml_json.js)

@@ -171,6 +171,20 @@ const std::vector<Group> &groups()
               "The workspace's settings for scripts; read only."},
              {"$cfg", "(key)", everywhere, "configurationMap.get(key)"},
          }},
+        {"Lookup tables",
+         {
+             {"LookupHelper", "", everywhere, "Reads lookup tables, as in BridgeLink. Not in OIE."},
+             {"LookupHelper.get", "(table, key, default)", everywhere,
+              "The value of a key, or else the default or null. Numbers before the default are a "
+              "lifetime in hours and minutes."},
+             {"LookupHelper.exists", "(table, key)", everywhere, "Whether the table has the key."},
+             {"LookupHelper.getBatch", "(table, keys)", everywhere,
+              "A map with those of the keys that the table has."},
+             {"LookupHelper.getMatching", "(table, pattern, limit)", everywhere,
+              "A map of the rows whose keys contain the pattern, in which % and _ are wildcards."},
+             {"LookupHelper.getMatchingCount", "(table, pattern)", everywhere,
+              "The number of those rows."},
+         }},
         {"Building messages",
          {
              {"validate", "(value, default, replacements)", everywhere,

@@ -213,6 +213,8 @@ public:
     virtual Result<void> validate(const publisher::PublishRequest &request) const = 0;
 };
 
+class ScriptLookups;
+
 /// The services available to a run; not owned. A script that uses a null service gets an error.
 struct ScriptServices
 {
@@ -223,6 +225,7 @@ struct ScriptServices
     const ScriptMail *mail = nullptr;
     QString serverId = {};
     ScriptPublisher *publisher = nullptr;
+    const ScriptLookups *lookups = nullptr;
 };
 
 } // namespace millrace

@@ -155,7 +155,7 @@ struct Engine::Components
     ScriptServices scriptServices()
     {
         return {&scriptDataTypes, &scriptChannels, &scriptDatabases, &scriptKeys,
-                &mailer,          serverId(),      &scriptPublisher};
+                &mailer,          serverId(),      &scriptPublisher, &workspace.lookups()};
     }
 
     QStringList localTopics() const

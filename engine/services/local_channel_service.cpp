@@ -42,6 +42,7 @@ QMap<QString, QString> importedNames(const ImportOutcome &outcome)
     add(u"channelTags"_s, outcome.tags);
     add(u"codeTemplateLibraries"_s, outcome.libraries);
     add(u"resources"_s, outcome.resources);
+    add(u"lookupTables"_s, outcome.lookupTables);
     if (outcome.configurationEntries > 0)
         add(u"configurationMap"_s, {QString::number(outcome.configurationEntries)});
     if (outcome.globalScripts)

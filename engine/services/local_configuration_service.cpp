@@ -111,6 +111,23 @@ QFuture<Result<void>> LocalConfigurationService::saveConfigurationMap(
         [this, map, original] { return m_workspace.saveConfigurationMap(map, original); });
 }
 
+QFuture<Result<LookupTables>> LocalConfigurationService::lookupTables()
+{
+    return m_runner.run(
+        [this]() -> Result<LookupTables> { return m_workspace.lookups().tables(); });
+}
+
+QFuture<Result<void>> LocalConfigurationService::saveLookupTables(
+    const LookupTables &tables, const Original<LookupTables> &original)
+{
+    const auto changes = [this, tables] {
+        return describeLookupChanges(m_workspace.lookups().tables(), tables);
+    };
+    return m_runner.change(
+        u"lookupTables"_s, {u"Save lookup tables"_s, {}, changes},
+        [this, tables, original] { return m_workspace.lookups().save(tables, original); });
+}
+
 std::vector<LibraryResource> LocalConfigurationService::resources() const
 {
     return m_workspace.resources();

@@ -42,6 +42,9 @@ public:
     ConfigurationMap configurationMap() const override;
     QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map,
                                                const Original<ConfigurationMap> &original) override;
+    QFuture<Result<LookupTables>> lookupTables() override;
+    QFuture<Result<void>> saveLookupTables(const LookupTables &tables,
+                                           const Original<LookupTables> &original) override;
     std::vector<LibraryResource> resources() const override;
     QFuture<Result<void>> saveResources(
         const std::vector<LibraryResource> &resources,

@@ -14,6 +14,7 @@ millrace_add_module(millrace_workspace COLD
         certificate_store.cpp
         channel_repository.cpp
         event_log.cpp
+        lookup_repository.cpp
         reserved_files.cpp
         revision_log.cpp
         shared_code.cpp

@@ -133,13 +133,14 @@ Result<void> WorkspaceRepository::load()
     loadPart(&Parts::resources, stored, resourcesName, readStoredResources);
     loadPart(&Parts::configurationMap, stored, configurationName, readStoredConfiguration);
     m_configurationValues.replace(valuesOf(configurationMap()));
-    return {};
+    return m_lookups.load();
 }
 
 int WorkspaceRepository::version() const
 {
+    const int lookupVersion = m_lookups.version();
     const std::lock_guard lock(m_mutex);
-    return m_version;
+    return m_version + lookupVersion;
 }
 
 WorkspaceSettings WorkspaceRepository::settings() const

@@ -9,6 +9,7 @@
 #include "engine/model/workspace.h"
 #include "engine/script/script_context.h"
 #include "engine/script/script_pool.h"
+#include "engine/workspace/lookup_repository.h"
 #include "engine/workspace/revision_log.h"
 
 #include <mutex>
@@ -27,7 +28,8 @@ public:
     /// `access` has the paths that are protected from sandboxed scripts.
     /// Relative directories of resources start at `folder`.
     WorkspaceRepository(ConfigurationStore &store, ScriptAccess access, QString folder)
-        : m_store(store), m_scriptAccess(std::move(access)), m_folder(std::move(folder))
+        : m_store(store), m_scriptAccess(std::move(access)), m_folder(std::move(folder)),
+          m_lookups(store)
     {}
 
     /// Loads everything from the store. Unreadable items are logged and skipped, and later saves
@@ -54,6 +56,8 @@ public:
     ConfigurationMap configurationMap() const;
     /// Returns the configuration map in the form that scripts read.
     const ConfigurationValues &configurationValues() const { return m_configurationValues; }
+    /// Returns the lookup tables, which load() and version() include.
+    LookupRepository &lookups() { return m_lookups; }
 
     // These methods replace the whole list and increment the revisions of changed items.
     Result<void> saveGroups(std::vector<ChannelGroup> groups,
@@ -123,6 +127,7 @@ private:
     const ScriptAccess m_scriptAccess;
     const QString m_folder;
     ConfigurationValues m_configurationValues;
+    LookupRepository m_lookups;
     /// Serializes changes. Held while writing to the store; locked before m_mutex.
     std::mutex m_saveMutex;
     mutable std::mutex m_mutex;

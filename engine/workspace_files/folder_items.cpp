@@ -15,6 +15,7 @@
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
+#include "engine/workspace_files/lookup_items.h"
 #include "engine/workspace_files/workspace_files.h"
 
 #include <algorithm>
@@ -114,6 +115,18 @@ bool hasConnectorNamed(const ChannelConfig &channel, QStringView prefix)
     return matches(channel.source) || std::ranges::any_of(channel.destinations, matches);
 }
 
+// The name of a table may be computed, so any use counts.
+bool usesLookupTables(const ChannelConfig &channel,
+                      const std::vector<CodeTemplateLibrary> &libraries,
+                      const ChannelScripts &globalScripts)
+{
+    QByteArray code = writeProperties(channel.document)
+        + writeProperties(globalScriptsDocument(globalScripts));
+    for (const CodeTemplate &each : codeTemplatesOf(channel.id, libraries))
+        code += each.code;
+    return code.contains("LookupHelper");
+}
+
 // Returns the names under which the oldest and the newest message of a queue were stored.
 Result<QStringList> namesInQueue(MessageReader &reader, const ChannelId &id, MetaDataId connector)
 {
@@ -157,7 +170,7 @@ std::vector<FolderKey> FolderItems::keys() const
 {
     using enum FolderItemKind;
     std::vector<FolderKey> all{{GlobalScripts}, {CodeTemplates}, {Alerts}, {Groups},
-                               {Tags},          {DocumentTypes}, {As4}};
+                               {Tags},          {DocumentTypes}, {As4},    {LookupTables}};
     for (const ChannelId &id : m_sources.channels.ids())
         all.push_back({Channel, id});
     return all;
@@ -197,6 +210,7 @@ std::vector<ChannelId> FolderItems::channelsAffectedBy(
         case FolderItemKind::DocumentTypes:
             return hasConnectorNamed(channel, u"Document Publisher");
         case FolderItemKind::As4: return hasConnectorNamed(channel, u"AS4 ");
+        case FolderItemKind::LookupTables: return usesLookupTables(channel, libraries, scripts);
         default: return false;
         }
     };
@@ -245,6 +259,8 @@ PropertyTree FolderItems::sharedDocument(FolderItemKind kind) const
         return m_sources.messaging.documentTypes();
     if (kind == FolderItemKind::As4)
         return m_sources.messaging.as4();
+    if (kind == FolderItemKind::LookupTables)
+        return lookupDocumentOf(m_sources.workspace.lookups().tables());
     PropertyTree list{"list", {}, {}, {}};
     if (kind == FolderItemKind::GlobalScripts) {
         const PropertyTree scripts = globalScriptsDocument(m_sources.globalScripts.texts());
@@ -380,7 +396,7 @@ Result<FolderItems::Outcome> FolderItems::storeShared(FolderItemKind kind,
 {
     ASSIGN_OR_RETURN(const ImportFile file, readSharedDocument(kind, document));
     Result<void> saved;
-    if (kind == FolderItemKind::DocumentTypes) { // These two take effect without a deployment.
+    if (kind == FolderItemKind::DocumentTypes) { // These three take effect without a deployment.
         if (consent == Consent::None && !m_sources.messaging.onlyAddsDocumentTypes(document))
             return Outcome::HeldForReview;
         saved = m_sources.messaging.replaceDocumentTypes(document);
@@ -388,6 +404,15 @@ Result<FolderItems::Outcome> FolderItems::storeShared(FolderItemKind kind,
         if (consent == Consent::None && document != m_sources.messaging.as4())
             return Outcome::HeldForReview;
         saved = m_sources.messaging.replaceAs4(document);
+    } else if (kind == FolderItemKind::LookupTables) {
+        ASSIGN_OR_RETURN(const auto tables, lookupTablesIn(document));
+        const auto before = m_sources.workspace.lookups().tables();
+        const auto isKept = [&tables](const LookupTable &old) {
+            return std::ranges::count(tables, old) > 0;
+        };
+        if (consent == Consent::None && !std::ranges::all_of(before, isKept))
+            return Outcome::HeldForReview;
+        saved = m_sources.workspace.lookups().save(tables, before);
     } else if (kind == FolderItemKind::Groups) {
         saved = m_sources.workspace.saveGroups(file.groups);
     } else if (kind == FolderItemKind::Tags) {

@@ -9,8 +9,9 @@ namespace millrace {
 QString FolderKey::toString() const
 {
     // In the order of FolderItemKind.
-    constexpr const char *names[] = {"channel:", "global-scripts", "code-templates", "alerts",
-                                     "groups",   "tags",           "document-types", "as4"};
+    constexpr const char *names[] = {"channel:",     "global-scripts", "code-templates", "alerts",
+                                     "groups",       "tags",           "document-types", "as4",
+                                     "lookup-tables"};
     return QLatin1String(names[int(kind)]) + id;
 }
 

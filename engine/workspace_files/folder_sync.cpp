@@ -68,10 +68,12 @@ FileSet filesOf(const std::optional<FoundItem> &found)
     return found ? found->files : FileSet();
 }
 
-// Returns the XML files of an item that are not part of a test.
+// Returns the lookup tables of an item, or its XML files that are not part of a test.
 QStringList definitionsIn(const std::optional<FoundItem> &found)
 {
     QStringList paths = filesOf(found).keys();
+    if (found && found->key.kind == FolderItemKind::LookupTables)
+        return paths;
     paths.removeIf([&found](const QString &path) {
         return !path.endsWith(u".xml")
             || (!found->testsFolder.isEmpty() && path.startsWith(found->testsFolder));

@@ -197,6 +197,19 @@ ConfigurationMap ImportScreen::configurationMap(const ConfigurationMap &current,
     return proposed;
 }
 
+LookupTables ImportScreen::lookupTables(const LookupTables &current, LookupTables proposed)
+{
+    std::erase_if(proposed, [&](const LookupTable &table) {
+        const LookupTable *known = findLookupTable(current, table.name);
+        if (known ? *known == table : m_trusted.empty())
+            return false;
+        return !allows({ImportPart::LookupTables, table.name,
+                        known ? QString::fromUtf8(writeLookupJson(*known)) : QString(),
+                        QString::fromUtf8(writeLookupJson(table))});
+    });
+    return proposed;
+}
+
 std::optional<Alert> ImportScreen::alert(const std::vector<Alert> &current, Alert proposed)
 {
     const Alert *known = counterpartOf(proposed, current);

@@ -5,6 +5,7 @@
 #include "engine/model/code_template.h"
 #include "engine/model/import_review.h"
 #include "engine/model/java_settings.h"
+#include "engine/model/lookup_table.h"
 #include "engine/model/pruner_settings.h"
 #include "engine/model/workspace.h"
 
@@ -35,6 +36,8 @@ public:
                                                 const ChannelScripts &proposed);
     /// Returns the entries to merge.
     ConfigurationMap configurationMap(const ConfigurationMap &current, ConfigurationMap proposed);
+    /// Returns the tables to store in place of those with the same names.
+    LookupTables lookupTables(const LookupTables &current, LookupTables proposed);
     /// Unless alerts are accepted, a new one is returned disabled.
     std::optional<Alert> alert(const std::vector<Alert> &current, Alert proposed);
     /// Returns the resource to store, with the ID of the one that it replaces, or nothing.

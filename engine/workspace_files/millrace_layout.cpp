@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/workspace_files/lookup_items.h"
 #include "engine/workspace_files/messaging_items.h"
 #include "engine/workspace_files/type_definitions.h"
 
@@ -21,7 +22,7 @@ const QString testsSubfolder = u"tests/"_s;
 struct ItemPlace
 {
     const char *folder;
-    const char *mainFile;
+    const char *mainFile; ///< Empty if each JSON file in the folder is a part of the item.
     const char *rootElement;
 };
 
@@ -33,7 +34,8 @@ constexpr ItemPlace itemPlaces[] = {{"channels/", "channel.xml", "channel"},
                                     {"", "groups.xml", "list"},
                                     {"", "tags.xml", "list"},
                                     {"document-types/", "types.xml", "list"},
-                                    {"", "as4.json", "as4"}};
+                                    {"", "as4.json", "as4"},
+                                    {"lookup-tables/", "", "list"}};
 
 QString mainFileOf(FolderItemKind kind)
 {
@@ -43,6 +45,11 @@ QString mainFileOf(FolderItemKind kind)
 bool isSingleFile(FolderItemKind kind)
 {
     return !*itemPlaces[int(kind)].folder;
+}
+
+bool isJsonFile(const QString &name)
+{
+    return name.endsWith(u".json");
 }
 
 FoundItem itemInFolder(const FolderKey &key, const QString &folder)
@@ -99,6 +106,15 @@ Result<FolderItem> readFolderItem(const FolderTree &tree, FoundItem &found)
             found.files.insert(path, *content);
         return content;
     };
+    if (kind == FolderItemKind::LookupTables) {
+        ASSIGN_OR_RETURN(const QStringList names, tree.names(found.folder));
+        for (const QString &name : names) {
+            if (isJsonFile(name))
+                RETURN_IF_ERROR(read(name));
+        }
+        ASSIGN_OR_RETURN(const PropertyTree document, lookupDocumentFromFiles(found.files));
+        return FolderItem{document};
+    }
     if (kind == FolderItemKind::As4) {
         ASSIGN_OR_RETURN(const QByteArray json, read(mainFile));
         RETURN_IF_ERROR(checkForConflictMarkers(mainFile, json));
@@ -126,6 +142,8 @@ FileSet splitItem(FolderItemKind kind, const FolderItem &item, const FileSet &pr
     const QString mainFile = mainFileOf(kind);
     if (kind == FolderItemKind::As4)
         return {{mainFile, as4FileOf(item.document)}};
+    if (kind == FolderItemKind::LookupTables)
+        return lookupFilesOf(item.document, present);
     if (isSingleFile(kind))
         return {{mainFile, writeProperties(item.document)}};
     FileSet files = splitDocument(withoutSecrets(item.document), mainFile, present);
@@ -169,7 +187,10 @@ QString MillraceLayout::folderOf(FolderItemKind kind) const
 std::optional<FoundItem> MillraceLayout::readItem(FolderItemKind kind, const QString &folder) const
 {
     const Result<QStringList> listed = m_tree.names(folder);
-    if (listed && !listed->contains(mainFileOf(kind)))
+    const auto belongs = [mainFile = mainFileOf(kind)](const QString &name) {
+        return mainFile.isEmpty() ? isJsonFile(name) : name == mainFile;
+    };
+    if (listed && std::ranges::none_of(*listed, belongs))
         return std::nullopt;
     FoundItem found = itemInFolder({kind}, folder);
     found.item = listed ? readFolderItem(m_tree, found) : listed.error();

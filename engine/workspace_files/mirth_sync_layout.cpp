@@ -15,7 +15,8 @@ const QString resourcesFile = u"Resources.xml"_s;
 
 bool isUnknownToOie(FolderItemKind kind)
 {
-    return kind == FolderItemKind::DocumentTypes || kind == FolderItemKind::As4;
+    return kind == FolderItemKind::DocumentTypes || kind == FolderItemKind::As4
+        || kind == FolderItemKind::LookupTables;
 }
 
 void sortById(PropertyTree &list)
@@ -55,7 +56,8 @@ QStringList MirthSyncLayout::entries()
 Result<std::vector<FoundItem>> MirthSyncLayout::read() const
 {
     ASSIGN_OR_RETURN(std::vector<FoundItem> all, mirth_sync::readItems(m_tree));
-    for (const FolderItemKind kind : {FolderItemKind::DocumentTypes, FolderItemKind::As4}) {
+    for (const FolderItemKind kind :
+         {FolderItemKind::DocumentTypes, FolderItemKind::As4, FolderItemKind::LookupTables}) {
         if (std::optional<FoundItem> found = m_own.readShared(kind))
             all.push_back(std::move(*found));
     }

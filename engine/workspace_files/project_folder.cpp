@@ -5,11 +5,13 @@
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/file_references.h"
+#include "engine/channel_xml/millrace_settings.h"
 #include "engine/channel_xml/mirth_sync_files.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_edits.h"
 #include "engine/testing/test_files.h"
 #include "engine/workspace_files/folder_tree.h"
+#include "engine/workspace_files/lookup_items.h"
 
 #include <QDir>
 
@@ -244,6 +246,10 @@ QByteArray ProjectFolder::toServerConfiguration() const
         case FolderItemKind::Alerts: appendList(root, "alerts", document.children); break;
         case FolderItemKind::Groups: appendList(root, "channelGroups", document.children); break;
         case FolderItemKind::Tags: appendList(root, "channelTags", document.children); break;
+        case FolderItemKind::LookupTables:
+            if (const Result<LookupTables> tables = lookupTablesIn(document))
+                appendList(root, "pluginProperties", {writeLookupTables(*tables)});
+            break;
         case FolderItemKind::DocumentTypes:
         case FolderItemKind::As4: break;
         }

@@ -57,7 +57,8 @@ bool importedNothing(const ImportOutcome &outcome)
 {
     return outcome.channels.empty() && outcome.alerts.isEmpty() && outcome.groups.isEmpty()
         && outcome.tags.isEmpty() && outcome.libraries.isEmpty() && outcome.resources.isEmpty()
-        && outcome.configurationEntries == 0 && !outcome.globalScripts && outcome.held.empty();
+        && outcome.configurationEntries == 0 && !outcome.globalScripts && outcome.held.empty()
+        && outcome.lookupTables.isEmpty();
 }
 
 // The repository would merge any library left in the document, such as one in a repeated element.
@@ -183,6 +184,10 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         if (succeeded(m_workspace.importConfigurationMap(entries)))
             outcome.configurationEntries = int(entries.size());
     }
+    if (const LookupTables tables = screen.lookupTables(m_workspace.lookups().tables(),
+                                                        file.lookupTables);
+        !tables.empty() && succeeded(m_workspace.lookups().import(tables)))
+        outcome.lookupTables = namesOf(tables);
     for (const Alert &proposed : file.alerts) {
         const std::optional<Alert> alert = screen.alert(m_alerts.alerts(), proposed);
         if (alert && succeeded(m_alerts.save(*alert)))
@@ -409,6 +414,7 @@ Result<QByteArray> WorkspaceFiles::exportWorkspace() const
     file.libraries = m_workspace.libraries();
     file.resources = m_workspace.resources();
     file.configurationMap = m_workspace.configurationMap();
+    file.lookupTables = m_workspace.lookups().tables();
     file.globalScripts = m_globalScripts.texts();
     file.clearGlobalMap = settings.clearGlobalMapAtRedeploy;
     file.newChannelColumns = settings.newChannelColumns;

@@ -125,6 +125,7 @@ const std::vector<Module> modules = {
     uiModule("scripts", "theme widgets core review document code preview"),
     uiModule("steps",
              "theme widgets hl7 core document commands code problems messages/viewer preview"),
+    uiModule("lookup", "theme widgets core steps"),
     uiModule("channel",
              "theme widgets core review document commands code forms problems messages/viewer "
              "preview scripts"),

@@ -9,6 +9,7 @@ millrace_add_module_tests(ui_tests
         forms
         help
         hl7
+        lookup
         messages
         preview
         problems

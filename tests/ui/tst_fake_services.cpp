@@ -70,6 +70,12 @@ public:
         return {};
     }
     QFuture<Result<void>> removeCertificate(const QString &) override { return {}; }
+    QFuture<Result<LookupTables>> lookupTables() override { return {}; }
+    QFuture<Result<void>> saveLookupTables(const LookupTables &,
+                                           const Original<LookupTables> &) override
+    {
+        return {};
+    }
     std::vector<Alert> alerts() const override { return {}; }
     QFuture<Result<void>> saveAlert(const Alert &, const Original<Alert> &) override { return {}; }
     QFuture<Result<void>> setAlertEnabled(const QString &, bool) override { return {}; }

@@ -241,6 +241,7 @@ void tst_German::screens_data()
                                "keys",
                                "help",
                                "globalScripts",
+                               "lookupTables",
                                "codeTemplates",
                                "configurationMap",
                                "certificates",

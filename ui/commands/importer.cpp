@@ -136,7 +136,8 @@ void Importer::next(const std::shared_ptr<Import> &import)
                                                      result->channels.begin(),
                                                      result->channels.end());
                              outcome.parts << result->groups << result->libraries << result->tags
-                                           << result->alerts << result->resources;
+                                           << result->alerts << result->resources
+                                           << result->lookupTables;
                              outcome.migration << result->migration;
                              if (result->configurationEntries > 0)
                                  outcome.parts << tr("Configuration map");

@@ -34,6 +34,7 @@ enum class PageId {
     Search, ///< ItemPlace with a name whose usages to find.
     CodeTemplates, ///< ScriptPlace with the ID of a library or code template.
     GlobalScripts, ///< ScriptPlace.
+    LookupTables,
     ScriptReference,
     Broker, ///< TabPlace.
     As4, ///< TabPlace, possibly with a transfer.

@@ -27,6 +27,7 @@ QString headingOf(const NavigationTarget &location)
     case PageId::ScriptReference: return u"Writing scripts"_s;
     case PageId::CodeTemplates:
     case PageId::GlobalScripts: return u"Code templates and global scripts"_s;
+    case PageId::LookupTables: return u"Lookup tables"_s;
     case PageId::ConfigurationMap: return u"Configuration map"_s;
     case PageId::Certificates: return u"The certificate store"_s;
     case PageId::Settings: return u"Workspace settings"_s;

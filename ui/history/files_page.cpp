@@ -34,6 +34,7 @@ QString issueName(const FolderIssue &issue)
     case FolderItemKind::Groups: return FilesPage::tr("Groups");
     case FolderItemKind::Tags: return FilesPage::tr("Tags");
     case FolderItemKind::DocumentTypes: return FilesPage::tr("Document types");
+    case FolderItemKind::LookupTables: return FilesPage::tr("Lookup tables");
     case FolderItemKind::As4: return FilesPage::tr("AS4 policies and profiles");
     }
     return issue.name.isEmpty() ? issue.path : issue.name;

@@ -27,6 +27,7 @@ QString partLabel(ImportPart part)
     case ImportPart::Settings: return ImportReviewDialog::tr("Settings");
     case ImportPart::Pruner: return ImportReviewDialog::tr("Data Pruner");
     case ImportPart::Resources: return ImportReviewDialog::tr("Resources (folders of Java code)");
+    case ImportPart::LookupTables: return ImportReviewDialog::tr("Lookup tables");
     case ImportPart::ScriptPermissions: return ImportReviewDialog::tr("Wider script permissions");
     }
     return {};

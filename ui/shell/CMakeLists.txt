@@ -19,6 +19,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_preview
         millrace_ui_scripts
         millrace_ui_steps
+        millrace_ui_lookup
         millrace_ui_channel
         millrace_ui_dashboard
         millrace_ui_settings

@@ -19,6 +19,7 @@
 #include "ui/help/help_page.h"
 #include "ui/history/files_page.h"
 #include "ui/history/history_page.h"
+#include "ui/lookup/lookup_tables_page.h"
 #include "ui/messages/browser/compare_page.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
@@ -211,6 +212,11 @@ Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *pa
 Page *makeGlobalScripts(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return withPreview(new GlobalScriptsPage(context.services.configuration, parent), context);
+}
+
+Page *makeLookupTables(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new LookupTablesPage(context.services.configuration, parent);
 }
 
 Page *makeCodeTemplates(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -416,6 +422,8 @@ const std::vector<PageType> &pageTypes()
          [] { return GlobalScriptsPage::tr("Global scripts"); }},
         {PageId::CodeTemplates, makeCodeTemplates,
          [] { return CodeTemplatesPage::tr("Code templates"); }},
+        {PageId::LookupTables, makeLookupTables,
+         [] { return LookupTablesPage::tr("Lookup tables"); }},
         {PageId::ConfigurationMap, makeConfiguration,
          [] { return ConfigurationPage::tr("Configuration map"); }},
         {PageId::Certificates, makeCertificates,

@@ -17,7 +17,7 @@ const std::vector<RailGroup> &railGroups()
         {[] { return PageRail::tr("Messages"); }, "search", {Messages}},
         {[] { return PageRail::tr("Code"); },
          "code",
-         {CodeTemplates, GlobalScripts, Search, History, Files}},
+         {CodeTemplates, GlobalScripts, LookupTables, Search, History, Files}},
         {[] { return PageRail::tr("Tests"); }, "flask", {Tests, TestPeer}},
         {[] { return PageRail::tr("Servers"); }, "plug", {Servers}},
         {[] { return PageRail::tr("Broker"); }, "stack", {Broker}},

@@ -2,6 +2,7 @@
 #include "ui/steps/code_table_editor.h"
 
 #include "engine/authoring/mapping/inputs.h"
+#include "engine/authoring/mapping/lookup_files.h"
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
 #include "ui/widgets/error_line.h"
@@ -38,6 +39,9 @@ public:
                           const QModelIndex &) const override
     {
         auto *editor = new QLineEdit(parent);
+        editor->setMaxLength(std::numeric_limits<int>::max()); // It would cut off a long value.
+        if (m_codes.isEmpty())
+            return editor;
         editor->setCompleter(new QCompleter(m_codes, editor));
         editor->completer()->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
         return editor;
@@ -49,12 +53,17 @@ private:
 
 } // namespace
 
-CodeTableEditor::CodeTableEditor(QWidget *parent)
-    : QWidget(parent), m_table(new QTableWidget(0, 3, this)), m_error(new ErrorLine(this))
+CodeTableEditor::CodeTableEditor(Purpose purpose, QWidget *parent)
+    : QWidget(parent), m_purpose(purpose), m_table(new QTableWidget(0, 3, this)),
+      m_error(new ErrorLine(this))
 {
     m_table->setObjectName(u"codeTable"_s);
     m_table->setAccessibleName(tr("Table of codes"));
     m_table->setHorizontalHeaderLabels({tr("Inbound"), tr("Outbound"), tr("Meaning")});
+    if (purpose == Purpose::LookupTable) {
+        m_table->setHorizontalHeaderLabels({tr("Key"), tr("Value")});
+        m_table->setItemDelegate(new CodeDelegate({}, this));
+    }
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     m_table->verticalHeader()->hide();
     m_table->hideColumn(MeaningColumn);
@@ -85,23 +94,32 @@ CodeTableEditor::CodeTableEditor(QWidget *parent)
     layout->addWidget(m_error);
     layout->addLayout(links);
 
-    appendRow();
+    appendRows({});
     connect(m_table, &QTableWidget::cellChanged, this, [this](int row) {
         m_error->hide();
-        if (row == m_table->rowCount() - 1)
-            appendRow();
+        if (row == m_table->rowCount() - 1) {
+            m_table->insertRow(row + 1);
+            appendRows({});
+        }
+        Q_EMIT edited();
     });
 }
 
-// The last row is always free.
-void CodeTableEditor::appendRow()
+// The last row is always free. `codes` start in it, and a new free row follows them.
+void CodeTableEditor::appendRows(const authoring::mapping::CodeTable &codes)
 {
-    const QSignalBlocker quiet(m_table);
-    const int row = m_table->rowCount();
-    m_table->insertRow(row);
-    for (const int column : {FromColumn, ToColumn, MeaningColumn})
-        m_table->setItem(row, column, new QTableWidgetItem);
-    m_table->item(row, MeaningColumn)->setFlags(Qt::NoItemFlags); // Tab passes over it.
+    const int first = std::max(0, m_table->rowCount() - 1);
+    m_table->setRowCount(first + int(codes.size()) + 1);
+    const QSignalBlocker quiet(m_table->model()); // A signal for each cell would be slow.
+    for (size_t i = 0; i <= codes.size(); ++i) {
+        const int row = first + int(i);
+        const auto &[from, to] = i < codes.size() ? codes[i] : std::pair<QString, QString>();
+        m_table->setItem(row, FromColumn, new QTableWidgetItem(from));
+        m_table->setItem(row, ToColumn, new QTableWidgetItem(to));
+        m_table->setItem(row, MeaningColumn, new QTableWidgetItem);
+        m_table->item(row, MeaningColumn)->setFlags(Qt::NoItemFlags); // Tab passes over it.
+    }
+    m_table->viewport()->update();
 }
 
 // Returns the row of `code`, which takes the free one if it has none.
@@ -116,14 +134,31 @@ int CodeTableEditor::rowFor(const QString &code)
 
 void CodeTableEditor::setCodes(const authoring::mapping::CodeTable &codes)
 {
+    const QSignalBlocker quiet(m_table); // Removing a row commits its open editor.
     m_table->setRowCount(0);
-    appendRow();
-    for (const auto &[from, to] : codes) {
-        const int row = m_table->rowCount() - 1;
-        m_table->item(row, FromColumn)->setText(from);
-        m_table->item(row, ToColumn)->setText(to);
+    appendRows(codes);
+    m_error->hide();
+    goToRow(0);
+}
+
+void CodeTableEditor::goToRow(int row)
+{
+    m_table->setCurrentCell(row, FromColumn);
+}
+
+void CodeTableEditor::findRow(const QString &text, Search search)
+{
+    m_error->hide();
+    const int count = m_table->rowCount();
+    const int start = search == Search::Next ? m_table->currentRow() + 1 : 0;
+    for (int i = 0; i < count; ++i) {
+        const int row = (start + i) % count;
+        for (const int column : {FromColumn, ToColumn}) {
+            if (m_table->item(row, column)->text().contains(text, Qt::CaseInsensitive))
+                return m_table->setCurrentCell(row, column);
+        }
     }
-    m_table->setCurrentCell(0, FromColumn);
+    showError(tr("No row contains \"%1\".").arg(text));
 }
 
 void CodeTableEditor::suggest(const std::vector<std::pair<QString, QString>> &meanings)
@@ -144,42 +179,73 @@ void CodeTableEditor::offerOutboundCodes(const QStringList &codes)
         m_table->setItemDelegateForColumn(ToColumn, new CodeDelegate(codes, this));
 }
 
-Result<authoring::mapping::CodeTable> CodeTableEditor::codes()
+bool CodeTableEditor::isInUse(int row) const
+{
+    const QTableWidgetItem *from = m_table->item(row, FromColumn);
+    return !m_table->item(row, ToColumn)->text().isEmpty()
+        || (!from->text().isEmpty() && !from->data(isSuggestedRole).toBool());
+}
+
+authoring::mapping::CodeTable CodeTableEditor::rows() const
 {
     authoring::mapping::CodeTable codes;
-    QSet<QString> known;
     for (int row = 0; row < m_table->rowCount(); ++row) {
-        const QTableWidgetItem *item = m_table->item(row, FromColumn);
-        const QString from = item->text();
-        const QString to = m_table->item(row, ToColumn)->text();
-        if (to.isEmpty() && (from.isEmpty() || item->data(isSuggestedRole).toBool()))
-            continue;
-        if (known.contains(from)) {
-            m_table->setCurrentCell(row, FromColumn);
-            showError(tr("The code \"%1\" is in the table twice.").arg(from));
-            return Error{ErrorCode::Invalid, m_error->text()};
+        if (isInUse(row)) {
+            codes.emplace_back(m_table->item(row, FromColumn)->text(),
+                               m_table->item(row, ToColumn)->text());
         }
-        known << from;
-        codes.emplace_back(from, to);
     }
     return codes;
 }
 
+Result<authoring::mapping::CodeTable> CodeTableEditor::codes()
+{
+    QSet<QString> known;
+    for (int row = 0; row < m_table->rowCount(); ++row) {
+        if (!isInUse(row))
+            continue;
+        const QString from = m_table->item(row, FromColumn)->text();
+        if (known.contains(from)) {
+            goToRow(row);
+            showError(tr("The code \"%1\" is in the table twice.").arg(from));
+            return Error{ErrorCode::Invalid, m_error->text()};
+        }
+        known << from;
+    }
+    return rows();
+}
+
 void CodeTableEditor::addText(const QByteArray &text)
 {
-    const Result<authoring::mapping::CodeTable> codes = authoring::mapping::readCodeTable(text);
+    const auto codes = m_purpose == Purpose::LookupTable ? authoring::mapping::readLookupRows(text)
+                                                         : authoring::mapping::readCodeTable(text);
     if (!codes)
         return showError(codes.error().message);
+    QHash<QString, int> rowsByCode;
+    for (int row = m_table->rowCount() - 1; row-- > 0;)
+        rowsByCode.insert(m_table->item(row, FromColumn)->text(), row);
+    authoring::mapping::CodeTable added;
+    QSignalBlocker quiet(m_table->model());
     for (const auto &[from, to] : *codes) {
-        const int row = rowFor(from);
-        m_table->item(row, ToColumn)->setText(to);
-        m_table->item(row, FromColumn)->setData(isSuggestedRole, false);
+        if (const int row = rowsByCode.value(from, -1); row >= 0) {
+            m_table->item(row, ToColumn)->setText(to);
+            m_table->item(row, FromColumn)->setData(isSuggestedRole, false);
+        } else {
+            added.emplace_back(from, to);
+        }
     }
+    quiet.unblock();
+    appendRows(added);
+    m_error->hide();
+    Q_EMIT edited();
 }
 
 void CodeTableEditor::importFile(const QString &fileName)
 {
-    const Result<QByteArray> text = readRegularFile(fileName, maxCodeFileBytes);
+    const Result<QByteArray> text = readRegularFile(fileName,
+                                                    m_purpose == Purpose::LookupTable
+                                                        ? authoring::mapping::maxLookupFileBytes
+                                                        : maxCodeFileBytes);
     if (!text)
         showError(tr("%1 can't be read: %2").arg(fileName, text.error().message));
     else if (!text->isValidUtf8())
@@ -195,14 +261,22 @@ void CodeTableEditor::paste()
 
 void CodeTableEditor::removeSelectedRows()
 {
-    std::vector<int> rows;
-    for (int row = m_table->rowCount() - 1; row-- > 0;) {
-        if (m_table->selectionModel()->rowIntersectsSelection(row))
-            rows.push_back(row);
+    std::vector<bool> isSelected(size_t(m_table->rowCount()));
+    for (const QTableWidgetSelectionRange &range : m_table->selectedRanges()) {
+        std::fill(isSelected.begin() + range.topRow(), isSelected.begin() + range.bottomRow() + 1,
+                  true);
     }
-    for (const int row : rows)
-        m_table->removeRow(row);
+    // Adjacent rows go in one step, because each step moves all later rows. The free row stays.
+    for (int end = m_table->rowCount() - 1; end > 0;) {
+        int first = end;
+        while (first > 0 && isSelected[size_t(first - 1)])
+            --first;
+        if (first < end)
+            m_table->model()->removeRows(first, end - first);
+        end = first - 1;
+    }
     m_error->hide();
+    Q_EMIT edited();
 }
 
 void CodeTableEditor::chooseFile()

@@ -19,7 +19,10 @@ class CodeTableEditor : public QWidget
     Q_OBJECT
 
 public:
-    explicit CodeTableEditor(QWidget *parent = nullptr);
+    /// Decides the headings, and whether a file may start with those of a lookup table.
+    enum class Purpose { Conversion, LookupTable };
+
+    explicit CodeTableEditor(Purpose purpose = Purpose::Conversion, QWidget *parent = nullptr);
 
     void setCodes(const authoring::mapping::CodeTable &codes);
     /// Shows the meanings of inbound codes. A code that the table lacks gets a row, which counts
@@ -29,20 +32,34 @@ public:
     void offerOutboundCodes(const QStringList &codes);
     /// Returns the table. Fails with Invalid, and shows why, if an inbound code is there twice.
     Result<authoring::mapping::CodeTable> codes();
+    /// Like codes(), without the check.
+    authoring::mapping::CodeTable rows() const;
+
+    /// Makes the row with this index in setCodes() the current one.
+    void goToRow(int row);
+    enum class Search { FromTop, Next };
+    /// Goes to a row that contains `text` in any case, or says that there is none.
+    void findRow(const QString &text, Search search);
 
     /// Adds the rows of `text`; see mapping::readCodeTable(). They replace those for the same
     /// codes.
     void addText(const QByteArray &text);
     void importFile(const QString &fileName);
 
+Q_SIGNALS:
+    /// Emitted once for each change by the user, addText() or importFile().
+    void edited();
+
 private:
     int rowFor(const QString &code);
-    void appendRow();
+    bool isInUse(int row) const;
+    void appendRows(const authoring::mapping::CodeTable &codes);
     void paste();
     void removeSelectedRows();
     void chooseFile();
     void showError(const QString &text);
 
+    const Purpose m_purpose;
     QTableWidget *m_table;
     ErrorLine *m_error;
 };

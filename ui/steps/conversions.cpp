@@ -208,7 +208,7 @@ void askForCodes(const ConversionSubject &subject, const Conversion *present, QW
 {
     constexpr size_t maxSuggestions = 60;
     auto *dialog = new ConversionDialog(Conversion::Kind::Codes, parent);
-    auto *editor = new CodeTableEditor(dialog);
+    auto *editor = new CodeTableEditor(CodeTableEditor::Purpose::Conversion, dialog);
     editor->setCodes(present ? present->codes
                              : codesWithSameMeaning(subject.source, subject.target));
     std::vector<std::pair<QString, QString>> meanings;

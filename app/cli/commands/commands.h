@@ -16,6 +16,7 @@ void addChannelControlCommands(CommandList &list);
 void addChannelCommands(CommandList &list);
 void addImportCommands(CommandList &list);
 void addWorkspaceCommands(CommandList &list);
+void addLookupCommands(CommandList &list);
 void addConnectorActionCommands(CommandList &list);
 void addMessageJobCommands(CommandList &list);
 void addMessageReportCommands(CommandList &list);

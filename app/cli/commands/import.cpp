@@ -76,6 +76,7 @@ QString importSummary(const std::vector<ImportOutcome> &outcomes)
     add(u"library"_s, [](const ImportOutcome &each) { return each.libraries.size(); });
     add(u"alert"_s, [](const ImportOutcome &each) { return each.alerts.size(); });
     add(u"resource"_s, [](const ImportOutcome &each) { return each.resources.size(); });
+    add(u"lookup table"_s, [](const ImportOutcome &each) { return each.lookupTables.size(); });
     add(u"configuration key"_s,
         [](const ImportOutcome &each) { return each.configurationEntries; });
     if (std::ranges::any_of(outcomes, &ImportOutcome::globalScripts))
@@ -260,10 +261,10 @@ void addImportCommands(CommandList &list)
         .flag("--response", "With --destination: import as its response transformer")
         .option("--accept", "PART",
                 "Apply changes that affect other channels: code-templates, global-scripts, "
-                "configuration-map, alerts, settings, pruner, resources, all of these, or "
-                "script-permissions (repeatable)")
+                "configuration-map, lookup-tables, alerts, settings, pruner, resources, all of "
+                "these, or script-permissions (repeatable)")
         .choices("code-templates global-scripts configuration-map alerts settings pruner resources "
-                 "all script-permissions")
+                 "lookup-tables all script-permissions")
         .example("import --replace adt.xml")
         .example("import --accept all mirthsync-clone");
 }

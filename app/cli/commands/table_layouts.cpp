@@ -48,6 +48,9 @@ const std::vector<CommandTables> &commandTables()
         {"preview", "", {}},
         {"folder", "", {}},
         {"settings", "", {}},
+        {"lookup", "show", {{{{"KEY", "key"}, {"VALUE", "value"}}}}},
+        {"lookup", "", {{{
+            {"NAME", "name"}, {"ROWS", "rows", Number}, {"DESCRIPTION", "description"}}}}},
         {"volume", "", {{{
             {"CHANNEL", "channel"}, {"CONNECTOR", "metaDataId", Number}, {"START", "start", Time},
             {"MESSAGES", "messages", Number}, {"ERRORS", "errors", Number},

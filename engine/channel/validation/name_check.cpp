@@ -12,6 +12,7 @@
 #include "engine/channel/validation/variable_uses.h"
 #include "engine/model/problem_subject.h"
 #include "engine/script/analysis/name_uses.h"
+#include "engine/script/script_lookups.h"
 #include "engine/script/script_reference.h"
 #include "engine/script/step_generator.h"
 #include "engine/settings/property_values.h"
@@ -217,6 +218,7 @@ private:
         declare(variablesIn(text).declared, contexts);
         for (const char *importer : {"importPackage", "importClass", "JavaImporter"})
             m_hasImports |= text.contains(importer); // Imports define unknown names.
+        m_namesLookupPackage |= text.contains("dynamiclookup");
     }
 
     void declare(const std::set<QString> &names, const std::set<CodeContext> &contexts)
@@ -356,8 +358,23 @@ private:
                 && !m_names.optionalKeys.contains(use.name);
         case In::ChannelNames: return !hasChannel(&ChannelConfig::name, use.name);
         case In::ChannelIds: return !hasChannel(&ChannelConfig::id, use.name);
+        case In::LookupTables: {
+            const ScriptLookups *lookups = m_services.scriptServices.lookups;
+            return !hasOwnLookupHelper() && lookups && !lookups->find(use.name);
+        }
+        case In::LookupMethods:
+            return !hasOwnLookupHelper()
+                && std::ranges::count(scriptNames(), QString(u"LookupHelper."_s + use.name),
+                                      &ScriptName::name)
+                == 0;
         }
         return false;
+    }
+
+    // A site that has moved from BridgeLink to OIE may define a substitute in a code template.
+    bool hasOwnLookupHelper() const
+    {
+        return m_declared.contains(u"LookupHelper"_s) && !m_namesLookupPackage;
     }
 
     bool hasChannel(QString ChannelConfig::*member, const QString &value) const
@@ -426,6 +443,16 @@ private:
                      ProblemSubject{Subject::ConfigurationKey, use.name}.phrase()
                          + u" Add it, or correct the name."_s);
             break;
+        case In::LookupTables:
+            warnOnce(ProblemKind::Variable, site,
+                     u"there is no lookup table \"%1\". Add or import it, or correct the "
+                     "name."_s.arg(use.name));
+            break;
+        case In::LookupMethods:
+            warn(ProblemKind::Function, site,
+                 u"LookupHelper.%1() is not supported, and fails the script. Scripts can only read "
+                 "the rows of lookup tables."_s.arg(use.name));
+            break;
         case In::AllMaps:
             warn(ProblemKind::Variable, site,
                  ProblemSubject{Subject::Variable, use.name}.phrase()
@@ -483,7 +510,8 @@ private:
             // Variables and destinations are left out: a shared function must cope with their
             // absence.
             if (use.in != In::Functions && use.in != In::ConfigurationMap
-                && use.in != In::ChannelNames && use.in != In::ChannelIds)
+                && use.in != In::ChannelNames && use.in != In::ChannelIds
+                && use.in != In::LookupTables && use.in != In::LookupMethods)
                 continue;
             UseSite inner(piece, site.location.line);
             inner.where += u", through line %1 of '%2'"_s.arg(use.line).arg(
@@ -599,6 +627,7 @@ private:
     int m_templateDepth = 0;
     std::set<QString> m_saidOnce;
     bool m_hasImports = false;
+    bool m_namesLookupPackage = false;
     ProblemReport m_report;
 };
 

@@ -79,6 +79,8 @@ private:
     void name(size_t i)
     {
         const QByteArrayView text = m_tokens[i].text;
+        if (text == "LookupHelper")
+            lookupCall(i + 1);
         if (isMember(i)) {
             member(i);
             return;
@@ -186,6 +188,16 @@ private:
                 return true;
         }
         return false;
+    }
+
+    // .get('Sex', …)
+    void lookupCall(size_t next)
+    {
+        if (!m_tokens.is(next, ".") || !m_tokens.is(next + 2, "("))
+            return;
+        use(In::LookupMethods, QString::fromUtf8(m_tokens[next + 1].text));
+        if (const auto table = m_tokens.text(next + 3); table && m_tokens.is(next + 4, ","))
+            use(In::LookupTables, *table);
     }
 
     // remove('Lab'), removeAllExcept(['Lab', 'Archive'])

@@ -28,7 +28,9 @@ struct NameUse
         Functions,
         ConfigurationMap,
         ChannelNames,
-        ChannelIds
+        ChannelIds,
+        LookupTables,
+        LookupMethods ///< Those of LookupHelper.
     };
     In in = In::AllMaps;
     QString name;

@@ -112,6 +112,14 @@ const packages = {
         UUIDGenerator: {statics: 'getUUID'},
         VMRouter: {new: [0], methods: 'routeMessage:2,3 routeMessageByChannelId:2,3'},
     },
+    // BridgeLink's plugin, which OIE lacks.
+    'com.mirth.connect.plugins.dynamiclookup.server.userutil': {
+        LookupHelper: {
+            statics: `get:2,3,4,5 exists:2 getBatch:2,3,4 getMatching:2,3 getMatchingCount:2 !set
+                !putIfAbsent !compareAndSwap !updateValueByDelta !deleteValue !deleteAllValues
+                !importValues !createGroup !deleteGroup !getCacheStats !searchValuesByJsonFields`,
+        },
+    },
     'com.mirth.connect.plugins.httpauth.userutil': {
         AuthStatus: {statics: 'values valueOf:1'},
         AuthenticationResult: {

@@ -218,6 +218,7 @@ const lazyNames = [
     ],
     [xmlJson, ['XmlUtil', 'JsonUtil']],
     [mail, ['AttachmentEntry', 'SMTPConnection', 'SMTPConnectionFactory']],
+    [onDemand(parts.lookup), ['LookupHelper']],
     [dicom, ['DICOMUtil']],
     [kit.channelUtil, ['ChannelUtil', 'DeployedState', 'Future']],
     [kit.rowSet, ['MirthCachedRowSet']],

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exposes the interfaces of script_services.h to services.js.
 
+#include "engine/base/wall_clock.h"
 #include "engine/model/preview.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
@@ -10,8 +11,10 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/unsupported_calls.h"
 #include "engine/script/host/values.h"
+#include "engine/script/script_lookups.h"
 #include "engine/script/sharing/map_values.h"
 #include "engine/script/sharing/run_control.h"
+#include "engine/script/trace/tracing.h"
 
 #include <algorithm>
 #include <array>
@@ -462,6 +465,76 @@ JSValue encryptionKey(JSContext *context, JSValueConst, int, JSValueConst *)
                            key.error().message);
 }
 
+// Sets `found` to the table that `name` names, or leaves a warning if there is none. Returns false
+// with a pending exception on failure.
+bool findTableForScript(JSContext *context, JSValueConst name,
+                        std::shared_ptr<const DatedLookupTable> &found)
+{
+    const ScriptContext *c = runContext(context);
+    QString text;
+    if (!c || !js::toQString(context, name, text))
+        return false;
+    if (!c->services.lookups) {
+        notHere(context);
+        return false;
+    }
+    found = c->services.lookups->find(text);
+    if (!found && c->warn)
+        c->warn(
+            u"LookupHelper found nothing, because there is no lookup table \"%1\"."_s.arg(text));
+    return true;
+}
+
+// lookupValue(table, key, seconds, showsMiss): the value, or null if the key is missing or has had
+// it for more than `seconds`, unless that is zero. Undefined for a missing table.
+JSValue lookupValue(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    std::shared_ptr<const DatedLookupTable> dated;
+    QString key;
+    double seconds = 0;
+    if (!findTableForScript(context, argv[0], dated) || !js::toQString(context, argv[1], key)
+        || JS_ToFloat64(context, &seconds, argv[2]) < 0)
+        return JS_EXCEPTION;
+    if (!dated)
+        return JS_UNDEFINED;
+    const auto row = dated->table.values.find(key);
+    const bool isMissing = row == dated->table.values.end();
+    const bool isTooOld = !isMissing && seconds > 0
+        && double(wallClockTime() - dated->changed.value(key)) > seconds * 1000;
+    if (!isMissing && !isTooOld)
+        return js::newString(context, *row);
+    if (Host &host = Host::of(context); traceOf(host) && JS_ToBool(context, argv[3])) {
+        const QString text = isMissing
+            ? u"The lookup table \"%1\" has no key \"%2\""_s
+            : u"In the lookup table \"%1\", the value of \"%2\" is older than its lifetime"_s;
+        traceLogEntry(host, LogLevel::Warning, text.arg(dated->table.name, key));
+    }
+    return JS_NULL;
+}
+
+// lookupMatches(table, pattern, limit): [the number of matching keys, the first `limit` of these
+// rows as a flat array]. Undefined for a missing table.
+JSValue lookupMatches(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    std::shared_ptr<const DatedLookupTable> dated;
+    QString text;
+    int32_t limit = 0;
+    if (!findTableForScript(context, argv[0], dated) || !js::toQString(context, argv[1], text)
+        || JS_ToInt32(context, &limit, argv[2]) < 0)
+        return JS_EXCEPTION;
+    if (!dated)
+        return JS_UNDEFINED;
+    const LookupKeyPattern pattern(text);
+    const QMap<QString, QString> &values = dated->table.values;
+    TextPairs rows;
+    int32_t count = 0;
+    for (auto row = values.begin(); row != values.end(); ++row) {
+        if (pattern.matches(row.key()) && ++count <= limit)
+            rows.emplace_back(row.key(), *row);
+    }
+    return js::newArray(context, {JS_NewInt32(context, count), pairsToScript(context, rows)});
+}
+
 } // namespace
 
 std::optional<TextPairs> textPairsFromScript(JSContext *context, JSValueConst flat)
@@ -507,6 +580,8 @@ void addServiceFunctions(JSContext *context, JSValueConst native)
                 {"isInitialDeploy", isInitialDeploy, 0},
                 {"publish", publishDocument, 3},
                 {"destinations", enabledDestinations, 0},
+                {"lookupValue", lookupValue, 4},
+                {"lookupMatches", lookupMatches, 3},
                 {"encryptionKey", encryptionKey, 0}});
 }
 

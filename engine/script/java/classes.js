@@ -31,6 +31,7 @@ const files = new Map(
             oiePackages: [
                 'com.mirth.connect.userutil', 'com.mirth.connect.server.userutil',
                 'com.mirth.connect.plugins.httpauth.userutil',
+                'com.mirth.connect.plugins.dynamiclookup.server.userutil',
                 'com.mirth.connect.server.controllers', 'org.apache.log4j',
                 'org.apache.logging.log4j'
             ],

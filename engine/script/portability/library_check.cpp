@@ -16,6 +16,8 @@ struct MissingGlobal
     const char *advice;
 };
 
+constexpr char lookupAdvice[] = "Use BridgeLink, or a table of codes in the step";
+
 constexpr MissingGlobal missingGlobals[] = {
     {nullptr, "Promise", "Call the functions directly"},
     {nullptr, "globalThis", "Use a variable or the global map"},
@@ -25,6 +27,7 @@ constexpr MissingGlobal missingGlobals[] = {
     {nullptr, "Atomics SharedArrayBuffer", "Use java.util.concurrent.atomic"},
     {nullptr, "FinalizationRegistry WeakRef", "Use an ordinary reference"},
     {nullptr, "publisher", "Send the message with a JMS Sender"},
+    {nullptr, "LookupHelper", lookupAdvice},
     {"Object", "entries values", "Use Object.keys() with map()"},
     {"Object", "fromEntries getOwnPropertyDescriptors groupBy", "Fill an object in a loop"},
     {"Object", "hasOwn", "Use hasOwnProperty()"},
@@ -86,6 +89,8 @@ public:
                 noteDefinition(i);
             if (token.isName() && token.isPrimary)
                 name(i);
+            else if (token.is("dynamiclookup") && m_script.isMember(i)) // Its Java package.
+                lacks(i, "LookupHelper", lookupAdvice, {});
             else if (token.is("of") && m_script.opensForHead(token.parent))
                 forOf(i);
             else if (token.isString() && token.content().startsWith("jdbc:odbc:"))

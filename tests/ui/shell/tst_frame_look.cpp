@@ -570,27 +570,12 @@ QStringList tst_FrameLook::flaws() const
 void tst_FrameLook::pseudoLocale_data()
 {
     QTest::addColumn<QString>("screen");
-    for (const char *screen : {"start",
-                               "dashboard",
-                               "messages",
-                               "keys",
-                               "globalScripts",
-                               "codeTemplates",
-                               "configurationMap",
-                               "certificates",
-                               "resources",
-                               "alerts",
-                               "events",
-                               "testPeer",
-                               "broker",
-                               "as4",
-                               "history",
-                               "files",
-                               "search",
-                               "settings",
-                               "queues",
-                               "globalMaps",
-                               "log"})
+    for (const char *screen : {"start",         "dashboard",    "messages",      "keys",
+                               "globalScripts", "lookupTables", "codeTemplates", "configurationMap",
+                               "certificates",  "resources",    "alerts",        "events",
+                               "testPeer",      "broker",       "as4",           "history",
+                               "files",         "search",       "settings",      "queues",
+                               "globalMaps",    "log"})
         QTest::newRow(screen) << QString::fromLatin1(screen);
 }
 

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/lookup_files.h"
+
+#include "engine/authoring/mapping/inputs.h"
+#include "engine/base/literals.h"
+
+#include <QFileInfo>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+// Semicolons and tabs are quoted too, because spreadsheets may take them for separators.
+QByteArray lookupCsvField(const QString &text)
+{
+    QByteArray field = text.toUtf8();
+    const auto isSpecial = [](char c) { return QByteArrayView(",;\t\"\r\n").contains(c); };
+    if (std::ranges::none_of(std::as_const(field), isSpecial))
+        return field;
+    return '"' + field.replace('"', "\"\"") + '"';
+}
+
+} // namespace
+
+Result<CodeTable> readLookupRows(const QByteArray &text)
+{
+    ASSIGN_OR_RETURN(CodeTable rows, readCodeTable(text));
+    if (!rows.empty() && rows.front().first.toLower() == u"key"
+        && rows.front().second.toLower() == u"value")
+        rows.erase(rows.begin());
+    return rows;
+}
+
+Result<LookupTable> readLookupFile(const QString &fileName, const QByteArray &content)
+{
+    if (fileName.endsWith(u".json", Qt::CaseInsensitive) || content.trimmed().startsWith('{'))
+        return readLookupJson(content);
+    if (!content.isValidUtf8())
+        return Error{ErrorCode::Invalid, u"The file is not in UTF-8"_s};
+    ASSIGN_OR_RETURN(const CodeTable rows, readLookupRows(content));
+    LookupTable table{QFileInfo(fileName).completeBaseName()};
+    for (const auto &[key, value] : rows)
+        table.values.insert(key, value);
+    return table;
+}
+
+QByteArray writeLookupCsv(const LookupTable &table)
+{
+    QByteArray csv = "key,value\n";
+    for (auto row = table.values.begin(); row != table.values.end(); ++row)
+        csv += lookupCsvField(row.key()) + ',' + lookupCsvField(*row) + '\n';
+    return csv;
+}
+
+} // namespace millrace::authoring::mapping

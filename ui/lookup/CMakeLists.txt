@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_lookup AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_authoring
+        millrace_api
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_steps
+    SOURCES
+        lookup_tables_page.cpp
+)

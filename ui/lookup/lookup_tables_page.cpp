@@ -1,0 +1,520 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lookup/lookup_tables_page.h"
+
+#include "engine/authoring/mapping/lookup_files.h"
+#include "engine/base/literals.h"
+#include "engine/base/regular_file.h"
+#include "engine/base/when_ready.h"
+#include "ui/core/save_bar.h"
+#include "ui/core/write_file.h"
+#include "ui/steps/code_table_editor.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/filter_edit.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/widgets/pane_header.h"
+#include "ui/widgets/selection_highlight.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QBoxLayout>
+#include <QFileDialog>
+#include <QJsonArray>
+#include <QLabel>
+#include <QListWidget>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QToolButton>
+#include <QUndoStack>
+
+namespace millrace::ui {
+
+// Stores all drafts before and after an edit. They share the rows of the tables that it leaves
+// alone.
+class LookupTablesPage::Change : public QUndoCommand
+{
+public:
+    Change(LookupTablesPage &page, Drafts after, int row, const QString &text)
+        : QUndoCommand(text), m_page(page), m_before(page.m_drafts), m_after(std::move(after)),
+          m_row(row)
+    {}
+    void undo() override { m_page.showDrafts(m_before, m_row); }
+    void redo() override { m_page.showDrafts(m_after, m_row); }
+
+private:
+    LookupTablesPage &m_page;
+    const Drafts m_before;
+    const Drafts m_after;
+    const int m_row;
+};
+
+LookupTablesPage::LookupTablesPage(ConfigurationService &service, QWidget *parent)
+    : Page(parent), m_service(service), m_undo(new QUndoStack(this)), m_bar(new MessageBar(this))
+{
+    setObjectName(u"lookupTablesPage"_s);
+    m_undo->setUndoLimit(100); // A step takes 48 bytes for each row of its table.
+    addCommand("new", tr("New table"), "plus", &LookupTablesPage::newTable);
+    m_tableActions << addCommand("rename", tr("Rename"), nullptr, &LookupTablesPage::renameTable)
+                   << addCommand("remove", tr("Delete"), "trash", &LookupTablesPage::removeTable);
+    addCommand("import", tr("Import…"), "import", &LookupTablesPage::chooseImport);
+    m_tableActions << addCommand("export", tr("Export…"), "export",
+                                 &LookupTablesPage::chooseExport);
+
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(new SaveBar(tr("Scripts read these with LookupHelper.get(table, key). Saved "
+                                     "changes apply at once."),
+                                  this));
+    layout->addWidget(m_bar);
+    auto *splitter = new QSplitter(this);
+    splitter->addWidget(buildSide());
+    m_pages = new QStackedWidget(splitter);
+    m_pages->addWidget(buildEmpty());
+    m_pages->addWidget(buildForm());
+    splitter->setStretchFactor(1, 1);
+    splitter->setChildrenCollapsible(false);
+    splitter->setSizes({scaled(240, this), scaled(900, this)});
+    layout->addWidget(splitter, 1);
+    setFocusProxy(m_list);
+
+    connect(m_undo, &QUndoStack::cleanChanged, this, &Page::titleChanged);
+    connect(&service, &ConfigurationService::workspaceChanged, this, [this] {
+        if (isVisible()) // Otherwise an attached engine would send the tables for nothing.
+            reload();
+    });
+    showCurrent();
+    reload();
+}
+
+LookupTablesPage::~LookupTablesPage()
+{
+    // These emit signals while they are destroyed.
+    for (QObject *child : std::initializer_list<QObject *>{m_undo, m_list, m_editor})
+        child->disconnect(this);
+}
+
+QAction *LookupTablesPage::addCommand(const char *name, const QString &text, const char *iconName,
+                                      void (LookupTablesPage::*run)())
+{
+    auto *action = new QAction(iconName ? icon(QLatin1String(iconName)) : QIcon(), text, this);
+    action->setObjectName(u"lookupTables."_s + QLatin1String(name));
+    connect(action, &QAction::triggered, this, &LookupTablesPage::commitEditors);
+    connect(action, &QAction::triggered, this, run);
+    addAction(action);
+    return action;
+}
+
+QWidget *LookupTablesPage::buildSide()
+{
+    auto *side = new QWidget(this);
+    auto *header = new PaneHeader(tr("Tables"), side);
+    for (QAction *action : actions()) {
+        if (action->icon().isNull())
+            continue;
+        auto *button = new QToolButton(header);
+        button->setObjectName(action->objectName() + u".button"_s);
+        button->setDefaultAction(action);
+        button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+        button->setAccessibleName(action->text());
+        header->addButton(button);
+    }
+    m_list = new QListWidget(side);
+    m_list->setObjectName(u"lookupTableList"_s);
+    m_list->setAccessibleName(tr("Lookup tables"));
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_list->addActions(actions());
+    keepSelectionHighlighted(m_list);
+    connect(m_list, &QListWidget::currentRowChanged, this, &LookupTablesPage::showCurrent);
+    // The item need not be the current one, because a click on another one ends its editing.
+    connect(m_list, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
+        const int row = m_list->row(item);
+        Drafts drafts = m_drafts;
+        drafts[size_t(row)].name = item->text().trimmed();
+        change(drafts, row, tr("Rename table"));
+    });
+    auto *layout = new QVBoxLayout(side);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(header);
+    layout->addWidget(m_list, 1);
+    return side;
+}
+
+QWidget *LookupTablesPage::buildEmpty()
+{
+    auto *empty = new QWidget(m_pages);
+    auto *layout = new QVBoxLayout(empty);
+    const int margin = scaled(24, this);
+    layout->setContentsMargins(margin, margin, margin, margin);
+    layout->setSpacing(scaled(8, this));
+    auto *text = new QLabel(tr("There are no lookup tables. Use them for codes that several "
+                               "channels translate, or that change without a deployment."),
+                            empty);
+    text->setWordWrap(true);
+    layout->addWidget(text);
+    for (QAction *action : actions()) {
+        if (m_tableActions.contains(action))
+            continue;
+        auto *link = new LinkButton(action->text(), empty);
+        connect(link, &LinkButton::clicked, action, &QAction::trigger);
+        layout->addWidget(link, 0, Qt::AlignLeft);
+    }
+    layout->addStretch(1);
+    return empty;
+}
+
+QWidget *LookupTablesPage::buildForm()
+{
+    auto *form = new QWidget(m_pages);
+    m_description = new QLineEdit(form);
+    m_description->setObjectName(u"lookupDescription"_s);
+    m_description->setPlaceholderText(tr("Description"));
+    m_description->setAccessibleName(tr("Description"));
+    auto *find = new FilterEdit(u"search"_s, tr("Find a key or value"), form);
+    find->setObjectName(u"lookupFind"_s);
+    find->setAccessibleName(find->placeholderText());
+    m_editor = new CodeTableEditor(CodeTableEditor::Purpose::LookupTable, form);
+
+    connect(m_description, &QLineEdit::textEdited, this, [this](const QString &text) {
+        editCurrent([&text](Draft &draft) { draft.description = text; }, tr("Change description"));
+    });
+    connect(find, &QLineEdit::textEdited, this, [this](const QString &text) {
+        m_editor->findRow(text, CodeTableEditor::Search::FromTop);
+    });
+    connect(find, &QLineEdit::returnPressed, this,
+            [this, find] { m_editor->findRow(find->text(), CodeTableEditor::Search::Next); });
+    connect(m_editor, &CodeTableEditor::edited, this, [this] {
+        Rows rows = m_editor->rows();
+        if (!m_shownRows || rows == *m_shownRows)
+            return;
+        m_shownRows = std::make_shared<Rows>(std::move(rows));
+        editCurrent([this](Draft &draft) { draft.rows = m_shownRows; }, tr("Change rows"));
+    });
+
+    auto *fields = new QHBoxLayout;
+    fields->addWidget(m_description, 2);
+    fields->addWidget(find, 1);
+    auto *layout = new QVBoxLayout(form);
+    layout->addLayout(fields);
+    layout->addWidget(m_editor, 1);
+    return form;
+}
+
+LookupTablesPage::Draft LookupTablesPage::draftOf(const LookupTable &table)
+{
+    return {table.name, table.description,
+            std::make_shared<Rows>(table.values.keyValueBegin(), table.values.keyValueEnd())};
+}
+
+Result<LookupTable> LookupTablesPage::tableOf(const Draft &draft)
+{
+    LookupTable table{draft.name, draft.description};
+    for (const auto &[key, value] : *draft.rows) {
+        if (table.values.contains(key)) {
+            return Error{ErrorCode::Invalid,
+                         tr("The table \"%1\" has the key \"%2\" twice.").arg(draft.name, key)};
+        }
+        table.values.insert(key, value);
+    }
+    return table;
+}
+
+const LookupTablesPage::Draft *LookupTablesPage::current() const
+{
+    const auto row = size_t(m_list->currentRow());
+    return row < m_drafts.size() ? &m_drafts[row] : nullptr;
+}
+
+QString LookupTablesPage::iconName() const
+{
+    return u"columns"_s;
+}
+
+QString LookupTablesPage::statusText() const
+{
+    return current() ? tr("Rows: %L1").arg(qint64(current()->rows->size())) : QString();
+}
+
+bool LookupTablesPage::isModified() const
+{
+    return !m_undo->isClean() || !m_recovered.isEmpty();
+}
+
+// Each table is an array of its name, its description, and its keys and values in turn.
+QJsonObject LookupTablesPage::recoveryState() const
+{
+    if (!m_recovered.isEmpty())
+        return m_recovered;
+    QJsonArray tables;
+    for (const Draft &draft : m_drafts) {
+        QJsonArray texts{draft.name, draft.description};
+        for (const auto &[key, value] : *draft.rows)
+            texts << key << value;
+        tables.append(texts);
+    }
+    return {{u"tables"_s, tables}};
+}
+
+void LookupTablesPage::recover(const QJsonObject &state)
+{
+    if (!m_stored.original().isRequired()) {
+        m_recovered = state;
+        return;
+    }
+    Drafts drafts;
+    for (const QJsonValue &table : state.value(u"tables"_s).toArray()) {
+        const QJsonArray texts = table.toArray();
+        const auto rows = std::make_shared<Rows>();
+        for (qsizetype i = 2; i + 1 < texts.size(); i += 2)
+            rows->emplace_back(texts[i].toString(), texts[i + 1].toString());
+        drafts.push_back({texts.at(0).toString(), texts.at(1).toString(), rows});
+    }
+    change(drafts, 0, tr("Recover edits"));
+}
+
+// Moving the focus to a view commits its open editor.
+void LookupTablesPage::commitEditors()
+{
+    for (QAbstractItemView *view : findChildren<QAbstractItemView *>()) {
+        if (view->viewport()->isAncestorOf(QApplication::focusWidget()))
+            view->setFocus(Qt::OtherFocusReason);
+    }
+}
+
+void LookupTablesPage::save()
+{
+    commitEditors();
+    m_savesAgain = m_stored.isSaving();
+    if (m_savesAgain || !m_stored.original().isRequired())
+        return;
+    const auto fail = [this](const Error &error) {
+        m_bar->show(MessageBar::Kind::Error, tr("The lookup tables were not saved."),
+                    error.message);
+    };
+    LookupTables tables;
+    for (const Draft &draft : m_drafts) {
+        const Result<LookupTable> table = tableOf(draft);
+        if (!table)
+            return fail(table.error());
+        tables.push_back(*table);
+    }
+    std::ranges::sort(tables, {}, &LookupTable::name);
+    ++m_reading;
+    m_stored.beginSave(tables);
+    const auto isSame = [](const Draft &a, const Draft &b) {
+        return a.name == b.name && a.description == b.description && a.rows == b.rows;
+    };
+    whenReady(this, m_service.saveLookupTables(tables, m_stored.original()),
+              [this, fail, isSame, sent = m_drafts](const Result<void> &outcome) {
+                  m_stored.endSave(outcome);
+                  if (!outcome) {
+                      fail(outcome.error());
+                  } else {
+                      m_bar->dismiss();
+                      if (std::ranges::equal(m_drafts, sent, isSame))
+                          m_undo->setClean();
+                      else
+                          m_undo->resetClean(); // No undo state matches the saved version.
+                  }
+                  if (std::exchange(m_savesAgain, false) && outcome)
+                      save();
+                  else
+                      reload();
+              });
+}
+
+void LookupTablesPage::newTable()
+{
+    QString name = tr("New table");
+    for (int number = 2; std::ranges::count(m_drafts, name, &Draft::name) > 0; ++number)
+        name = tr("New table") + u' ' + QString::number(number);
+    Drafts drafts = m_drafts;
+    drafts.push_back(draftOf({name}));
+    change(drafts, int(m_drafts.size()), tr("New table"));
+    renameTable();
+}
+
+void LookupTablesPage::renameTable()
+{
+    m_list->setFocus(Qt::OtherFocusReason);
+    m_list->editItem(m_list->currentItem());
+}
+
+void LookupTablesPage::removeTable()
+{
+    const int row = m_list->currentRow();
+    Drafts drafts = m_drafts;
+    drafts.erase(drafts.begin() + row);
+    change(drafts, row, tr("Delete table"));
+}
+
+void LookupTablesPage::chooseImport()
+{
+    const QString fileName = QFileDialog::getOpenFileName(
+        this, tr("Import lookup table"), {},
+        tr("Lookup tables (*.csv *.tsv *.json);;All files (*)"));
+    if (!fileName.isEmpty())
+        importFile(fileName);
+}
+
+void LookupTablesPage::chooseExport()
+{
+    auto *dialog = new QFileDialog(this, tr("Export lookup table"), {},
+                                   tr("BridgeLink's format (*.json);;CSV files (*.csv)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(u"json"_s);
+    dialog->selectFile(QString(current()->name).replace(u'/', u'-'));
+    connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
+        dialog->setDefaultSuffix(filter.contains(u"*.csv") ? u"csv"_s : u"json"_s);
+    });
+    connect(dialog, &QFileDialog::fileSelected, this, &LookupTablesPage::exportFile);
+    dialog->open();
+}
+
+void LookupTablesPage::importFile(const QString &fileName)
+{
+    namespace mapping = authoring::mapping;
+    const Result<QByteArray> content = readRegularFile(fileName, mapping::maxLookupFileBytes);
+    const Result<LookupTable> table = content ? mapping::readLookupFile(fileName, *content)
+                                              : content.error();
+    if (!table) {
+        return m_bar->show(MessageBar::Kind::Error, tr("Nothing was imported."),
+                           u"%1: %2"_s.arg(fileName, table.error().message));
+    }
+    Drafts drafts = m_drafts;
+    const auto row = size_t(std::ranges::find(drafts, table->name, &Draft::name) - drafts.begin());
+    drafts.resize(std::max(drafts.size(), row + 1));
+    const QString description = drafts[row].description;
+    drafts[row] = draftOf(*table);
+    if (table->description.isEmpty())
+        drafts[row].description = description;
+    change(drafts, int(row), tr("Import lookup table"));
+}
+
+void LookupTablesPage::exportFile(const QString &fileName)
+{
+    if (!current())
+        return;
+    const Result<LookupTable> table = tableOf(*current());
+    const bool isCsv = fileName.endsWith(u".csv", Qt::CaseInsensitive);
+    const QString problem = table
+        ? writeFile(fileName,
+                    isCsv ? authoring::mapping::writeLookupCsv(*table) : writeLookupJson(*table))
+        : table.error().message;
+    if (!problem.isEmpty())
+        m_bar->show(MessageBar::Kind::Error, tr("The table was not exported."), problem);
+}
+
+void LookupTablesPage::editCurrent(const std::function<void(Draft &)> &edit, const QString &what)
+{
+    Drafts drafts = m_drafts;
+    edit(drafts[size_t(m_list->currentRow())]);
+    change(drafts, m_list->currentRow(), what);
+}
+
+void LookupTablesPage::change(const Drafts &drafts, int row, const QString &what)
+{
+    m_undo->push(new Change(*this, drafts, row, what));
+}
+
+// Keeps the items of the list, because one of them may be emitting a signal.
+void LookupTablesPage::showDrafts(const Drafts &drafts, int row)
+{
+    const Drafts before = std::exchange(m_drafts, drafts);
+    const std::shared_ptr<const Rows> shown = m_shownRows;
+    const auto count = int(drafts.size());
+    QSignalBlocker quiet(m_list);
+    while (m_list->count() > count)
+        delete m_list->item(count);
+    for (int i = 0; i < count; ++i) {
+        QListWidgetItem *item = i < m_list->count() ? m_list->item(i) : new QListWidgetItem(m_list);
+        item->setFlags(item->flags() | Qt::ItemIsEditable);
+        item->setSizeHint({0, scaled(26, this)});
+        item->setText(drafts[size_t(i)].name);
+    }
+    m_list->setCurrentRow(std::min(row, count - 1));
+    quiet.unblock();
+    showCurrent();
+    // An edit that is undone or redone is shown where it happens.
+    if (shown != m_shownRows && before.size() == drafts.size() && row < count) {
+        const Rows &old = *before[size_t(row)].rows;
+        m_editor->goToRow(int(std::ranges::mismatch(old, *m_shownRows).in1 - old.begin()));
+    }
+}
+
+void LookupTablesPage::showCurrent()
+{
+    const Draft *draft = current();
+    // An edit before the tables have arrived would start from an empty list.
+    const bool isLoaded = m_stored.original().isRequired();
+    for (QAction *action : actions())
+        action->setEnabled(m_tableActions.contains(action) ? draft != nullptr : isLoaded);
+    m_pages->setCurrentIndex(draft ? 1 : 0);
+    m_pages->widget(0)->setEnabled(isLoaded);
+    if (draft && m_description->text() != draft->description)
+        m_description->setText(draft->description);
+    if (draft && draft->rows != m_shownRows) {
+        m_shownRows = draft->rows;
+        m_editor->setCodes(*m_shownRows);
+    }
+    Q_EMIT statusTextChanged();
+}
+
+void LookupTablesPage::showEvent(QShowEvent *event)
+{
+    Page::showEvent(event);
+    if (m_stored.original().isRequired())
+        reload();
+}
+
+void LookupTablesPage::reload()
+{
+    if (m_stored.isSaving())
+        return;
+    whenReady(this, m_service.lookupTables(),
+              [this, reading = ++m_reading](const Result<LookupTables> &stored) {
+                  if (reading != m_reading)
+                      return;
+                  if (stored) {
+                      follow(*stored);
+                  } else {
+                      m_bar->show(MessageBar::Kind::Error, tr("The lookup tables can't be read."),
+                                  stored.error().message);
+                  }
+              });
+}
+
+// Shows changes from elsewhere, unless there are unsaved edits.
+void LookupTablesPage::follow(const LookupTables &stored)
+{
+    const auto take = [this] {
+        const QString name = current() ? current()->name : QString();
+        Drafts drafts;
+        int row = 0;
+        for (const LookupTable &table : *m_stored.original().item()) {
+            row = table.name == name ? int(drafts.size()) : row;
+            drafts.push_back(draftOf(table));
+        }
+        m_undo->clear();
+        showDrafts(drafts, row);
+    };
+    const bool isFirst = !m_stored.original().isRequired();
+    if (!m_stored.follow(stored) && !isFirst)
+        return;
+    if (m_undo->isClean()) {
+        take();
+    } else {
+        m_undo->resetClean(); // Undoing everything no longer gives the stored version.
+        ConflictNotice::show(m_bar, tr("The lookup tables were changed elsewhere."), take);
+    }
+    if (!m_recovered.isEmpty())
+        recover(std::exchange(m_recovered, {}));
+}
+
+} // namespace millrace::ui
+
+#include "moc_lookup_tables_page.cpp"
