@@ -161,10 +161,10 @@ const std::vector<Module> modules = {
 // the folders together, such as QuickJsPool and ScriptRealm.
 const QString scriptModule = "engine/script/";
 const QStringList lowestScriptHeaders = {
-    "callable_object.h", "java_classes.h", "native_guard.h",   "script_access.h",
-    "script_context.h",  "script_heap.h",  "script_pool.h",    "script_reference.h",
-    "script_services.h", "shared_map.h",   "step_generator.h", "tether.h",
-    "text_reader.h"};
+    "callable_object.h",  "java_classes.h",    "native_guard.h",   "script_access.h",
+    "script_context.h",   "script_heap.h",     "script_lookups.h", "script_pool.h",
+    "script_reference.h", "script_services.h", "shared_map.h",     "step_generator.h",
+    "tether.h",           "text_reader.h"};
 const QStringList scriptLayers = {"e4x/",  "analysis/", "portability/", "sharing/",
                                   "java/", "host/",     "jvm/",         "trace/"};
 
