@@ -4,7 +4,6 @@ millrace_add_module(millrace_text
         millrace_base
     PRIVATE_DEPENDS
         PkgConfig::icu
-        PkgConfig::pcre2
         PkgConfig::zlib
     SOURCES
         base64.cpp
@@ -28,5 +27,9 @@ millrace_add_module(millrace_text
         json_text.cpp
         json_tokenizer.cpp
         json_tree.cpp
-        pcre_pattern.cpp
+        regex_boundaries.cpp
+        regex_classes.cpp
+        regex_matcher.cpp
+        regex_parser.cpp
+        regex_program.cpp
 )

@@ -10,6 +10,10 @@
 
 namespace millrace {
 
+namespace regex {
+struct Program;
+}
+
 /// The result of a search with JavaRegex. Offsets count UTF-16 units. Group 0 is the whole match.
 class JavaRegexMatch
 {
@@ -36,13 +40,13 @@ private:
     std::vector<qsizetype> m_offsets;
 };
 
-/// A java.util.regex pattern, translated to PCRE2. Use it for every pattern that comes from a
-/// channel, script, template or alert. As in Java, CR ends a line, so `.` stays within an HL7
-/// segment. Flags are written inline, as in `(?i)`.
+/// A java.util.regex pattern, which matches as in Java 17. Use it for every pattern that comes from
+/// a channel, script, template or alert. CR ends a line, so `.` stays within an HL7 segment. Flags
+/// are written inline, as in `(?i)`. Unlike Java, replace() and split() ignore a match that starts
+/// or ends between the halves of a surrogate pair.
 ///
-/// Matching fails with ErrorCode::Timeout if it exceeds PCRE2's backtracking limits, so that this
-/// is never mistaken for "no match". The thread's Budget can interrupt a match. Immutable and
-/// thread-safe.
+/// Matching fails with ErrorCode::Timeout if it backtracks too much, so that this is never mistaken
+/// for "no match". The thread's Budget can interrupt a match. Immutable and thread-safe.
 class JavaRegex
 {
 public:
@@ -51,7 +55,8 @@ public:
     /// Selects replaceFirst() or replaceAll().
     enum class Replace { First, All };
 
-    /// Fails with ErrorCode::Invalid, describing the syntax error in `pattern`.
+    /// Fails with ErrorCode::Invalid, describing the syntax error in `pattern`, or with
+    /// ErrorCode::NotFound, naming a construct that only Java supports.
     static Result<JavaRegex> compile(const QString &pattern);
 
     /// Returns the number of capturing groups.
@@ -73,13 +78,12 @@ public:
     Result<QStringList> split(const QString &text, int limit) const;
 
 private:
-    class Matcher;
-    struct Patterns;
-
-    explicit JavaRegex(const QString &translated);
+    explicit JavaRegex(std::shared_ptr<const regex::Program> program)
+        : m_program(std::move(program))
+    {}
     Result<QString> expand(const QString &replacement, const JavaRegexMatch &match) const;
 
-    std::shared_ptr<const Patterns> m_patterns;
+    std::shared_ptr<const regex::Program> m_program;
 };
 
 } // namespace millrace

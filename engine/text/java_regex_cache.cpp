@@ -7,7 +7,7 @@ namespace millrace {
 
 Result<JavaRegex> cachedJavaRegex(const QString &pattern)
 {
-    // The cost is in characters. Even the shortest pattern takes a page of machine code.
+    // The cost is in characters. Even a short pattern can have large classes.
     constexpr qsizetype leastCost = 256;
     thread_local QCache<QString, JavaRegex> known(64 * leastCost);
     if (const JavaRegex *regex = known.object(pattern))

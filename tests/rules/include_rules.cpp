@@ -200,7 +200,6 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^archive"), "engine/messages/message_archive.cpp"},
     {QRegularExpression("^zstd"), "engine/store/"},
     {QRegularExpression("^quickjs"), "engine/script/"},
-    {QRegularExpression("^pcre2"), "engine/text/pcre_pattern.cpp"},
     {QRegularExpression("^unicode/"), "engine/text/"},
     {QRegularExpression("^boost/"), "engine/net/http_parser.cpp"},
     {QRegularExpression("^CLI/"), "app/cli/command_line.cpp"},

@@ -224,7 +224,7 @@ void TestAttachmentHandler::binaryIsNotSearched()
 
 void TestAttachmentHandler::endlessMatchIsAnError()
 {
-    const auto made = handler(u"Regex"_s, {{u"regex.pattern"_s, u"(x+x+)+[yz]"_s}});
+    const auto made = handler(u"Regex"_s, {{u"regex.pattern"_s, u"(x+x+)+\\1y"_s}});
     RawMessage raw;
     raw.content = QByteArray(64, 'x');
     const auto extracted = extract(*made, raw);

@@ -74,7 +74,7 @@ private Q_SLOTS:
         PipelineHarness h;
         h.config.attachmentHandler.type = u"Regex"_s;
         h.config.attachmentHandler.properties.insert(u"regex.pattern0"_s, u"Base64\\^(.*?)\\|"_s);
-        h.config.attachmentHandler.properties.insert(u"regex.pattern1"_s, u"(x+x+)+[yz]"_s);
+        h.config.attachmentHandler.properties.insert(u"regex.pattern1"_s, u"(x+x+)+\\1y"_s);
         h.addDestination(u"out"_s, acceptAll);
         // The second pattern is reached only if the first one passes.
         verifyRunsOut(h, "Base64^" + QByteArray(12'000'000, 'A') + '|' + QByteArray(64, 'x'), 0,

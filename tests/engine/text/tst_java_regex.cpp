@@ -41,6 +41,14 @@ private Q_SLOTS:
         row("a\r\n", "$", "|", "a|\r\n|");
         row("ab", "(?x)a # see [1\nb", "-", "-");
         row("ab", "x*", "-", "-a-b-");
+        row("abc", "(?<=a.{0,3})c", "X", "abX");
+        row("OBX|12|ED|x\r", "(?<=OBX\\|\\d{1,3}\\|ED\\|)([^\\r]+)", "<$1>", "OBX|12|ED|<x>\r");
+        row("PID|1|x", "(?<=PID.*)x", "-", "PID|1|-");
+        row("\u00e9\u00c9", "(?i)\u00e9", "-", "-\u00c9");
+        row("\u00e9\u00c9", "(?iu)\u00e9", "-", "--");
+        row("ab,cd,", "(?:(\\w)+,)+", "$1", "b");
+        row("a|&", "[|&&]", "-", "a-&");
+        row("a b", "\\N{SPACE}", "-", "a-b");
         row("a", "a", "$", "error");
         row("a", "a", "\\", "error");
         row("a", "a", "$1", "error");
@@ -97,9 +105,36 @@ private Q_SLOTS:
         QCOMPARE(match.value().capturedEnd(1), 1'000'000);
     }
 
+    void finishesWhatJavaFinishes()
+    {
+        const auto finds = [](const QString &pattern, const QString &text) {
+            return JavaRegex::compile(pattern)->match(text).value().hasMatch();
+        };
+        QVERIFY(!finds(u"^([a-z]+ ?)+$"_s, QString(200, u'a') + u'!'));
+        QVERIFY(finds(u"^([A-Za-z0-9+/]{4})*$"_s, QString(8'000'000, u'A')));
+        QVERIFY(!finds(u"(.*)x"_s, QString(1'000'000, u'a')));
+    }
+
+    void keepsSurrogatePairsWhole()
+    {
+        const JavaRegex regex = JavaRegex::compile(u"x*"_s).value();
+        QCOMPARE(regex.replace(u"\U0001F600"_s, u"-"_s, JavaRegex::Replace::All).value(),
+                 u"-\U0001F600-"_s);
+        QCOMPARE(regex.split(u"\U0001F600"_s, 0).value().size(), 1);
+    }
+
+    void tellsUnsupportedFromInvalid()
+    {
+        for (const QString &pattern : {u"(?c)a"_s, u"\\b{g}"_s, u"("_s.repeated(100'000),
+                                       u"["_s.repeated(100'000), u"\\pL"_s.repeated(100'000)})
+            QCOMPARE(JavaRegex::compile(pattern).error().code, ErrorCode::NotFound);
+        QCOMPARE(JavaRegex::compile(u"a{"_s).error().code, ErrorCode::Invalid);
+    }
+
     void reportsTheBacktrackingLimit()
     {
-        const JavaRegex regex = JavaRegex::compile(u"b|(a+)+$"_s).value();
+        // The back reference makes this endless in Java too.
+        const JavaRegex regex = JavaRegex::compile(u"b|(a+)+\\1$"_s).value();
         const QString text = QString(60, u'a') + u'b';
         QVERIFY(!regex.matches(text));
         QVERIFY(!regex.replace(u'b' + text, {}, JavaRegex::Replace::All));
