@@ -176,7 +176,10 @@ QByteArray writeConfigurationFile(const ConfigurationMap &map)
 
 Result<ConfigurationMap> readConfigurationFile(const QByteArray &text)
 {
-    return PropertiesReader(QString::fromUtf8(text)).read();
+    // Java's own encoding for such files is Latin-1, but editors write UTF-8.
+    return PropertiesReader(text.isValidUtf8() ? QString::fromUtf8(text)
+                                               : QString::fromLatin1(text))
+        .read();
 }
 
 } // namespace millrace
