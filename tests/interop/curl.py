@@ -126,6 +126,16 @@ def bodies_arrive_unchanged(box):
 
 
 @check
+def form_fields_are_utf8_unless_they_cannot_be(box):
+    listener = Listener(box, xmlBody=True)
+    box.serve(listener.file)
+    for encoding in ["utf-8", "iso-8859-1"]:
+        body = '--B\r\nContent-Disposition: form-data; name="name"\r\n\r\nZoë\r\n--B--\r\n'
+        request = post(body.encode(encoding), "Content-Type: multipart/form-data; boundary=B")
+        assert ">Zoë</Content>".encode() in listener.raw(request)
+
+
+@check
 def malformed_requests_get_an_error(box):
     wrapped, batch = Listener(box, xmlBody=True, includeMetadata=True), Listener(
         box, "batch", processBatch=True, channel={"batchScript": "reader.readLine(); return null;"}

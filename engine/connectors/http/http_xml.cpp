@@ -102,7 +102,13 @@ public:
             leaf(name, mimeBase64(body), R"( encoding="Base64" multipart="no")");
             return {};
         }
-        ASSIGN_OR_RETURN(const QByteArray text, m_decode(body, type));
+        // Browsers and curl send the fields of a form in UTF-8 without saying so (RFC 7578, 5.1).
+        const bool isFormField =
+            headerValue(headers, "Content-Disposition").toLower().startsWith("form-data");
+        const bool isUtf8 = isFormField && !type.parameters.contains("charset")
+            && body.isValidUtf8();
+        ASSIGN_OR_RETURN(const QByteArray text,
+                         isUtf8 ? Result<QByteArray>(body) : m_decode(body, type));
         leaf(name, text, R"( multipart="no")");
         return {};
     }
