@@ -506,6 +506,7 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
     }
     if (isInterrupted())
         return; // Discard the result; the row stays RECEIVED for recovery.
+    fillMetaDataColumns(m_source, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
     if (m_source.status == MessageStatus::Transformed && m_source.warnings != knownWarnings) {
         if (const auto allowed = checkWarnings(m_source.warnings, m_compiled.warningPolicy);
             !allowed) {
@@ -517,7 +518,6 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
     }
     if (m_source.status == MessageStatus::Error)
         logFailure(m_compiled, m_source, m_source.processingError);
-    fillMetaDataColumns(m_source, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
 
     // Recovery takes the order of the chains from the set. The destinations may have been reordered
     // while the message was in the source queue.

@@ -2,12 +2,13 @@
 #include "engine/channel/metadata_columns.h"
 
 #include "engine/base/literals.h"
-#include "engine/base/log.h"
 #include "engine/model/live_object.h"
 #include "engine/model/script_array.h"
 
 #include <QDateTime>
 #include <QLocale>
+#include <QRegularExpression>
+#include <QTimeZone>
 
 #include <array>
 
@@ -69,6 +70,25 @@ constexpr std::array timestampPatterns{
     "hh:mm AP",
 };
 
+// Reads the time stamps of HL7 v2 and of ISO 8601, with any fraction and offset.
+QDateTime standardTime(const QString &text)
+{
+    static const QRegularExpression form(
+        uR"(^(\d{4})-?(\d\d)-?(\d\d)(?:[T ]?(\d\d)(?::?(\d\d)(?::?(\d\d)(?:[.,](\d+))?)?)?)?)"
+        R"( ?(Z|UTC|GMT|([+-])(\d\d)(?::?([0-5]\d))?)?$)"_s);
+    const QRegularExpressionMatch match = form.match(text);
+    const auto number = [&match](int group) { return match.capturedView(group).toInt(); };
+    const QDate date(number(1), number(2), number(3));
+    const QTime time(number(4), number(5), number(6),
+                     match.captured(7).leftJustified(3, u'0', true).toInt());
+    if (!date.isValid() || !time.isValid() || number(10) > 18)
+        return {};
+    if (!match.hasCaptured(8))
+        return {date, time};
+    const int offset = (number(10) * 60 + number(11)) * (match.capturedView(9) == u"-" ? -60 : 60);
+    return QDateTime(date, time, QTimeZone::utc()).addSecs(-offset);
+}
+
 std::optional<Value> castTimestamp(const Value &value)
 {
     if (const DateValue *date = value.get<DateValue>())
@@ -80,7 +100,16 @@ std::optional<Value> castTimestamp(const Value &value)
         if (time.isValid())
             return Value(DateValue{time.toMSecsSinceEpoch()});
     }
-    return std::nullopt;
+    const QDateTime time = standardTime(text);
+    return time.isValid() ? std::optional(Value(DateValue{time.toMSecsSinceEpoch()}))
+                          : std::nullopt;
+}
+
+// A field that the message lacks is no mistake. Nor is "", which is HL7's null.
+bool isBlankValue(const Value &value)
+{
+    const QString text = value.toText().trimmed();
+    return value.list() ? value.list()->empty() : text.isEmpty() || text == u"\"\"";
 }
 
 Value lookUp(const QString &name, const ConnectorMessage &message, const ScriptMaps &maps)
@@ -135,14 +164,10 @@ void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataCo
             continue;
         if (auto cast = castMetaData(value, column.type)) {
             message.metaData.insert(column.name, *cast);
-        } else {
-            Log::warning(
-                "channel",
-                u"A custom metadata value does not match its column's type and is not stored"_s,
-                {{"channel", message.channelName},
-                 {"message", QString::number(message.messageId)},
-                 {"connector", message.connectorName},
-                 {"column", column.name}});
+        } else if (!isBlankValue(value)) {
+            message.addWarning(
+                u"The value for the metadata column %1 does not match its type, and is not stored."_s
+                    .arg(column.name));
         }
     }
 }

@@ -13,8 +13,8 @@
 namespace millrace {
 
 /// Looks up each column's variable in the connector, channel, source, global channel, global and
-/// configuration maps, in that order. A value that cannot be converted is skipped with a logged
-/// warning. Null does not erase an earlier value.
+/// configuration maps, in that order. A value that cannot be converted is skipped, with a warning
+/// on the message unless it is blank. Null does not erase an earlier value.
 void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataColumn> &columns,
                          const ScriptMaps &maps);
 
