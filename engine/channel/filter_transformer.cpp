@@ -8,6 +8,7 @@
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/datatype/part_order.h"
 #include "engine/xml/original_value.h"
+#include "engine/xml/xml_reader.h"
 
 #include <QRegularExpression>
 
@@ -16,6 +17,8 @@
 namespace millrace {
 
 namespace {
+
+constexpr char strictWritingKey[] = "deserializationProperties/useStrictParser";
 
 MessageForm formOf(SerializationKind kind)
 {
@@ -101,6 +104,13 @@ void warnOfSplitSegment(ConnectorMessage &message, const SplitSegmentCheck *chec
 
 } // namespace
 
+bool isStrictOnlyInbound(const TransformerConfig &transformer)
+{
+    return transformer.inbound.name == u"HL7V2" && transformer.outbound.name == u"HL7V2"
+        && transformer.inbound.properties.flag("serializationProperties/useStrictParser", false)
+        && !transformer.outbound.properties.flag(strictWritingKey, false);
+}
+
 Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::create(
     const Origin &origin, const FilterConfig &filter, const TransformerConfig &transformer,
     ScriptPool &scripts, const DataTypeRegistry &dataTypes)
@@ -115,6 +125,12 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
         return CompileError(outbound.error(), origin.name + u", outbound data type"_s);
     self->m_inbound = std::move(*inbound);
     self->m_outbound = std::move(*outbound);
+    if (isStrictOnlyInbound(transformer)) {
+        PropertyTree strict;
+        strict.set(strictWritingKey, "true");
+        if (auto made = dataTypes.create(transformer.outbound.name, strict))
+            self->m_strictOutbound = std::move(*made);
+    }
 
     const bool hasTemplate = !transformer.outboundTemplate.trimmed().isEmpty();
     self->m_active = filter.hasEnabledRule() || transformer.hasEnabledStep()
@@ -248,16 +264,35 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
     allowForGrowth(input.messageView ? content.size() : input.message.size(),
                    lazy ? lazy->contentBytes() : outcome.value->message.size());
     auto encoded = lazy ? m_outbound->deserializeLazy(*lazy)
-                        : m_outbound->deserialize(outcome.value->message);
+                        : encode(outcome.value->message, message);
     if (!encoded) {
         message.setError(ErrorKind::Processing, serializerError(*m_outbound, encoded.error()));
         context.reportError(ErrorEventType::Serializer, message.processingError);
         return Verdict::Failed;
     }
-    warnOfChangedValues(message, input, outcome.value->message, lazy.get(), *encoded, *m_outbound);
+    warnOfChangedValues(message, input, outcome.value->message, lazy.get(), *encoded,
+                        m_strictOutbound ? *m_strictOutbound : *m_outbound);
     warnOfSplitSegment(message, m_splitCheck.get(), content, *encoded);
     message.encoded = Content{std::move(*encoded), m_outbound->name()};
     return Verdict::Accepted;
+}
+
+// The non-strict writer would make garbage of the strict parser's XML. A script or a template may
+// have replaced that with the other kind, whose root is HL7Message.
+Result<QByteArray> FilterTransformer::encode(const QByteArray &serialized,
+                                             ConnectorMessage &message) const
+{
+    if (!m_strictOutbound)
+        return m_outbound->deserialize(serialized);
+    if (XmlReader reader(serialized);
+        reader.next() != XmlReader::Token::Start || reader.name() == "HL7Message")
+        return m_outbound->deserialize(serialized);
+    const Result<QByteArray> strict = m_strictOutbound->deserialize(serialized);
+    const Result<QByteArray> plain = strict ? strict : m_outbound->deserialize(serialized);
+    if (!strict && plain)
+        message.addWarning(
+            u"The strict parser cannot write this message, so it may not be valid HL7."_s);
+    return plain ? plain : strict;
 }
 
 void FilterTransformer::addTimes(Timings &timings, MetaDataId connector, Timings::Stage stage,
@@ -310,10 +345,11 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     addTimes(timings, message.metaDataId, Timings::Stage::ResponseTransformer, *outcome.value);
     message.responseTransformed = serializedContent(outcome.value->message, *m_outbound);
     allowForGrowth(input.message.size(), outcome.value->message.size());
-    auto encoded = m_outbound->deserialize(outcome.value->message);
+    auto encoded = encode(outcome.value->message, message);
     if (!encoded)
         return fail(serializerError(*m_outbound, encoded.error()));
-    warnOfChangedValues(message, input, outcome.value->message, nullptr, *encoded, *m_outbound);
+    warnOfChangedValues(message, input, outcome.value->message, nullptr, *encoded,
+                        m_strictOutbound ? *m_strictOutbound : *m_outbound);
     warnOfSplitSegment(message, m_splitCheck.get(), response.message, *encoded);
     response.message = std::move(*encoded);
     if (!statusText.isEmpty()) {

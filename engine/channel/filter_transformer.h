@@ -12,6 +12,9 @@
 
 namespace millrace {
 
+/// Returns whether both data types are HL7 v2, and only the inbound one uses the strict parser.
+bool isStrictOnlyInbound(const TransformerConfig &transformer);
+
 class SplitSegmentCheck;
 
 /// A connector's compiled filter and transformer, or a response transformer, with its inbound and
@@ -64,6 +67,7 @@ private:
     FilterTransformerInput newInput() const;
     Verdict transform(const QByteArray &content, ConnectorMessage &message, ScriptContext &context,
                       Timings &timings) const;
+    Result<QByteArray> encode(const QByteArray &serialized, ConnectorMessage &message) const;
     void addTimes(Timings &timings, MetaDataId connector, ChannelTiming::Stage stage,
                   const FilterTransformerOutput &output) const;
 
@@ -74,6 +78,7 @@ private:
     ScriptPool *m_scripts = nullptr;
     std::shared_ptr<const DataType> m_inbound;
     std::unique_ptr<DataType> m_outbound;
+    std::unique_ptr<DataType> m_strictOutbound; ///< Set if isStrictOnlyInbound().
     std::optional<QByteArray> m_outboundTemplate; ///< Already serialized.
     std::shared_ptr<const XmlView> m_templateView; ///< May be null.
     std::shared_ptr<const SplitSegmentCheck> m_splitCheck; ///< May be null.

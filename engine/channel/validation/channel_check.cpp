@@ -2,6 +2,7 @@
 #include "engine/channel/validation/channel_check.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/filter_transformer.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/channel_dependencies.h"
 #include "engine/model/problem_subject.h"
@@ -227,6 +228,12 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
 {
     const auto check = [&report](const TransformerConfig &transformer,
                                  const ProblemLocation &location, const QString &where) {
+        if (isStrictOnlyInbound(transformer) && transformer.outboundTemplate.trimmed().isEmpty()) {
+            report.warning(ProblemKind::DataType, location, where,
+                           u"Use strict parser is on for the inbound data type, but off for the "
+                           "outbound one. The message is written with the strict parser anyway, "
+                           "where OIE writes invalid HL7. Turn it on for both."_s);
+        }
         if (!garblesMessages(transformer))
             return;
         report.warning(ProblemKind::DataType, location, where,

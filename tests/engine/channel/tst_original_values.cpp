@@ -17,7 +17,7 @@ class tst_OriginalValues : public QObject
 
     // Runs `step` on a message with `fields` in PID, and returns the encoded content.
     QByteArray encoded(const QByteArray &fields, const QByteArray &step,
-                       const QString &outboundType)
+                       const QString &outboundType, const char *writesStrictly = "true")
     {
         TransformerConfig transformer;
         transformer.inbound.name = u"HL7V2"_s;
@@ -25,7 +25,7 @@ class tst_OriginalValues : public QObject
         transformer.outbound.name = outboundType;
         if (outboundType == u"HL7V2")
             transformer.outbound.properties.set("deserializationProperties/useStrictParser",
-                                                "true");
+                                                writesStrictly);
         transformer.steps.push_back(ScriptFixture::step(step));
         ScriptFixture f;
         const RegistryDataTypes types(m_registry);
@@ -74,6 +74,17 @@ private Q_SLOTS:
                          result);
             }
         }
+    }
+
+    void areWrittenAlsoIfOnlyTheInboundTypeIsStrict()
+    {
+        const QByteArray header = "MSH|^~\\&|||||||ADT^A01|1|P|2.5\r";
+        for (const QByteArray fields : {"1^x||a", "1||a\rIN1|1"}) { // IN1 is in a group.
+            QCOMPARE(encoded(fields, "1;", u"HL7V2"_s, "false"), header + "PID|" + fields + '\r');
+        }
+        QCOMPARE(encoded("1", "msg = <HL7Message><ZZZ><ZZZ.2>a</ZZZ.2></ZZZ></HL7Message>;",
+                         u"HL7V2"_s, "false"),
+                 "ZZZ||a\r");
     }
 
     void stayWithAnUnchangedValue()
