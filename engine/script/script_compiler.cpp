@@ -2,6 +2,7 @@
 #include "engine/script/script_compiler.h"
 
 #include "engine/base/literals.h"
+#include "engine/script/analysis/element_check.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/step_generator.h"
 #include "engine/script/trace/script_trace.h"
@@ -21,6 +22,11 @@ CompileError compileError(const QString &name, const SourceLocation &location,
             location};
 }
 
+bool isOnlyForms(const ScriptElement &element)
+{
+    return !hasOwnScript(element) && std::ranges::all_of(childElements(element), isOnlyForms);
+}
+
 // Generates the code of the enabled rules or steps.
 Result<std::vector<ScriptFragment>, CompileError> elementFragments(
     const FilterTransformerSource &source, SourceLocation::Kind kind)
@@ -35,7 +41,7 @@ Result<std::vector<ScriptFragment>, CompileError> elementFragments(
         const Result<QByteArray> code = isRule ? ruleScript(elements[i]) : stepScript(elements[i]);
         if (!code)
             return compileError(source.name, origin, code.error().message);
-        fragments.push_back({origin, *code});
+        fragments.push_back({origin, *code, {}, isOnlyForms(elements[i])});
     }
     return fragments;
 }

@@ -245,26 +245,23 @@ QString excerpt(const SourcePosition &position)
         + (before + after).trimmed() + u'\n' + QString(8 + before.size(), u' ') + u'^';
 }
 
-// Maps program lines to script lines: "(script:12:5)" becomes "(step 2 'edit', line 3)".
+// Maps program lines to script lines: "(script:12:5)" becomes "(step 2 'edit', line 3)". Frames
+// that are not in the user's scripts are left out.
 QString translatedStack(const QString &stack, const ScriptProgram &program,
                         SourceLocation &innermost)
 {
-    QString result;
-    qsizetype done = 0;
-    auto matches = programFrame().globalMatch(stack);
-    while (matches.hasNext()) {
-        const QRegularExpressionMatch match = matches.next();
+    QStringList frames;
+    for (QString frame : stack.split(u'\n')) {
+        const QRegularExpressionMatch match = programFrame().match(frame);
         const SourceLocation location = program.locationOf(match.capturedView(1).toInt());
+        if (!match.hasMatch() || location.line == 0)
+            continue;
         if (innermost.line == 0)
             innermost = location;
-        result += QStringView(stack).mid(done, match.capturedStart() - done);
-        result += location.line == 0 ? u"(engine)"_s : u"(%1)"_s.arg(location.toString());
-        done = match.capturedEnd();
+        frames << frame.replace(match.capturedStart(), match.capturedLength(),
+                                u"(%1)"_s.arg(location.toString()));
     }
-    result += QStringView(stack).mid(done);
-    while (result.endsWith(QLatin1Char('\n')))
-        result.chop(1);
-    return result;
+    return frames.join(u'\n');
 }
 
 // Adds the stack, the source line and a suggestion to the failure that `error` describes.
@@ -289,7 +286,8 @@ void describeError(JSContext *context, JSValueConst error, const ScriptProgram &
     if (!suggestion.isEmpty())
         failure.message += (failure.message.endsWith(u'.') ? u" "_s : u". "_s)
             + u"Did you mean %1?"_s.arg(suggestion);
-    failure.stack.prepend(excerpt(position) + u'\n');
+    if (!position.isGenerated)
+        failure.stack.prepend(excerpt(position) + u'\n');
 }
 
 } // namespace
@@ -357,7 +355,8 @@ ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
     } else if (const HostRun *run = Host::of(context).run();
                run && run->thrown == ThrownValue(exception)) {
         translatedStack(run->throwStack, program, failure.location);
-        if (const SourcePosition position = positionInStack(run->throwStack, program); position.map)
+        if (const SourcePosition position = positionInStack(run->throwStack, program);
+            position.map && !position.isGenerated)
             failure.stack = excerpt(position);
     }
     return failure;

@@ -17,7 +17,7 @@ void ScriptProgram::append(const std::vector<ScriptFragment> &fragments)
 {
     for (const ScriptFragment &fragment : fragments) {
         m_sections.push_back({m_line, int(fragment.source.count('\n')) + 1, m_source.size(),
-                              fragment.origin, fragment.map});
+                              fragment.origin, fragment.map, fragment.isGenerated});
         append(fragment.source);
         append("\n;"); // ends a comment and a statement that the script left open
         const bool isBetweenSteps = fragment.origin.kind == SourceLocation::Kind::Step
@@ -68,7 +68,7 @@ SourcePosition ScriptProgram::positionOf(int line, int column) const
         return {};
     const qsizetype offset = e4x::positionOf(QByteArrayView(m_source).sliced(section->start),
                                              line - section->firstLine + 1, column);
-    return {section->map.get(), section->map->originalPosition(offset)};
+    return {section->map.get(), section->map->originalPosition(offset), section->isGenerated};
 }
 
 } // namespace millrace

@@ -17,6 +17,7 @@ struct ScriptFragment
     SourceLocation origin; ///< Identifies the fragment; its line is 0.
     QByteArray source; ///< UTF-8.
     std::shared_ptr<const e4x::SourceMap> map = {}; ///< Set once `source` has been rewritten.
+    bool isGenerated = false; ///< The user has filled in a form, and does not know this code.
 };
 
 /// A position in the text that the user wrote. Valid as long as its program.
@@ -24,6 +25,7 @@ struct SourcePosition
 {
     const e4x::SourceMap *map = nullptr; ///< Null if the position is unknown.
     qsizetype offset = 0; ///< In the source of `map`.
+    bool isGenerated = false; ///< See ScriptFragment.
 };
 
 /// Joins fragments into one JavaScript program and maps its lines back to them. It does not parse
@@ -54,6 +56,7 @@ private:
         qsizetype start = 0; // In m_source.
         SourceLocation origin;
         std::shared_ptr<const e4x::SourceMap> map;
+        bool isGenerated = false;
     };
 
     const Section *sectionAt(int line) const;
