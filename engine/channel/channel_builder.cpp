@@ -212,7 +212,8 @@ private:
         if (!type) {
             m_report.error(
                 ProblemKind::ConnectorType, {config.metaDataId, ProblemPart::Properties}, where,
-                u"there is no connector named \"%1\" in this version."_s.arg(config.transportName));
+                u"there is no connector named \"%1\". Millrace does not load the plugins of OIE or Mirth Connect, so choose another connector type."_s
+                    .arg(config.transportName));
         }
         return type;
     }
