@@ -38,6 +38,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         global_script.cpp
         java/java_needs.cpp
         java/java_plan.cpp
+        java/literal_needs.cpp
         java/resource_files.cpp
         message_processor.cpp
         message_warnings.cpp

@@ -14,6 +14,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         PkgConfig::libcrypto
         PkgConfig::zlib
     SOURCES
+        analysis/api_results.cpp
         analysis/element_check.cpp
         analysis/java_uses.cpp
         analysis/name_uses.cpp
@@ -69,6 +70,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         host/xml_natives.cpp
         host/xml_output.cpp
         host/xslt.cpp
+        host/xslt_check.cpp
         host/xslt_values.cpp
         java/calendar_natives.cpp
         java/changed_files.cpp

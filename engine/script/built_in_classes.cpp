@@ -7,6 +7,7 @@
 #include "engine/script/script_pool.h"
 #include "engine/script/script_reference.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -47,7 +48,8 @@ const QJsonObject &inventory()
 
 QJsonObject membersOfBuiltIn(const QString &className, QLatin1String kind)
 {
-    return inventory()[className][kind].toObject();
+    const QJsonValue named = inventory()[className];
+    return (named.isObject() ? named : inventory()[u""]["unnamed"_L1][className])[kind].toObject();
 }
 
 } // namespace
@@ -78,6 +80,12 @@ bool isBuiltInJavaMethod(const QString &className, const QString &method, int ar
     }
     // Objects such as iterators are written as literals, which only the source shows.
     return !hasPrototype && runtimeMentions(method);
+}
+
+bool isMissingApiMethod(const QString &className, const QString &method)
+{
+    const QJsonValue methods = inventory()[u""]["partial"_L1][className];
+    return methods.isArray() && !methods.toArray().contains(method) && method != u"toString";
 }
 
 bool isScriptMethod(const QString &name)

@@ -21,6 +21,10 @@ bool isBuiltInJavaClass(const QString &name);
 /// arguments. The method "new" is the constructor of the class itself. Thread-safe.
 bool isBuiltInJavaMethod(const QString &className, const QString &method, int arguments);
 
+/// Returns whether a class of OIE or Log4j is built in only in part, and this method is not. The
+/// method "new" is the constructor. Thread-safe.
+bool isMissingApiMethod(const QString &className, const QString &method);
+
 /// Returns whether JavaScript, E4X or OIE's user API has a method of this name. Thread-safe.
 bool isScriptMethod(const QString &name);
 

@@ -8,6 +8,7 @@ millrace_add_module(millrace_template
     PRIVATE_DEPENDS
         millrace_jvm
     SOURCES
+        template_check.cpp
         template_java_members.cpp
         template_methods.cpp
         template_operators.cpp

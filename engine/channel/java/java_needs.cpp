@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/java/java_needs.h"
 
+#include "engine/channel/java/literal_needs.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/db/jdbc_url.h"
 #include "engine/jvm/java_installation.h"
 #include "engine/jvm/java_members.h"
 #include "engine/model/script_text.h"
+#include "engine/script/analysis/api_results.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/analysis/java_uses.h"
 #include "engine/script/built_in_classes.h"
@@ -48,6 +50,33 @@ std::optional<JavaNeed> missingClass(const JavaUse &use)
     return JavaNeed{JavaNeed::Kind::Class, name, names, {}, {}};
 }
 
+// OIE's classes are the built-in ones on the JVM too.
+std::optional<JavaNeed> missingApiMethod(const JavaUse &use)
+{
+    const auto isMissing = [](const auto &each) {
+        return isMissingApiMethod(each.first, each.second);
+    };
+    if (!std::ranges::all_of(use.classes, isMissing))
+        return std::nullopt;
+    const auto &[name, method] = use.classes.front();
+    return JavaNeed::fault(
+        name,
+        u"%1 of the class %2 is not supported, with or without the JVM. Use the user API or a "
+        u"value "
+        "of the configuration map instead."_s.arg(
+            method == u"new" ? u"the constructor"_s : u"the method %1"_s.arg(method), name));
+}
+
+// Returns whether the name of a method shows that the value is one of JDBC.
+bool isOnlyInJdbc(const JavaUse &use)
+{
+    static const QRegularExpression names(
+        u"^get(SQLState|ErrorCode|NextException)$|^get(Column|Database|Driver)|Savepoint$"_s);
+    return std::ranges::all_of(use.classes, [](const auto &each) {
+        return each.first.startsWith(u"java.sql.") && each.second.contains(names);
+    });
+}
+
 // Returns the need for a call, unless one of the methods that it may be is built in.
 std::optional<JavaNeed> missingMethod(const JavaUse &use, BuiltInTrial &trial)
 {
@@ -56,6 +85,8 @@ std::optional<JavaNeed> missingMethod(const JavaUse &use, BuiltInTrial &trial)
         u"new valueOf of parse compile ofPattern forPattern forID getInstance forName"_s.split(
             u' ');
     const JavaCall &call = *use.call;
+    if (std::ranges::any_of(use.classes, [](const auto &each) { return isApiClass(each.first); }))
+        return missingApiMethod(use);
     if (call.isGuess && isScriptMethod(use.classes.front().second))
         return std::nullopt;
     const auto builtIn = std::ranges::find_if(use.classes, [&](const auto &each) {
@@ -64,7 +95,7 @@ std::optional<JavaNeed> missingMethod(const JavaUse &use, BuiltInTrial &trial)
     const auto &[name, method] = builtIn == use.classes.end() ? use.classes.front() : *builtIn;
     JavaNeed need{JavaNeed::Kind::Doubt, name, {name}, {}, {}, method};
     if (builtIn == use.classes.end()) {
-        if (!call.isGuess)
+        if (!call.isGuess || isOnlyInJdbc(use))
             need.kind = JavaNeed::Kind::Class;
         for (int count = 0; count < call.arguments; ++count)
             need.isOverload |= isBuiltInJavaMethod(name, method, count);
@@ -101,6 +132,26 @@ std::optional<JavaNeed> missingDriver(const JavaUse &use)
         return std::nullopt;
     return JavaNeed{
         JavaNeed::Kind::Driver, classes.value(0, JdbcUrl::scheme(use.url)), classes, {}, {}};
+}
+
+// The drivers that Debian has for the built-in databases, by the start of their URLs.
+const std::map<QString, QString> &packagedDrivers()
+{
+    static const std::map<QString, QString> drivers{
+        {u"jdbc:mariadb:"_s, u"org.mariadb.jdbc.Driver"_s},
+        {u"jdbc:postgresql:"_s, u"org.postgresql.Driver"_s},
+        {u"jdbc:sqlite:"_s, u"org.sqlite.JDBC"_s}};
+    return drivers;
+}
+
+// Returns the class of the driver that the JVM would use, or an empty string if that is not known.
+QString driverOnJvm(const JavaUse &connection)
+{
+    for (const auto &[start, driver] : packagedDrivers()) {
+        if (connection.driver.isEmpty() && connection.url.startsWith(start))
+            return driver;
+    }
+    return connection.driver;
 }
 
 class JavaNeedFinder
@@ -150,7 +201,19 @@ public:
         }
     }
 
-    std::vector<JavaNeed> take() { return std::move(m_needs); }
+    std::vector<JavaNeed> take()
+    {
+        if (m_drivers.isEmpty()) {
+            for (const auto &[start, driver] : packagedDrivers())
+                m_drivers << driver;
+        }
+        m_drivers.removeDuplicates();
+        for (JavaNeed &need : m_needs) {
+            if (need.isJdbcMethod())
+                need.classes = m_drivers;
+        }
+        return std::move(m_needs);
+    }
 
 private:
     struct Code
@@ -212,16 +275,39 @@ private:
                 where += u", line %1"_s.arg(use.line);
             if (isOwn && !code.isGenerated)
                 location.line = use.line;
-            add(use.call                  ? missingMethod(use, m_trial)
-                    : use.classes.empty() ? missingDriver(use)
-                                          : missingClass(use),
-                location, where);
+            addUse(use, location, where);
+        }
+    }
+
+    void addUse(const JavaUse &use, const ProblemLocation &location, const QString &where)
+    {
+        if (use.literal) {
+            for (const JavaNeed &need : needsOfLiteral(*use.literal))
+                add(need, location, where);
+        } else if (!use.classes.empty()) {
+            add(use.call ? missingMethod(use, m_trial) : missingClass(use), location, where);
+        } else {
+            add(missingDriver(use), location, where);
+            const QString driver = driverOnJvm(use);
+            if (!driver.isEmpty())
+                m_drivers << driver;
+            // Unlike DatabaseConnectionFactory, the JVM's DriverManager has no built-in drivers.
+            if (use.usesDriverManager && libraryOf(driver))
+                add(JavaNeed{JavaNeed::Kind::LibraryClass, driver, {driver}, {}, {}}, location,
+                    where);
         }
     }
 
     void add(std::optional<JavaNeed> need, const ProblemLocation &location, const QString &where)
     {
-        if (!need || !m_names.emplace(need->kind, need->name).second)
+        if (!need)
+            return;
+        // An Iterator repeats the code of its children, and their `where` starts with its own.
+        const auto isRepeated = [&](const JavaNeed &known) {
+            return known.explanation == need->explanation && known.where.startsWith(where);
+        };
+        if (need->kind == JavaNeed::Kind::Fault ? std::ranges::any_of(m_needs, isRepeated)
+                                                : !m_names.emplace(need->kind, need->name).second)
             return;
         need->location = location;
         need->where = where;
@@ -232,10 +318,19 @@ private:
     std::map<const CodeTemplate *, JavaSource> m_analyzed;
     std::set<std::pair<JavaNeed::Kind, QString>> m_names;
     std::vector<JavaNeed> m_needs;
+    QStringList m_drivers; // Those of the connections that scripts open.
     BuiltInTrial m_trial;
 };
 
 } // namespace
+
+bool JavaNeed::isJdbcMethod() const
+{
+    static const QRegularExpression classes(
+        uR"(^javax?\.sql\..*(Connection|Statement|Set|MetaData|Exception)$)"_s);
+    return !member.isEmpty() && member != u"new" && member.front().isLower()
+        && name.contains(classes);
+}
 
 std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelServices &services)
 {

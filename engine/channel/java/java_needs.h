@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Finds the Java classes and JDBC drivers that code names and that are not built in. Runs no code
-/// of the user and cannot fail. Thread-safe.
+/// Finds the Java classes and JDBC drivers that code names and that are not built in, and the calls
+/// and literals that cannot work. Runs no code of the user and cannot fail. Thread-safe.
 
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_problem.h"
@@ -20,16 +20,29 @@ struct JavaNeed
 {
     /// LibraryClass is built in, and needs its library only if the channel uses the JVM anyway.
     /// Doubt may or may not work without the JVM, depending on values at run time.
-    enum class Kind { Class, Driver, LibraryClass, Doubt };
+    /// Fault is a call or literal that the JVM does not help with.
+    enum class Kind { Class, Driver, LibraryClass, Doubt, Fault };
 
     Kind kind = Kind::Class;
     QString name; ///< For display. That of a driver may be the start of a URL, such as "jdbc:h2".
-    QStringList classes; ///< The qualified names that it may have. Empty for an unnamed driver.
+    /// The qualified names that it may have. Empty for an unnamed driver. For a member of JDBC,
+    /// these are the drivers that may implement it.
+    QStringList classes;
     ProblemLocation location;
     QString where;
     QString member =
         {}; ///< Set if the class is built in but this is not. "new" is its constructor.
     bool isOverload = false; ///< The member is built in, but not for these arguments.
+    /// The sentences that report a Fault. Otherwise, if set, the subject of "… is not built in".
+    QString explanation = {};
+
+    /// Returns a Fault in the use of the class `name`.
+    static JavaNeed fault(const QString &name, const QString &sentences)
+    {
+        return {Kind::Fault, name, {}, {}, {}, {}, false, sentences};
+    }
+    /// Returns whether this is a method of a connection, statement, result or their exception.
+    bool isJdbcMethod() const;
 };
 
 /// Searches the channel's enabled scripts, steps and connectors, the global preprocessor and

@@ -94,16 +94,13 @@ public:
             if (advice.isEmpty())
                 continue;
             ++count;
-            const QString kind = need.kind == JavaNeed::Kind::Driver ? u"JDBC driver"_s
-                                                                     : u"Java class"_s;
-            QString part = need.member.isEmpty() ? QString()
-                : need.member == "new"_L1        ? u"the constructor of "_s
-                                                 : u"the member %1 of "_s.arg(need.member);
-            if (need.isOverload)
-                part.prepend(u"this call of "_s);
-            m_report.warning(
-                ProblemKind::Java, need.location, need.where,
-                u"%1the %2 %3 is not built in%4."_s.arg(part, kind, need.name, advice));
+            m_report.warning(ProblemKind::Java, need.location, need.where,
+                             u"%1 is not built in%2."_s.arg(subjectOf(need), advice));
+        }
+        for (const JavaNeed &fault : ofKind({JavaNeed::Kind::Fault})) {
+            // A library can replace the JDK's XSLT processor.
+            if (!hasLibraries() || !fault.name.endsWith(u".TransformerFactory"))
+                m_report.warning(ProblemKind::Java, fault.location, fault.where, fault.explanation);
         }
         if (choice.usesJvm)
             reportMissingLibraries(libraryClasses);
@@ -113,6 +110,43 @@ public:
 
 private:
     bool hasLibraries() const { return !m_classPath.files.isEmpty(); }
+
+    static QString subjectOf(const JavaNeed &need)
+    {
+        if (!need.explanation.isEmpty())
+            return need.explanation;
+        const QString kind = need.kind == JavaNeed::Kind::Driver ? u"JDBC driver"_s
+                                                                 : u"Java class"_s;
+        const QString part = need.member.isEmpty() ? QString()
+            : need.member == "new"_L1              ? u"the constructor of "_s
+                                                   : u"the member %1 of "_s.arg(need.member);
+        return u"%1%2the %3 %4"_s.arg(need.isOverload ? u"this call of "_s : QString(), part, kind,
+                                      need.name);
+    }
+
+    // A driver can have other classes than those that the scripts name.
+    bool mayBeInResources(const JavaNeed &need) const
+    {
+        return hasLibraries()
+            && (need.kind == JavaNeed::Kind::Driver || need.isJdbcMethod()
+                || mayContainClass(m_classPath.files + installedJars(), need.classes));
+    }
+
+    // Says how to get a class that neither the JDK nor a library has.
+    static QString remedyFor(const JavaNeed &need)
+    {
+        const JavaLibrary *library = libraryFor(need);
+        if (need.isJdbcMethod() && (!library || need.classes.size() > 1))
+            return u"Add the JDBC driver to one of the channel's resources"_s;
+        if (library)
+            return u"Install the package %1, or add the library to a resource"_s.arg(
+                library->debianPackage);
+        if (need.name.startsWith(u"org.dcm4che2."))
+            return u"Add the JAR files of dcm4che-core 2 and slf4j-api to one of the channel's resources"_s;
+        if (need.name.startsWith(u"com.mirth."))
+            return u"It is internal to OIE, so replace it, for example with the user API"_s;
+        return u"Add its JAR file to one of the channel's resources"_s;
+    }
 
     static bool isInstalled(const JavaNeed &need)
     {
@@ -184,7 +218,9 @@ private:
         std::set<const JavaLibrary *> reported;
         for (const JavaNeed &need : libraryClasses) {
             const JavaLibrary *library = libraryFor(need);
-            if (library->isInstalled() || !reported.insert(library).second)
+            // The built-in Joda-Time also works on the JVM.
+            if (library->isInstalled() || need.name.startsWith(u"org.joda.")
+                || !reported.insert(library).second)
                 continue;
             m_report.warning(
                 ProblemKind::Java, need.location, need.where,
@@ -199,13 +235,8 @@ private:
         if (m_mode == JavaMode::BuiltIn)
             return u", and the Java setting is Built-in. Choose Automatic or JVM"_s;
         QStringList sentences{obstacle};
-        if (!m_access.isSandboxed() && !hasLibraries() && !isInstalled(need)) {
-            const JavaLibrary *library = libraryFor(need);
-            sentences << (library
-                              ? u"Install the package %1, or add the library to a resource"_s.arg(
-                                    library->debianPackage)
-                              : u"Add its JAR file to one of the channel's resources"_s);
-        }
+        if (!m_access.isSandboxed() && !isInstalled(need) && !mayBeInResources(need))
+            sentences << remedyFor(need);
         sentences.removeAll(QString());
         return sentences.isEmpty() ? QString()
                                    : u" and needs the JVM. "_s + sentences.join(u". "_s);

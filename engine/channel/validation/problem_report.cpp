@@ -6,6 +6,7 @@
 #include "engine/script/analysis/script_check.h"
 #include "engine/settings/property_values.h"
 #include "engine/settings/setting_schema.h"
+#include "engine/template/template_check.h"
 
 namespace millrace {
 
@@ -36,6 +37,16 @@ QString templateProblem(const PropertyTree &setting)
     for (const PropertyTree &child : setting.children) {
         if (problem.isEmpty())
             problem = templateProblem(child);
+    }
+    return problem;
+}
+
+QString failingCallIn(const PropertyTree &setting)
+{
+    QString problem = findFailingCall(setting.text);
+    for (const PropertyTree &child : setting.children) {
+        if (problem.isEmpty())
+            problem = failingCallIn(child);
     }
     return problem;
 }
@@ -155,6 +166,9 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
             warning(ProblemKind::Property, location, field,
                     u"the template is invalid, so %1: %2."_s.arg(effectOfInvalid(spec, *setting),
                                                                  problem));
+        } else if (setting && spec.use == PropertyUse::Template) {
+            if (const QString call = failingCallIn(*setting); !call.isEmpty())
+                warning(ProblemKind::Property, location, field, call + u'.');
         }
         const QByteArray value = setting ? setting->text : spec.defaultValue;
         const bool isEmpty = value.trimmed().isEmpty();

@@ -3,8 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "engine/jvm/java_members.h"
+#include "engine/script/analysis/api_results.h"
 #include "engine/script/analysis/name_uses.h"
 #include "engine/script/analysis/script_tokens.h"
+#include "engine/script/built_in_classes.h"
 
 #include <algorithm>
 #include <optional>
@@ -34,16 +36,16 @@ QStringList importerPath()
     return {u"JavaImporter()"_s};
 }
 
-// Two methods of OIE's API convert to and from the objects of a library that we do not ship.
-bool usesDcm4che(const QStringList &path)
+// Some methods of OIE's API use a class that is not built in. Returns a path that names it, or else
+// `path` itself.
+QStringList withImpliedClass(const QStringList &path)
 {
-    return path.contains(u"DICOMUtil")
-        && (path.last() == u"byteArrayToDicomObject" || path.last() == u"dicomObjectToByteArray");
-}
-
-QStringList dicomObjectPath()
-{
-    return u"org dcm4che2 data BasicDicomObject new"_s.split(u' ');
+    if (path.contains(u"DICOMUtil")
+        && (path.last() == u"byteArrayToDicomObject" || path.last() == u"dicomObjectToByteArray"))
+        return u"Packages org dcm4che2 data BasicDicomObject new"_s.split(u' ');
+    if (path.join(u'.') == u"contextFactory.getClassLoader")
+        return u"Packages java lang ClassLoader"_s.split(u' ');
+    return path;
 }
 
 bool isPackageRoot(const QString &name)
@@ -83,6 +85,27 @@ Classes fieldClasses(const Classes &owners, const QString &name)
     return found;
 }
 
+// Returns the pattern that the call `use` passes to Java.
+std::optional<JavaLiteral> patternOf(const JavaUse &use)
+{
+    using enum JavaLiteral::Kind;
+    static const QStringList stringMethods = u"matches replaceAll replaceFirst split"_s.split(u' ');
+    const JavaCall &call = *use.call;
+    if (!call.firstText)
+        return std::nullopt;
+    for (const auto &[name, method] : use.classes) {
+        if (name == u"java.lang.String" && stringMethods.contains(method)) {
+            const bool isJava = !call.isGuess || method == u"replaceFirst";
+            return JavaLiteral{isJava ? Pattern : PossiblePattern, *call.firstText};
+        }
+        // Flags as a second argument would change the syntax.
+        if (name == u"java.util.regex.Pattern" && !call.isGuess
+            && (method == u"matches" || (method == u"compile" && call.arguments == 1)))
+            return JavaLiteral{JdkPattern, *call.firstText};
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 class JavaSource::Reader
@@ -102,6 +125,8 @@ public:
                 punctuator(i);
             else if (const auto text = m_tokens.text(i))
                 scope().words.insert(*text); // As in this['name']().
+            if (token.kind == e4x::TokenKind::String && !m_tokens.is(i - 1, "+"))
+                literal(i);
         }
         source.m_scopes = std::move(m_scopes);
         source.m_calls = std::move(m_calls);
@@ -137,6 +162,40 @@ private:
         return m_tokens.is(i - 1, "function")
             || (isOneOf(i + 1, {"=", ":"}) && m_tokens.is(i + 2, "function")
                 && !m_tokens.is(i - 1, "?"));
+    }
+
+    // Returns whether the group that is `depth` levels out is at this argument of this function.
+    bool isInArgument(size_t depth, const QString &function, int argument) const
+    {
+        if (depth >= m_groups.size())
+            return false;
+        const Group &group = m_groups[m_groups.size() - 1 - depth];
+        return group.call && group.commas == argument && group.call->path.join(u'.') == function;
+    }
+
+    // The steps without code become validate(value, default, [[pattern, text]]) and
+    // __steps.xslt(source, stylesheet).
+    void literal(size_t start)
+    {
+        using enum JavaLiteral::Kind;
+        size_t end = start;
+        const std::optional<QString> text = m_tokens.joinedText(end);
+        if (!text)
+            return;
+        const auto add = [&](JavaLiteral::Kind kind) {
+            scope().uses.push_back({.literal = JavaLiteral{kind, *text}, .line = m_line});
+        };
+        // An XML literal can have expressions in it.
+        const bool isWhole = m_tokens[start].text.front() != '<'
+            && isOneOf(start - 1, {"(", "[", ","}) && isOneOf(end, {",", ")"});
+        if (isWhole && m_tokens.is(start - 1, "(") && m_groups.back().call)
+            m_groups.back().call->details.firstText = text;
+        if (isWhole && m_tokens.is(start - 1, "[") && isInArgument(2, u"validate"_s, 2))
+            add(Pattern);
+        else if (isWhole && m_tokens.is(end, ")") && isInArgument(0, u"__steps.xslt"_s, 1))
+            add(Stylesheet);
+        else if (text->contains(u"http://www.w3.org/1999/XSL/Transform"))
+            add(PossibleStylesheet);
     }
 
     void punctuator(size_t i)
@@ -360,7 +419,8 @@ private:
             || !m_tokens.is(method + 1, "("))
             return;
         const size_t first = method + 2;
-        JavaUse found{.line = m_line};
+        JavaUse found{.usesDriverManager = m_tokens.is(method - 2, "DriverManager"),
+                      .line = m_line};
         std::optional<size_t> url = first;
         if (!m_tokens.is(method, "getConnection")) { // The others take the driver first.
             size_t end = first;
@@ -375,7 +435,7 @@ private:
             found.isUrlComplete = isOneOf(*url + 1, {",", ")"});
         }
         if (!found.driver.isEmpty() || !found.url.isEmpty())
-            scope().connections.push_back(found);
+            scope().uses.push_back(found);
     }
 
     const QByteArray &m_code;
@@ -416,14 +476,13 @@ public:
         std::vector<JavaUse> uses;
         for (const Place &place : places) {
             for (const auto &[path, line] : scopeAt(place).paths) {
-                if (auto classes = classesOf(usesDcm4che(path) ? dicomObjectPath() : path, place);
-                    !classes.empty())
+                if (auto classes = classesOf(withImpliedClass(path), place); !classes.empty())
                     uses.push_back(
                         {.classes = std::move(classes), .source = place.source, .line = line});
             }
-            for (JavaUse connection : scopeAt(place).connections) {
-                connection.source = place.source;
-                uses.push_back(std::move(connection));
+            for (JavaUse use : scopeAt(place).uses) {
+                use.source = place.source;
+                uses.push_back(std::move(use));
             }
         }
         addCalls(places, uses);
@@ -556,15 +615,30 @@ private:
                     if (!reachable.contains(&scopeAt(place)))
                         continue;
                     JavaUse use = resolve(calls[i], place, results, results[i]);
-                    m_usedClasses.insert(results[i].begin(), results[i].end());
+                    noteUsed(results[i]);
                     if (!use.call->isGuess && !calls[i].assignee.isEmpty())
                         classesOfVariable(calls[i].assignee, place).merge(Classes(results[i]));
                     if (use.call->isGuess)
                         results[i].clear();
-                    if (isLastPass && !use.classes.empty())
-                        uses.push_back(std::move(use));
+                    if (!isLastPass || use.classes.empty())
+                        continue;
+                    if (const std::optional<JavaLiteral> pattern = patternOf(use))
+                        uses.push_back({.literal = pattern, .source = source, .line = use.line});
+                    uses.push_back(std::move(use));
                 }
             }
+        }
+    }
+
+    void noteUsed(const Classes &classes)
+    {
+        for (const QString &name : classes) {
+            if (!isApiClass(name))
+                m_usedClasses.insert(name);
+            // A script gets these from any database, also as a parameter or in a catch clause.
+            if (name.endsWith(u".DatabaseConnection") || name.endsWith(u".CachedRowSet")
+                || name == u"java.sql.Connection")
+                m_usedClasses.insert({u"java.sql.Connection"_s, u"java.sql.SQLException"_s});
         }
     }
 
@@ -580,6 +654,12 @@ private:
         using enum Call::Start;
         JavaUse use{.call = call.details, .source = place.source, .line = call.line};
         const auto addMethod = [&](const QString &owner, const QString &method) {
+            if (isApiClass(owner)) {
+                if (const QString result = apiResultClass(owner, method); !result.isEmpty())
+                    made.insert(result);
+                use.classes.emplace_back(owner, method);
+                return;
+            }
             bool exists = false;
             for (const JavaMember &member : javaMembers(owner, method)) {
                 if (!member.takes(call.details.arguments))
@@ -603,7 +683,7 @@ private:
             : std::vector<Path>();
         for (const Path &meaning : meanings) {
             const QString named = classIn(meaning)->first;
-            if (!isDescribedJavaClass(named))
+            if (!(isApiClass(named) ? isBuiltInJavaClass(named) : isDescribedJavaClass(named)))
                 continue;
             const Path members = meaning.sliced(named.count(u'.') + 1);
             const bool isNew = call.start == New || members.isEmpty();
@@ -623,8 +703,15 @@ private:
             receivers = follow(results[call.previous], fields);
         else if (call.start == Variable)
             receivers = follow(classesOfVariable(fields.front(), place), fields.sliced(1));
+        if (const QString global = classOfApiVariable(fields.value(0));
+            call.start == Variable && fields.size() == 1 && !global.isEmpty())
+            receivers = {global};
         for (const QString &receiver : receivers)
             addMethod(receiver, method);
+        if (const QString result = apiResultClass({}, method); !result.isEmpty()) {
+            made.insert(result);
+            return use;
+        }
         // A value may have a subclass of the declared type, as a URL's connection has.
         for (const QString &receiver : use.classes.empty() ? receivers : Classes()) {
             for (const QString &subclass : javaSubclasses(receiver))

@@ -2,8 +2,9 @@
 #pragma once
 
 /// \file
-/// Finds the Java classes and JDBC drivers that scripts name, from their tokens alone. Names that
-/// are computed at run time are not found. Nothing here can fail, and all of it is reentrant.
+/// Finds the Java classes, JDBC drivers, patterns and stylesheets that scripts name, from their
+/// tokens alone. What is computed at run time is not found. Nothing here can fail, and all of it is
+/// reentrant.
 
 #include <QStringList>
 
@@ -22,19 +23,37 @@ struct JavaCall
     QString literals = {};
     /// The receiver is not known, and may have any class that the scripts use, or none.
     bool isGuess = false;
+    std::optional<QString> firstText = {}; ///< The first argument, if it is a literal string.
 };
 
-/// A Java class or a database connection that a script names.
+/// Literal text in a language of its own.
+struct JavaLiteral
+{
+    enum class Kind {
+        Pattern, ///< For a method of a Java string, or the String Replacement of a step.
+        PossiblePattern, ///< Its receiver may also be a JavaScript string.
+        JdkPattern, ///< For java.util.regex.Pattern, which runs on the JVM.
+        Stylesheet, ///< That of an XSLT step with the default processor.
+        PossibleStylesheet, ///< Any other text that declares the namespace of XSLT.
+    };
+
+    Kind kind = Kind::Pattern;
+    QString text;
+};
+
+/// A Java class, a database connection or a literal that a script names.
 struct JavaUse
 {
     /// The qualified names that the class may have; several if several packages are imported. Each
     /// is followed by the member that is used, which is "new" for a constructor. Empty for a
-    /// connection.
+    /// connection or a literal.
     std::vector<std::pair<QString, QString>> classes = {};
     std::optional<JavaCall> call = {}; ///< If set, the members are methods.
     QString driver = {}; ///< The driver class of a connection, if it is a literal.
     QString url = {}; ///< The literal start of a connection's URL.
     bool isUrlComplete = false;
+    bool usesDriverManager = false; ///< The connection is not one of DatabaseConnectionFactory.
+    std::optional<JavaLiteral> literal = {};
     size_t source = 0; ///< The index in the argument of findJavaUses().
     int line = 1; ///< 1-based.
 };
@@ -67,7 +86,7 @@ private:
         std::set<QString> functions = {}; ///< The names of those that it defines.
         std::map<Path, int> paths = {}; ///< With the line of the first use.
         std::vector<Path> packages = {}; ///< The imported ones.
-        std::vector<JavaUse> connections = {};
+        std::vector<JavaUse> uses = {}; ///< The connections and literals.
     };
 
     /// The call of any function or method.

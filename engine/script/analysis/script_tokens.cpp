@@ -1,10 +1,39 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/analysis/script_tokens.h"
 
+#include "engine/base/literals.h"
+
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <array>
 
 namespace millrace {
+
+namespace {
+
+// Returns the value of a string literal, which has its quotes.
+QString stringLiteralValue(QByteArrayView literal)
+{
+    static const QRegularExpression escape(
+        uR"(\\(?:u([0-9a-fA-F]{4})|x([0-9a-fA-F]{2})|([0-3][0-7]{0,2}|[4-7][0-7]?)|\r\n?|\n|(.)))"_s);
+    const QString text = QString::fromUtf8(literal.sliced(1, literal.size() - 2));
+    QString value;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch &match : escape.globalMatch(text)) {
+        value += QStringView(text).sliced(copied, match.capturedStart() - copied);
+        copied = match.capturedEnd();
+        const int group = match.lastCapturedIndex(); // It is 0 for a continued line.
+        const QStringView found = match.capturedView(group);
+        if (const qsizetype control = QStringView(u"bfnrtv").indexOf(found); group == 4)
+            value += control < 0 ? found : QStringView(u"\b\f\n\r\t\v").sliced(control, 1);
+        else if (group > 0)
+            value += QChar(found.toUShort(nullptr, group == 3 ? 8 : 16));
+    }
+    return value + text.sliced(copied);
+}
+
+} // namespace
 
 bool ScriptTokens::isKeyword(QByteArrayView name)
 {
@@ -42,6 +71,22 @@ std::optional<QString> ScriptTokens::text(size_t i) const
     if (!isQuoted || token.text.contains('\\'))
         return std::nullopt;
     return QString::fromUtf8(token.text.sliced(1, token.text.size() - 2));
+}
+
+std::optional<QString> ScriptTokens::joinedText(size_t &i) const
+{
+    const auto startsWithOneOf = [this](size_t token, QByteArrayView characters) {
+        return (*this)[token].kind == e4x::TokenKind::String
+            && characters.contains((*this)[token].text.front());
+    };
+    if (startsWithOneOf(i, "<"))
+        return QString::fromUtf8((*this)[i++].text);
+    if (!startsWithOneOf(i, "'\""))
+        return std::nullopt;
+    QString value = stringLiteralValue((*this)[i++].text);
+    for (; is(i, "+") && startsWithOneOf(i + 1, "'\""); i += 2)
+        value += stringLiteralValue((*this)[i + 1].text);
+    return value;
 }
 
 size_t ScriptTokens::closing(size_t open) const

@@ -29,6 +29,9 @@ public:
     bool is(size_t i, const char *text) const { return (*this)[i].is(text); }
     /// Returns the text of a string literal that has no escapes.
     std::optional<QString> text(size_t i) const;
+    /// Returns the value of the string literals that `+` joins from token `i` on, or the text of an
+    /// XML literal, and moves `i` past them. Returns nothing if there is no such literal at `i`.
+    std::optional<QString> joinedText(size_t &i) const;
     /// Returns the index of the bracket that closes the one at `open`, or size() if none does.
     size_t closing(size_t open) const;
 

@@ -5,14 +5,21 @@
 'use strict';
 
 const {native, java, api, text, listOf} = kit;
-const {Array, Object, Proxy, String, Symbol} = kit.builtIns;
+const {Array, Map, Object, Proxy, Set, String, Symbol} = kit.builtIns;
 
 for (const [name, qualifiedName] of api.qualifiedNames())
     java.alias(qualifiedName, api.classNamed(name));
 java.alias('com.mirth.connect.userutil.Attachment', api.classNamed('Attachment'));
 
+// The methods of the classes that are built in only in part, by class.
+const methodNames = new Map();
+const noteMethods = (className, names) =>
+    methodNames.set(className, new Set([...methodNames.get(className) ?? [], ...names]));
+noteMethods('com.mirth.connect.server.userutil.ContextFactory', ['getResourceIds', 'getClassLoader', 'getClass']);
+
 // Creates an object with `methods`. Calling any other method throws an error that names it.
 const partial = (className, methods, target = {}) => {
+    noteMethods(className, Object.keys(methods));
     const list = Object.entries(methods).map(([name, {length}]) => `${name}:${length}`).join(' ');
     api.addProperties(Object.assign(target, api.checkedMethods(className, list, methods)));
     const isMethodName = (key) => typeof key === 'string' && /^[a-z]+[A-Z]/.test(key)
@@ -27,6 +34,7 @@ const defineClass = (name, statics, construct, constants = {}) => {
     const type = function(...args) {
         return construct && args.length === 0 ? construct() : api.unsupported('new ' + name, args);
     };
+    noteMethods(name, construct ? ['new'] : []);
     type[Symbol.toPrimitive] = () => `[JavaClass ${name}]`;
     java.alias(name, partial(name, statics, Object.assign(type, constants)));
 };
@@ -131,4 +139,14 @@ const getLogger = (owner) => {
 for (const name of ['org.apache.log4j.Logger', 'org.apache.log4j.LogManager',
                     'org.apache.logging.log4j.LogManager'])
     defineClass(name, {getLogger});
+
+// For inventory() in java/classes.js. The methods of an object are noted when one is made.
+return {
+    methodNames() {
+        channelModel({});
+        dashboardStatus({});
+        noteMethods('org.apache.log4j.Logger', Object.keys(getLogger('')));
+        return Object.fromEntries(Array.from(methodNames, ([name, set]) => [name, Array.from(set)]));
+    },
+};
 })

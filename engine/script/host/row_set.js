@@ -369,6 +369,7 @@ const checkedMethods = (className, list, methods) => {
         checked[name] = (...args) => api.unsupported(
             className + '.' + name, args,
             "it needs the database's JDBC driver in one of the channel's resources");
+        checked[name].takes_ = () => false; // For inventory() in java/classes.js.
     }
     return checked;
 };
@@ -643,5 +644,11 @@ class ResultMap extends JavaMap {
 }
 Object.freeze(ResultMap.prototype);
 
-return {ResultSet, RowSet, MirthCachedRowSet: RowSet, ResultMap, flatRows, dateForScript};
+// For inventory() in java/classes.js.
+const samples = () => ({
+    'java.sql.ResultSetMetaData': metaDataOf([]),
+    'javax.sql.rowset.CachedRowSet': RowSet.prototype,
+});
+
+return {samples, ResultSet, RowSet, MirthCachedRowSet: RowSet, ResultMap, flatRows, dateForScript};
 })

@@ -3,6 +3,7 @@
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/xslt.h"
+#include "engine/script/host/xslt_check.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/xml/libxml.h"
 #include "engine/xml/xml_json_util.h"
@@ -24,9 +25,17 @@ JSValue xslt(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         request.files = XsltFiles::Refused;
     const libxml::FileFilter filter(Host::of(context).environment().access.fileFilter());
     const Result<QByteArray> result = transformXml(request);
-    return result
-        ? js::newUtf8(context, *result)
-        : throwJava(context, "javax.xml.transform.TransformerException", result.error().message);
+    if (result)
+        return js::newUtf8(context, *result);
+    // Validation has not seen a stylesheet that comes from a file or a variable.
+    using Kind = StylesheetVerdict::Kind;
+    const Kind verdict = examineStylesheet(stylesheet).kind;
+    const bool mayRunOnJvm = verdict == Kind::NeedsJdk || verdict == Kind::MayNeedJdk;
+    return throwJava(context, "javax.xml.transform.TransformerException",
+                     result.error().message
+                         + QLatin1String(mayRunOnJvm
+                                             ? " (the Java setting JVM may accept this stylesheet)"
+                                             : ""));
 }
 
 // xmlJsonUtil("Class.method", text, flags...)

@@ -53,6 +53,12 @@ void withNumbersAsText(xmlXPathParserContext *parser, int count)
     function(parser, count);
 }
 
+// The JDK accepts a single argument.
+void xpathConcat(xmlXPathParserContext *parser, int count)
+{
+    (count == 1 ? xmlXPathStringFunction : xmlXPathConcatFunction)(parser, count);
+}
+
 // Leaves its argument on the stack as the result.
 void xpathIdentity(xmlXPathParserContext *parser, int count)
 {
@@ -226,7 +232,7 @@ void adaptStylesheet(xmlDoc &stylesheet)
 void registerValueFunctions(xmlXPathContext &context)
 {
     static constexpr std::pair<const char *, xmlXPathFunction> functions[] = {
-        {"concat", withNumbersAsText<xmlXPathConcatFunction>},
+        {"concat", withNumbersAsText<xpathConcat>},
         {"contains", withNumbersAsText<xmlXPathContainsFunction>},
         {"format-number", formatNumberHalfEven},
         {"millrace-copy", withNumbersAsText<xpathIdentity>},

@@ -102,14 +102,19 @@ const jvm = native.usesJvm() ? kit.jvm() : null;
 const isFromJvm = (packageName) => jvm !== null && files.get(packageName) !== 'oiePackages';
 const visibleClass = (packageName, simpleName) => {
     const name = packageName === '' ? simpleName : packageName + '.' + simpleName;
-    if (isFromJvm(packageName))
-        return jvm.findClass(name);
+    if (isFromJvm(packageName)) {
+        // The built-in Joda-Time takes and returns only values that can be copied to the JVM.
+        const mayBeBuiltIn = files.get(packageName) === 'javaJoda' && native.missingLibrary(name);
+        return jvm.findClass(name) ?? (mayBeBuiltIn ? find(name) : null);
+    }
     return /^[A-Z]/.test(simpleName) ? find(name) : undefined;
 };
 const adviceFor = (name) => {
     if (name.startsWith('com.mirth.'))
         return '';
     const library = native.missingLibrary(name);
+    if (jvm === null && !native.isStandardClass(name))
+        return '; add its JAR file to one of the channel\'s resources';
     if (jvm === null)
         return '; it needs the JVM' + (library ? ' and the package ' + library : '');
     return library ? '; install the package ' + library
@@ -392,6 +397,8 @@ const defineThrowables = (table) => {
 
 // Lists the built-in classes for built_in_classes.cpp, as JSON. Each has `statics` and `methods`,
 // with a bit for each number of arguments that they take. The class '' is JavaScript itself.
+// It also has the `unnamed` classes, which scripts get only as results, and the names of the methods
+// of the `partial` classes of OIE.
 const inventory = () => {
     const countsOf = (value) =>
         Array.from({length: 31}, (unused, count) => (value?.takes_?.(count) ?? true) << count)
@@ -420,7 +427,10 @@ const inventory = () => {
     const {Function, RegExp, Date, XML, JSON} = kit.base;
     const standard = [Array, Date, Function, Map, Number, Object, RegExp, Set, String, XML];
     const holders = [...standard, ...standard.map((type) => type.prototype), JSON, Math];
-    const all = {'': {methods: Object.assign({}, ...holders.map(membersOf))}};
+    const unnamed = Object.fromEntries(Object.entries(kit.rowSet().samples()).map(
+        ([name, sample]) => [name, {methods: {...membersOf(Object.prototype), ...membersOf(sample), ...methodsOf(sample)}}]));
+    const methods = Object.assign({}, ...holders.map(membersOf));
+    const all = {'': {methods, unnamed, partial: part('oiePackages').methodNames()}};
     for (const [name, type] of classes) {
         const construct = constructors.has(type) ? constructors.get(type) : type;
         all[name] = {
@@ -477,8 +487,9 @@ const packageOf = (name) => {
 const packageTag = Symbol('package');
 // Returns simple names, each with a function that loads the class.
 const classesOf = (name) => {
-    if (isFromJvm(name))
-        return jvm.classesIn(name).map((key) => [key, () => visibleClass(name, key)]);
+    const onJvm = isFromJvm(name) ? jvm.classesIn(name) : null;
+    if (onJvm && (onJvm.length > 0 || files.get(name) !== 'javaJoda'))
+        return onJvm.map((key) => [key, () => visibleClass(name, key)]);
     load(name);
     return Array.from(classes.keys())
         .filter((key) => packageOfClass(key) === name)

@@ -34,9 +34,9 @@ private Q_SLOTS:
             const ConnectorMessage message = filled(QString::fromLatin1(text));
             const QDateTime time = QDateTime::fromString(QString::fromLatin1(iso),
                                                          Qt::ISODateWithMs);
-            QVERIFY2(message.metaData.value(u"TIME"_s)
-                         == Value(DateValue{time.toMSecsSinceEpoch()}),
-                     text);
+            const Value stored = message.metaData.value(u"TIME"_s);
+            QVERIFY2(stored.get<DateValue>(), text);
+            QCOMPARE(stored.get<DateValue>()->time, time.toMSecsSinceEpoch());
             QVERIFY(message.warnings.isEmpty());
         }
     }

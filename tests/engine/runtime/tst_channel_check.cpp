@@ -285,6 +285,30 @@ void TestChannelCheck::finds_data()
         "Destination 1 \"to file\" (File Writer), Template: the template is invalid");
     row("a template that cannot work", destinationSetting(0, "properties/template", "${mrn} #end"),
         {"Warning Property 1 Properties template:0"}, "it fails for every message");
+    for (const char *call :
+         {"$date.format('y', $mrn, $mrn)", "#if($mrn.chars())#end", "$message.destinationIdMap",
+          "$date.calendar.time.toGMTString()", "$mrn.replaceAll('(', '')", "#parse('other.vm')"})
+        row(call, destinationSetting(0, "properties/template", call),
+            {"Warning Property 1 Properties template:0"}, "Template: ");
+    row("calls that work",
+        destinationSetting(0, "properties/template",
+                           "$mrn.substring($mrn, $mrn).split('(?<=a.?)') $date.format($mrn, $mrn) "
+                           "$date.get('y').trim() $message.encodedData.length() $mrn.chars"),
+        {}, "");
+    row("the strict parser on one side",
+        setting(
+            "sourceConnector/transformer/inboundProperties/serializationProperties/useStrictParser",
+            "true"),
+        {"Warning DataType 0 Transformer :0"}, "Turn it on for both");
+    const auto replacing = [](const QByteArray &pattern) {
+        PropertyTree element = mapper("'abc'");
+        element.set("replacements/pair/left", pattern);
+        element.set("replacements/pair/right", "'('");
+        return sourceStep(element);
+    };
+    row("a lookbehind of varying length", replacing("'(?<=a.{0,3})\\\\('"), {}, "");
+    row("an invalid pattern", replacing("'a' + '\\('"), {"Warning Java 0 Transformer 1:0"},
+        "the regular expression cannot be used: ')' is missing");
     row("a word with a dollar sign", destinationSetting(0, "properties/template", "$ref $ref"),
         {"Warning Variable 1 Properties template:0"}, "Write #[[$ref]]#");
     row("words that are set or escaped",

@@ -108,6 +108,53 @@ void TestJavaNeeds::findsNames_data()
     row("var o = {codePoints: function () {}}; o.codePoints(); a.sort(f).join(); x.setReadable(1)",
         "");
 
+    // An exclamation mark stands for a fault.
+    const QByteArray oie = "com.mirth.connect.server.controllers.";
+    const auto oieRow = [&](const QByteArray &script, const QByteArray &expected) {
+        row(QByteArray("importPackage(" + oie.chopped(1) + "); " + script).constData(),
+            expected.constData());
+    };
+    oieRow("ConfigurationController.getInstance().getConfigurationDir()",
+           oie + "ConfigurationController!");
+    oieRow("var f = ControllerFactory.getFactory(); f.createEventController()",
+           oie + "ControllerFactory!");
+    oieRow("var c = new DefaultControllerFactory().createChannelController(); "
+           "c.getChannelById(i).getProperties()",
+           "com.mirth.connect.model.Channel!");
+    oieRow("ChannelController.getInstance().getChannelByName(n).getId().toString(); "
+           "EngineController.getInstance().getChannelStatus(i).getState()",
+           "");
+    row("var l = org.apache.log4j.Logger.getLogger('a'); l.info(1); l.isDebugEnabled()", "");
+    row("org.apache.log4j.Logger.getLogger('a').addAppender(a)", "org.apache.log4j.Logger!");
+    oieRow("importPackage(org.a); new Own().getOther()", "Own");
+    row("contextFactory.getClassLoader()", "java.lang.ClassLoader");
+    row("contextFactory.getIsolatedClassLoader()",
+        "com.mirth.connect.server.userutil.ContextFactory!");
+
+    row("new java.lang.String(a).replaceAll('(?<=a\\\\d{1,3})b', '('); a.split('('); a.split('|')",
+        "");
+    row("new java.lang.String(a).split('(')", "java.util.regex.Pattern!");
+    row("$('a').matches('(?c)a')", "java.util.regex.Pattern!");
+    row("a.replaceFirst('\\x5b', ''); a.replaceFirst('[' + b, '')", "java.util.regex.Pattern!");
+    row("java.util.regex.Pattern.compile('(?c)a')", "java.util.regex.Pattern");
+    row("java.util.regex.Pattern.compile('*')", "java.util.regex.Pattern java.util.regex.Pattern!");
+
+    const auto jdbcRow = [&row](const QByteArray &script, const char *expected) {
+        row(QByteArray("var d = DatabaseConnectionFactory.createDatabaseConnection(a, b); "
+                       + script)
+                .constData(),
+            expected);
+    };
+    jdbcRow("var r = d.executeCachedQuery(q); r.next(); r.getString(1); r.size(); r.toString(); "
+            "r.getMetaData().getColumnLabel(1); d.getConnection().commit(); d.close()",
+            "");
+    jdbcRow("d.getConnection().getMetaData()", "java.sql.Connection");
+    jdbcRow("function f(c) { c.setSavepoint(); }", "java.sql.Connection");
+    jdbcRow("try {} catch (e) { e.javaException.getErrorCode(); }", "java.sql.SQLException");
+    row("$g('d').executeCachedQuery(q).getMetaData().getColumnTypeName(1)",
+        "java.sql.ResultSetMetaData");
+    row("java.sql.DriverManager.getConnection('jdbc:sqlite:a')", "(org.sqlite.JDBC)");
+
     const char *functions = "function a() { return b(); } function b() { new org.x.B(); }\n"
                             "var c = function () { new org.x.C(); }; function d() { d(); org.x.D }";
     row("x = 1", "", functions);
@@ -148,6 +195,7 @@ void TestJavaNeeds::findsNames()
     for (const JavaNeed &need : needsOf(script, library)) {
         names << (need.kind == JavaNeed::Kind::LibraryClass ? u"(%1)"_s
                       : need.kind == JavaNeed::Kind::Doubt  ? u"%1?"_s
+                      : need.kind == JavaNeed::Kind::Fault  ? u"%1!"_s
                                                             : u"%1"_s)
                      .arg(need.name);
     }

@@ -560,7 +560,7 @@ private Q_SLOTS:
             "try { Packages.com.amazonaws.services.s3.AmazonS3ClientBuilder.standard(); } catch "
             "(e) { return e; }",
             "TypeError: the Java class com.amazonaws.services.s3.AmazonS3ClientBuilder is not "
-            "known; it needs the JVM");
+            "known; add its JAR file to one of the channel's resources");
         row("com.mirth.connect.server.controllers.MessageController",
             "try { com.mirth.connect.server.controllers.MessageController.getInstance(); } catch "
             "(e) { return e; }",

@@ -169,11 +169,12 @@ private Q_SLOTS:
              "return [Packages.java.lang, typeof Packages.java, java.lang.String].join();",
              "[JavaPackage java.lang],object,[JavaClass java.lang.String]"},
             {"unknown class", "new Packages.com.example.ssh.Client();",
-             "<TypeError: the Java class com.example.ssh.Client is not known; it needs the JVM>"},
+             "<TypeError: the Java class com.example.ssh.Client is not known; add its JAR file to "
+             "one of the channel's resources>"},
             {"unknown class, a static",
              "com.amazonaws.services.s3.AmazonS3ClientBuilder.standard();",
              "<TypeError: the Java class com.amazonaws.services.s3.AmazonS3ClientBuilder is not "
-             "known; it needs the JVM>"},
+             "known; add its JAR file to one of the channel's resources>"},
             {"unknown class, of the server",
              "com.mirth.connect.server.controllers.MessageController.getInstance();",
              "<TypeError: the Java class com.mirth.connect.server.controllers.MessageController is "
@@ -200,7 +201,7 @@ private Q_SLOTS:
         QVERIFY(outcome.failure);
         QCOMPARE(
             outcome.failure->message,
-            u"TypeError: the Java class ca.uhn.hl7v2.DefaultHapiContext is not known; it needs the JVM"_s);
+            u"TypeError: the Java class ca.uhn.hl7v2.DefaultHapiContext is not known; add its JAR file to one of the channel's resources"_s);
         QVERIFY2(outcome.failure->where().contains(QLatin1String("line 2")),
                  qPrintable(outcome.failure->where()));
     }

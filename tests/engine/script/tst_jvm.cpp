@@ -33,6 +33,17 @@ private Q_SLOTS:
         QVERIFY(f.returned("return new java.util.BitSet()").contains(u"default-jre-headless"));
     }
 
+    void jodaTimeWorksWithOrWithoutItsPackage()
+    {
+        JvmFixture f;
+        QCOMPARE(
+            f.returned("importPackage(org.joda.time); var date = new java.util.Date(0);"
+                       "var next = new DateTime(date, DateTimeZone.UTC).plusDays(1);"
+                       "return org.joda.time.format.DateTimeFormat.forPattern('dd').print(next)"
+                       " + date.before(next.toDate());"),
+            u"02true"_s);
+    }
+
     void matchesOie_data()
     {
         QTest::addColumn<QString>("script");

@@ -177,7 +177,8 @@ private Q_SLOTS:
         row("unknown name", "return '' + Packages.com.example;", "[JavaPackage com.example]");
         row("unknown class",
             "try { new Packages.com.example.Nope(); } catch (e) { return e.message; }",
-            "the Java class com.example.Nope is not known; it needs the JVM");
+            "the Java class com.example.Nope is not known; add its JAR file to one of the "
+            "channel's resources");
         row("unknown static", "try { java.util.BitSet.valueOf([]); } catch (e) {}",
             "<TypeError: the Java class java.util.BitSet is not known; it needs the JVM>");
         row("sleep", "java.lang.Thread.sleep(1); return 'woke';", "woke");

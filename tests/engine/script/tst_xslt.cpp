@@ -53,6 +53,31 @@ class tst_Xslt : public QObject
     }
 
 private Q_SLOTS:
+    void concatTakesOneArgument()
+    {
+        QCOMPARE(stepResult("<xsl:value-of select='concat(/a)'/>", "<a>1</a>", {}), u"1"_s);
+    }
+
+    void anErrorSuggestsTheJvmAndShowsNoInternals()
+    {
+        ScriptElement step;
+        step.className = "com.mirth.connect.plugins.xsltstep.XsltStep";
+        step.properties.set("sourceXml", "'<a/>'");
+        step.properties.set(
+            "template", '`' + sheet("<xsl:template match='/'><xsl:output/></xsl:template>") + '`');
+        ScriptFixture f;
+        const auto script = f.pool->compileFilterTransformer(
+            {u"Source"_s, {}, {step}, CodeContext::SourceFilterTransformer});
+        FilterTransformerInput input;
+        input.message = "<a/>";
+        const QString text = f.pool->runFilterTransformer(*script, f.context, input)
+                                 .failure.value()
+                                 .text(u"Transformer"_s);
+        QVERIFY2(text.contains(u"Java setting JVM") && text.contains(u"step 1"), qPrintable(text));
+        QVERIFY2(!text.contains(u".js") && !text.contains(u"__steps") && !text.contains(u"native"),
+                 qPrintable(text));
+    }
+
     void valuesEqualThoseOfTheJdk_data()
     {
         QTest::addColumn<QByteArray>("body");

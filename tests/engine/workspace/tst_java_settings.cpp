@@ -7,6 +7,7 @@
 #include "tests/support/test_main.h"
 
 #include <QDir>
+#include <QProcess>
 #include <QTemporaryDir>
 
 namespace tst_java_settings {
@@ -54,6 +55,10 @@ private Q_SLOTS:
     void chooses();
     void warnsAtTheLineAndDeploys();
     void namesTheMissingPackage();
+    void examinesTheStylesheet_data();
+    void examinesTheStylesheet();
+    void looksIntoTheJarFiles();
+    void jdbcMethodsNeedTheDriver();
     void searchesEveryKindOfScript();
     void anXsltStepCanNeedTheJvm();
     void listsLibraries();
@@ -260,6 +265,80 @@ void TestJavaSettings::anXsltStepCanNeedTheJvm()
         "com.sun.org.apache.xalan.internal.xsltc.trax.TransformerFactoryImpl";
     QVERIFY(usesJvm({}, factory));
     QVERIFY(usesJvm("xmlns:j=\"xalan://java.util.UUID\"", "net.sf.saxon.TransformerFactoryImpl"));
+}
+
+void TestJavaSettings::examinesTheStylesheet_data()
+{
+    QTest::addColumn<QByteArray>("body");
+    QTest::addColumn<bool>("usesJvm");
+    QTest::addColumn<QString>("problem");
+    const auto row = [](const char *body, bool usesJvm, const char *problem = "") {
+        QTest::newRow(body) << QByteArray(body) << usesJvm << QString::fromLatin1(problem);
+    };
+    row("<x:param name='p'/><r a='{count(a)} {{b()}}' b='c()'><x:if test='a and (b)'><b/></x:if>"
+        "<x:attribute name='n'><x:value-of select='concat(child::text(), "
+        "&quot;f()&quot;)'/></x:attribute>"
+        "<x:for-each xmlns:e='http://exslt.org/common' "
+        "select='e:node-set($p)'><x:sort/></x:for-each></r>",
+        false);
+    // OpenJDK 17 runs these, and libxslt does not.
+    row("<x:output method='text'/>", true);
+    row("<x:variable name='v' select='2'/><x:param name='p' select='/a'/>", true);
+    row("<r>t<x:if test='1'><x:attribute name='a'>1</x:attribute></x:if></r>", true);
+    row("<x:for-each select='a'>t<x:sort/></x:for-each>", true);
+    row("<x:variable name='v'/><x:if test='1'><x:variable name='v'/></x:if>", true);
+    row("<x:choose><x:otherwise/><x:when test='1'/></x:choose>", true);
+    row("<x:variable name='v'><b/></x:variable><x:for-each select='$v'>t</x:for-each>", true);
+    row("<x:value-of xmlns:e='http://xml.apache.org/xalan' select='e:tokenize(a)'/>", true);
+    row("<x:apply-templates select=''/>", true, "only if the JVM is used");
+    // Neither runs these.
+    row("<x:value-of select='upper-case(a)'/>", false, "no function upper-case() at line 1");
+    row("<x:for-each-group/>", false, "no xsl:for-each-group");
+    row("<r>", false, "not valid XML");
+}
+
+void TestJavaSettings::examinesTheStylesheet()
+{
+    QFETCH(QByteArray, body);
+    QFETCH(bool, usesJvm);
+    QFETCH(QString, problem);
+    PropertyTree document = channelWith({}).document;
+    PropertyTree &step = document.find("sourceConnector/transformer/elements")->children.front();
+    step.name = "com.mirth.connect.plugins.xsltstep.XsltStep";
+    step.set("sourceXml", "msg");
+    step.set("template",
+             "'<x:stylesheet version=\"1.0\" xmlns:x=\"http://www.w3.org/1999/XSL/Transform\">' + "
+             "\"<x:template match='/'>"
+                 + body + "</x:template></x:stylesheet>\"");
+    const ChannelConfig channel = *authoring::readChannel(document);
+    const QString text = problemText(channel);
+    QVERIFY2(problem.isEmpty() ? text.isEmpty() : text.contains(problem), qPrintable(text));
+    QCOMPARE(choiceFor(channel).usesJvm, usesJvm);
+    qputenv("JAVA_HOME", "/nonexistent");
+    if (usesJvm && problem.isEmpty())
+        QVERIFY(problemText(channel).contains(QRegularExpression(u"stylesheet.*default-jre"_s)));
+}
+
+void TestJavaSettings::looksIntoTheJarFiles()
+{
+    const ChannelConfig dicom = channelWith("DICOMUtil.byteArrayToDicomObject(bytes, false)");
+    QVERIFY(problemText(dicom).contains(u"dcm4che-core"));
+    const QString jar = touch(u"data/custom-lib/own.jar"_s);
+    const QString entry = u"com/example/Own.class"_s;
+    touch(entry);
+    QVERIFY(QFile::remove(jar));
+    QCOMPARE(QProcess::execute(u"jar"_s, {u"cf"_s, jar, u"-C"_s, m_folder->path(), entry}), 0);
+    QVERIFY(problemText(dicom).contains(u"dcm4che-core"));
+    QCOMPARE(problemText(channelWith("new com.example.Own()")), QString());
+}
+
+void TestJavaSettings::jdbcMethodsNeedTheDriver()
+{
+    const ChannelConfig channel = channelWith(
+        "DatabaseConnectionFactory.createConnection('org.sqlite.JDBC', u, '', '').setSavepoint()");
+    const JavaLibrary *driver = libraryOf(u"org.sqlite.JDBC"_s);
+    QCOMPARE(choiceFor(channel).usesJvm, driver->isInstalled());
+    QCOMPARE(problemText(channel).contains(driver->debianPackage), !driver->isInstalled());
 }
 
 void TestJavaSettings::searchesEveryKindOfScript()

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/java/literal_needs.h"
+
+#include "engine/base/literals.h"
+#include "engine/script/analysis/java_uses.h"
+#include "engine/script/host/xslt_check.h"
+#include "engine/text/java_regex.h"
+
+namespace millrace {
+
+namespace {
+
+std::vector<JavaNeed> needsOfPattern(const JavaLiteral &literal)
+{
+    const Result<JavaRegex> regex = JavaRegex::compile(literal.text);
+    if (regex)
+        return {};
+    const bool isInvalid = regex.error().code == ErrorCode::Invalid;
+    if (literal.kind
+        == (isInvalid ? JavaLiteral::Kind::PossiblePattern : JavaLiteral::Kind::JdkPattern))
+        return {};
+    return {JavaNeed::fault(
+        u"java.util.regex.Pattern"_s,
+        u"the regular expression cannot be used: %1. %2."_s.arg(
+            regex.error().message,
+            isInvalid ? u"Correct it"_s : u"Change it, or use java.util.regex.Pattern"_s))};
+}
+
+std::vector<JavaNeed> needsOfStylesheet(const JavaLiteral &literal)
+{
+    const StylesheetVerdict verdict = examineStylesheet(literal.text.toUtf8());
+    const QString factory = u"javax.xml.transform.TransformerFactory"_s;
+    JavaNeed need{JavaNeed::Kind::Class, factory, {factory}, {}, {}};
+    need.explanation = u"%1 of the stylesheet, so the JDK's XSLT processor is needed, which"_s.arg(
+        verdict.reason);
+    // Any other text may be only a part of a stylesheet, or be meant for another processor.
+    const bool isCertain = literal.kind == JavaLiteral::Kind::Stylesheet;
+    switch (verdict.kind) {
+    case StylesheetVerdict::Kind::Runs: return {};
+    case StylesheetVerdict::Kind::NeedsJdk: return {need};
+    case StylesheetVerdict::Kind::MayNeedJdk:
+        need.kind = JavaNeed::Kind::Doubt;
+        if (!isCertain)
+            return {need};
+        return {need,
+                JavaNeed::fault(factory,
+                                u"the stylesheet works only if the JVM is used and tolerates it, "
+                                "because %1. Correct it."_s.arg(verdict.reason))};
+    case StylesheetVerdict::Kind::Faulty: break;
+    }
+    if (!isCertain)
+        return {};
+    return {
+        JavaNeed::fault(factory,
+                        u"the stylesheet cannot be used, because %1. Correct it, or use another "
+                        "processor from a resource as the custom factory."_s.arg(verdict.reason))};
+}
+
+} // namespace
+
+std::vector<JavaNeed> needsOfLiteral(const JavaLiteral &literal)
+{
+    const bool isStylesheet = literal.kind == JavaLiteral::Kind::Stylesheet
+        || literal.kind == JavaLiteral::Kind::PossibleStylesheet;
+    return isStylesheet ? needsOfStylesheet(literal) : needsOfPattern(literal);
+}
+
+} // namespace millrace

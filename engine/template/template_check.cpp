@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tries the calls of a template on sample values, so that there is no second list of the methods.
+#include "engine/template/template_check.h"
+
+#include "engine/base/literals.h"
+#include "engine/template/template_methods.h"
+#include "engine/template/template_parser.h"
+#include "engine/template/template_tools.h"
+#include "engine/text/java_regex.h"
+
+namespace millrace {
+
+namespace {
+
+// Has no methods, so that a call is unsupported exactly if the real one is known to lack it.
+class SampleMessage final : public TemplateObject
+{
+public:
+    QByteArray className() const override
+    {
+        return "com.mirth.connect.userutil.ImmutableConnectorMessage";
+    }
+    TemplateCall call(const QByteArray &, const TemplateArguments &) override { return {}; }
+};
+
+class FailingCallFinder
+{
+public:
+    QString find(const TemplateTree &tree)
+    {
+        walk(tree.statements);
+        for (const TemplateMacro &macro : tree.macros)
+            walk(*macro.body);
+        return m_found;
+    }
+
+private:
+    using Outcome = TemplateCall::Outcome;
+
+    void note(const QString &text)
+    {
+        if (m_found.isEmpty())
+            m_found = text;
+    }
+
+    // The parser limits the nesting, and so the recursion.
+    void walk(const TemplateBlock &block)
+    {
+        for (const TemplateStatement &statement : block) {
+            if (statement.kind == TemplateStatement::Kind::Include)
+                note(u"#include and #parse are not supported. Put the text into the template"_s);
+            if (statement.kind != TemplateStatement::Kind::Reference)
+                m_assigned << statement.target.root;
+            if (statement.backslashes % 2 == 0)
+                walk(statement.target);
+            for (const TemplateExpression &argument : statement.arguments)
+                walk(argument);
+            for (const TemplateBranch &branch : statement.branches) {
+                if (branch.condition)
+                    walk(*branch.condition);
+                walk(branch.block);
+            }
+            if (statement.block)
+                walk(*statement.block);
+        }
+    }
+
+    void walk(const TemplateExpression &expression)
+    {
+        walk(expression.reference);
+        if (expression.block)
+            walk(*expression.block);
+        for (const TemplateExpression &operand : expression.operands)
+            walk(operand);
+    }
+
+    void walk(const TemplateReference &reference)
+    {
+        TemplateValue receiver = knownValue(reference.root);
+        for (const TemplateStep &step : reference.steps) {
+            for (const TemplateExpression &argument : step.arguments)
+                walk(argument);
+            checkPattern(step);
+            // Most values are text. A property of an unknown value may be any key of a map.
+            const bool isKnown = !receiver.isNull();
+            if (step.kind == TemplateStep::Kind::Index
+                || (!isKnown && step.kind == TemplateStep::Kind::Property)) {
+                receiver = {};
+                continue;
+            }
+            const TemplateCall call = tryStep(isKnown ? receiver : QByteArray("1"), step);
+            if (call.outcome == Outcome::Unsupported) {
+                note(
+                    u"%1() fails%2: %3. Do this in a transformer, and use its result as a variable"_s
+                        .arg(QString::fromUtf8(step.name),
+                             isKnown ? QString() : u" if it is called on text"_s, call.failure));
+            }
+            receiver = isKnown ? call.value : TemplateValue();
+        }
+    }
+
+    TemplateValue knownValue(const QByteArray &name) const
+    {
+        if (m_assigned.contains(name))
+            return {};
+        if (name == "message")
+            return std::shared_ptr<TemplateObject>(std::make_shared<SampleMessage>());
+        return findTemplateTool(name).value_or(TemplateValue());
+    }
+
+    // The result is Unsupported only if it is for every kind of value that an argument may have.
+    static TemplateCall tryStep(const TemplateValue &receiver, const TemplateStep &step)
+    {
+        if (step.kind == TemplateStep::Kind::Property)
+            return readProperty(receiver, step.name);
+        TemplateCall call;
+        for (const TemplateValue &sample :
+             {TemplateValue(QByteArray("short")), TemplateValue(TemplateDate{0}),
+              TemplateValue(true), TemplateValue(std::make_shared<TemplateList>()),
+              TemplateValue(QByteArray("1"))}) {
+            TemplateArguments arguments;
+            for (const TemplateExpression &argument : step.arguments) {
+                const bool isConstant = argument.kind == TemplateExpression::Kind::Constant;
+                arguments.push_back(isConstant ? argument.constant : sample);
+            }
+            call = callMethod(receiver, step.name, arguments);
+            if (call.outcome != Outcome::Unsupported)
+                break;
+        }
+        return call;
+    }
+
+    void checkPattern(const TemplateStep &step)
+    {
+        static const QByteArrayList methods{"matches", "replaceAll", "replaceFirst", "split"};
+        if (!methods.contains(step.name) || step.arguments.empty()
+            || step.arguments.front().kind != TemplateExpression::Kind::Constant)
+            return;
+        const Result<JavaRegex> regex = JavaRegex::compile(
+            QString::fromUtf8(step.arguments.front().constant.text()));
+        if (!regex) {
+            note(u"the regular expression of %1() cannot be used: %2. Change it"_s.arg(
+                QString::fromUtf8(step.name), regex.error().message));
+        }
+    }
+
+    QByteArrayList m_assigned;
+    QString m_found;
+};
+
+} // namespace
+
+QString findFailingCall(const QByteArray &text)
+{
+    const Result<TemplateTree> tree = TemplateParser(text).parse();
+    return tree ? FailingCallFinder().find(*tree) : QString();
+}
+
+} // namespace millrace
