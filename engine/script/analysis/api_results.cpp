@@ -3,11 +3,18 @@
 
 #include "engine/base/literals.h"
 
+#include <QRegularExpression>
+
 namespace millrace {
 
 bool isApiClass(const QString &className)
 {
-    return className.startsWith(u"com.mirth.") || className.contains(u".log4j.");
+    static const QRegularExpression names(
+        uR"(^com\.mirth\.connect\.(model\.(Channel|DashboardStatus))"
+        R"(|server\.controllers\.((Channel|Configuration|Engine)Controller|\w*ControllerFactory))"
+        R"(|server\.userutil\.(ContextFactory|DatabaseConnection(Factory)?))$)"
+        R"(|^org\.apache\.(logging\.)?log4j\.(Level|Logger|LogManager)$)"_s);
+    return className.contains(names);
 }
 
 QString classOfApiVariable(const QString &name)

@@ -10,7 +10,7 @@
 
 namespace millrace {
 
-/// Returns whether the qualified name is that of a class of OIE or of Log4j.
+/// Returns whether the qualified name is that of one of these classes.
 bool isApiClass(const QString &className);
 /// Returns the class of a global variable such as `contextFactory`, or an empty string.
 QString classOfApiVariable(const QString &name);

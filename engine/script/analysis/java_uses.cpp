@@ -6,7 +6,6 @@
 #include "engine/script/analysis/api_results.h"
 #include "engine/script/analysis/name_uses.h"
 #include "engine/script/analysis/script_tokens.h"
-#include "engine/script/built_in_classes.h"
 
 #include <algorithm>
 #include <optional>
@@ -683,7 +682,7 @@ private:
             : std::vector<Path>();
         for (const Path &meaning : meanings) {
             const QString named = classIn(meaning)->first;
-            if (!(isApiClass(named) ? isBuiltInJavaClass(named) : isDescribedJavaClass(named)))
+            if (!isDescribedJavaClass(named) && !isApiClass(named))
                 continue;
             const Path members = meaning.sliced(named.count(u'.') + 1);
             const bool isNew = call.start == New || members.isEmpty();
