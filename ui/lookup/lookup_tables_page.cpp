@@ -19,6 +19,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QBoxLayout>
+#include <QCryptographicHash>
 #include <QFileDialog>
 #include <QJsonArray>
 #include <QLabel>
@@ -29,6 +30,54 @@
 #include <QUndoStack>
 
 namespace millrace::ui {
+
+namespace {
+
+// Returns a digest of each table by its name. The order of the rows does not matter.
+template<typename Table>
+QMap<QString, QString> tableVersions(const std::vector<Table> &tables)
+{
+    QMap<QString, QString> versions;
+    for (const Table &table : tables) {
+        QCryptographicHash hash(QCryptographicHash::Sha256);
+        const auto add = [&hash](const QString &text) {
+            hash.addData(text.toUtf8());
+            hash.addData(QByteArrayView("\xFF")); // UTF-8 never has this byte.
+        };
+        add(table.description);
+        authoring::mapping::CodeTable rows = *table.rows;
+        std::sort(rows.begin(), rows.end());
+        for (const auto &row : rows) {
+            add(row.first);
+            add(row.second);
+        }
+        versions[table.name] += QString::fromLatin1(hash.result().toHex()); // A name may repeat.
+    }
+    return versions;
+}
+
+// Applies edits to `tables`. `bases` has the name of each table that was added, changed or deleted,
+// and the version that the edit started from. `edited` has those that were not deleted. Returns
+// whether an edit replaces a change that someone else has made to the same table.
+template<typename Table>
+bool mergeTables(std::vector<Table> &tables, const std::vector<Table> &edited,
+                 const QJsonObject &bases)
+{
+    if (bases.isEmpty())
+        return false;
+    const QMap<QString, QString> theirs = tableVersions(tables);
+    const QMap<QString, QString> ours = tableVersions(edited);
+    std::erase_if(tables, [&bases](const Table &table) { return bases.contains(table.name); });
+    tables.insert(tables.end(), edited.begin(), edited.end());
+    std::ranges::stable_sort(tables, {}, &Table::name);
+    const QStringList names = bases.keys();
+    return std::ranges::any_of(names, [&](const QString &name) {
+        const QString version = theirs.value(name);
+        return version != bases.value(name).toString() && version != ours.value(name);
+    });
+}
+
+} // namespace
 
 // Stores all drafts before and after an edit. They share the rows of the tables that it leaves
 // alone.
@@ -243,36 +292,71 @@ bool LookupTablesPage::isModified() const
     return !m_undo->isClean() || !m_recovered.isEmpty();
 }
 
-// Each table is an array of its name, its description, and its keys and values in turn.
+// Has only the edits, as mergeTables() takes them. Each table is an array of its name, its
+// description, and its keys and values in turn.
 QJsonObject LookupTablesPage::recoveryState() const
 {
-    if (!m_recovered.isEmpty())
+    if (!m_stored.original().isRequired())
         return m_recovered;
+    Drafts stored;
+    for (const LookupTable &table : *m_stored.original().item())
+        stored.push_back(draftOf(table));
+    const QMap<QString, QString> before = tableVersions(stored);
+    const QMap<QString, QString> after = tableVersions(m_drafts);
+    const QStringList names = before.keys() + after.keys();
+    QJsonObject bases;
+    for (const QString &name : names) {
+        if (before.value(name) != after.value(name))
+            bases.insert(name, before.value(name));
+    }
     QJsonArray tables;
     for (const Draft &draft : m_drafts) {
+        if (!bases.contains(draft.name))
+            continue;
         QJsonArray texts{draft.name, draft.description};
         for (const auto &[key, value] : *draft.rows)
             texts << key << value;
         tables.append(texts);
     }
-    return {{u"tables"_s, tables}};
+    return {{u"tables"_s, tables}, {u"bases"_s, bases}};
 }
 
+// Shows the stored tables with the edits in `state`, which may be empty. They become a single undo
+// step, because earlier steps would bring back outdated versions of the other tables.
 void LookupTablesPage::recover(const QJsonObject &state)
 {
     if (!m_stored.original().isRequired()) {
         m_recovered = state;
         return;
     }
-    Drafts drafts;
+    Drafts stored;
+    for (const LookupTable &table : *m_stored.original().item())
+        stored.push_back(draftOf(table));
+    Drafts edited;
     for (const QJsonValue &table : state.value(u"tables"_s).toArray()) {
         const QJsonArray texts = table.toArray();
         const auto rows = std::make_shared<Rows>();
         for (qsizetype i = 2; i + 1 < texts.size(); i += 2)
             rows->emplace_back(texts[i].toString(), texts[i + 1].toString());
-        drafts.push_back({texts.at(0).toString(), texts.at(1).toString(), rows});
+        edited.push_back({texts.at(0).toString(), texts.at(1).toString(), rows});
+        if (m_shownRows && *m_shownRows == *rows)
+            edited.back().rows = m_shownRows; // The editor then keeps its current cell.
     }
-    change(drafts, 0, tr("Recover edits"));
+    const QJsonObject bases = state.value(u"bases"_s).toObject();
+    Drafts merged = stored;
+    const bool hasConflict = mergeTables(merged, edited, bases);
+    const QString name = current() ? current()->name : QString();
+    const auto shown = std::ranges::find(merged, name, &Draft::name);
+    const int row = shown == merged.end() ? 0 : int(shown - merged.begin());
+    m_undo->clear();
+    if (bases.isEmpty())
+        return showDrafts(stored, row);
+    m_drafts = stored;
+    change(merged, row, tr("Recover edits"));
+    if (hasConflict) {
+        ConflictNotice::show(m_bar, tr("The lookup tables were changed elsewhere."),
+                             [this] { recover(QJsonObject()); });
+    }
 }
 
 // Moving the focus to a view commits its open editor.
@@ -488,31 +572,15 @@ void LookupTablesPage::reload()
               });
 }
 
-// Shows changes from elsewhere, unless there are unsaved edits.
+// Shows changes from elsewhere, except in the tables that have unsaved edits.
 void LookupTablesPage::follow(const LookupTables &stored)
 {
-    const auto take = [this] {
-        const QString name = current() ? current()->name : QString();
-        Drafts drafts;
-        int row = 0;
-        for (const LookupTable &table : *m_stored.original().item()) {
-            row = table.name == name ? int(drafts.size()) : row;
-            drafts.push_back(draftOf(table));
-        }
-        m_undo->clear();
-        showDrafts(drafts, row);
-    };
-    const bool isFirst = !m_stored.original().isRequired();
-    if (!m_stored.follow(stored) && !isFirst)
+    if (m_stored.isSaving() || m_stored.original().item() == stored)
         return;
-    if (m_undo->isClean()) {
-        take();
-    } else {
-        m_undo->resetClean(); // Undoing everything no longer gives the stored version.
-        ConflictNotice::show(m_bar, tr("The lookup tables were changed elsewhere."), take);
-    }
-    if (!m_recovered.isEmpty())
-        recover(std::exchange(m_recovered, {}));
+    const QJsonObject edits = isModified() ? recoveryState() : QJsonObject();
+    m_recovered = QJsonObject();
+    m_stored.follow(stored);
+    recover(edits);
 }
 
 } // namespace millrace::ui

@@ -102,9 +102,42 @@ private Q_SLOTS:
         QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}})).ok() && waitForIdle());
         QCOMPARE(names()->count(), 2);
         rows()->item(0, 1)->setText(u"f"_s);
-        QVERIFY(await(service().saveLookupTables({m_sex})).ok() && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({{u"Sex"_s}})).ok() && waitForIdle());
         QVERIFY(notice().contains(u"changed elsewhere"));
         QCOMPARE(rows()->item(0, 1)->text(), u"f"_s);
+    }
+
+    void changesOfOtherTablesAreMerged()
+    {
+        const LookupTable race{u"Race"_s};
+        const LookupTable ward{u"Ward"_s, u"changed"_s};
+        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}})).ok() && waitForIdle());
+        rows()->item(0, 1)->setText(u"f"_s);
+        QVERIFY(await(service().saveLookupTables({race, m_sex, ward})).ok() && waitForIdle());
+        QVERIFY(!notice().contains(u"changed elsewhere"));
+        m_page->undoStack()->undo();
+        QCOMPARE(names()->count(), 3);
+        m_page->undoStack()->redo();
+        LookupTable sex = m_sex;
+        sex.values[u"F"_s] = u"f"_s;
+        QVERIFY(save() && stored() == (LookupTables{race, sex, ward}));
+    }
+
+    void recoveryKeepsChangesOfOtherTables()
+    {
+        const LookupTable ward{u"Ward"_s};
+        trigger(u"remove"_s);
+        const QJsonObject state = m_page->recoveryState();
+        for (const bool isSexChanged : {false, true}) {
+            m_page.reset();
+            const LookupTable sex = isSexChanged ? LookupTable{u"Sex"_s} : m_sex;
+            QVERIFY(await(service().saveLookupTables({sex, ward})).ok());
+            m_page = std::make_unique<LookupTablesPage>(service());
+            m_page->recover(state);
+            QVERIFY(waitForIdle());
+            QCOMPARE(notice().contains(u"changed elsewhere"), isSexChanged);
+            QVERIFY(save() && stored() == LookupTables{ward});
+        }
     }
 
     void editsAreRecovered()
