@@ -577,6 +577,7 @@ void LookupTablesPage::follow(const LookupTables &stored)
 {
     if (m_stored.isSaving() || m_stored.original().item() == stored)
         return;
+    commitEditors();
     const QJsonObject edits = isModified() ? recoveryState() : QJsonObject();
     m_recovered = QJsonObject();
     m_stored.follow(stored);

@@ -140,6 +140,17 @@ private Q_SLOTS:
         }
     }
 
+    void typedTextSurvivesAChangeFromElsewhere()
+    {
+        rows()->setFocus();
+        rows()->editItem(rows()->item(1, 1));
+        QTest::keyClicks(QApplication::focusWidget(), u"m"_s);
+        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}})).ok() && waitForIdle());
+        QCOMPARE(names()->count(), 2);
+        QVERIFY(save());
+        QCOMPARE(stored().front().values.last(), u"m"_s);
+    }
+
     void editsAreRecovered()
     {
         rows()->item(0, 1)->setText(u"f"_s);
