@@ -291,6 +291,14 @@ Result<FolderItems::Outcome> FolderItems::store(const FolderKey &key, const Fold
     if (key.kind != FolderItemKind::Channel) {
         if (*find(key) != current)
             return changedMeanwhile();
+        // As in an import, even a new table is held back if a trusted channel could read it.
+        if (key.kind == FolderItemKind::LookupTables && consent == Consent::None
+            && trust != FolderTrust::Trusted) {
+            for (const ChannelId &id : m_sources.channels.ids()) {
+                if (m_sources.channels.trusted(id))
+                    return Outcome::HeldForReview;
+            }
+        }
         const Result<Outcome> outcome = storeShared(key.kind, proposed.document, consent);
         current = *find(key);
         return outcome;

@@ -152,7 +152,8 @@ def check_folder(w, folder):
     (clone / folder / "sex.json").write_text("{")
     assert f"{folder}/sex.json" in in_folder(w, clone, "test", code=1)
 
-    # A new table is taken as it is, and a changed one waits for a decision.
+    # In a trusted folder, a new table is taken as it is, and a changed one waits for a decision.
+    w.run("folder", "--trust")
     added = w.repo / folder / "From BridgeLink.json"
     text = json.dumps({"group": {"name": "Ward"}, "values": {"4": "W"}})
     added.write_text(text)
@@ -176,6 +177,23 @@ def check_folder(w, folder):
     w.data = w.folder / "imported"
     w.run("import", w.repo)
     expect(rows(w, "Sex")["U"], "u")
+
+
+@check
+def a_new_table_from_an_untrusted_folder_needs_review(w):
+    with w.running_xml(w.channel_xml("adt", [("sex", STEP)])):
+        pass
+    (w.repo / "lookup-tables").mkdir(parents=True)
+    (w.repo / "lookup-tables" / "sex.json").write_text(json.dumps(BRIDGELINK))
+    w.attempt("folder", "--link", w.repo)
+    w.attempt("folder")
+    expect(w.json("lookup", "list"), [])
+    w.run("folder", "--take", "lookup-tables")
+    expect(rows(w, "Sex"), BRIDGELINK["values"])
+
+    w.data = w.folder / "empty"
+    w.attempt("folder", "--link", w.repo)
+    expect(rows(w, "Sex"), BRIDGELINK["values"])
 
 
 @check
