@@ -58,6 +58,9 @@ def commands(w):
     w.run("lookup", "remove", "Sex", "F")
     expect(rows(w, "Sex"), {"M": "m", "U": 'a,"b"'})
     expect(w.output("lookup", "export", "Sex", "--csv"), 'key,value\nM,m\nU,"a,""b"""\n')
+    for bad in "", "key,value\n", 'A,"1\nB,2\n', "GLU,2345-7;LN\n":
+        w.run("lookup", *csv, "--replace", stdin=bad, code=1)
+    expect(len(rows(w, "Sex")), 2)
     w.run("lookup", *csv, "--replace", stdin="X\ty\n")
     w.run("lookup", "rename", "Sex", "Gender")
     w.run("lookup", "set", "Gender", "-1", "-x")

@@ -38,6 +38,11 @@ Result<LookupTable> readLookupFile(const QString &fileName, const QByteArray &co
     if (!content.isValidUtf8())
         return Error{ErrorCode::Invalid, u"The file is not in UTF-8"_s};
     ASSIGN_OR_RETURN(const CodeTable rows, readLookupRows(content));
+    // This is usually the output of a command that failed, and must not empty a table.
+    if (rows.empty()) {
+        return Error{ErrorCode::Invalid,
+                     u"The file ends in line %1 without a row"_s.arg(content.count('\n') + 1)};
+    }
     LookupTable table{QFileInfo(fileName).completeBaseName()};
     for (const auto &[key, value] : rows)
         table.values.insert(key, value);

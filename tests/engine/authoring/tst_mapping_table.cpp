@@ -561,6 +561,14 @@ private Q_SLOTS:
         QVERIFY(need(readCodeTable("\xEF\xBB\xBF\"a,b\", 1\nc,")) == expected);
         QCOMPARE(readCodeTable("a;1\nb").error().message, u"Row 2 does not have two columns"_s);
         QCOMPARE(readCodeTable("a;1\na;2").error().message, u"Row 2 repeats the code a"_s);
+        for (const char *text : {"a,1\nb,\"2\nc,3\n", "a,1\nb,\"2\nc,\"3\"\n"}) {
+            QCOMPARE(readCodeTable(text).error().message,
+                     u"Line 2 has a quote that is not closed"_s);
+        }
+        QCOMPARE(need(readCodeTable("a,\"1\n\"\"2\"")).front().second, u"1\n\"2"_s);
+        QVERIFY(readCodeTable("GLU,2345-7;LN").error().message.startsWith(u"Both commas"));
+        for (const char *text : {"GLU,\"2345-7;LN\"", "GLU,2345-7;LN\nNA,2951-2"})
+            QCOMPARE(need(readCodeTable(text)).front().second, u"2345-7;LN"_s);
     }
 
 private:
