@@ -81,6 +81,17 @@ QStringList definitionsIn(const std::optional<FoundItem> &found)
     return paths;
 }
 
+// Returns a key for each table in the item of the lookup tables, and none for other items.
+std::vector<FolderKey> tableKeysOf(const FolderKey &key, const std::optional<FolderItem> &item)
+{
+    std::vector<FolderKey> keys;
+    if (key.kind == FolderItemKind::LookupTables && item) {
+        for (const PropertyTree &table : item->document.children)
+            keys.push_back({key.kind, table.string("name")});
+    }
+    return keys;
+}
+
 FolderIssue strayChannel(const FoundItem &found, const QString &error)
 {
     FolderIssue issue;
@@ -186,6 +197,11 @@ FolderSync::FolderSync(const QString &folder, FolderItems &items, ConfigurationS
 {
     for (const FolderKey &key : m_items.keys())
         m_seen.insert(key);
+    const FolderKey lookups{FolderItemKind::LookupTables};
+    if (const Result<std::optional<FolderItem>> item = m_items.find(lookups)) {
+        for (const FolderKey &table : tableKeysOf(lookups, *item))
+            m_seen.insert(table);
+    }
 }
 
 Result<StoredSettings> FolderSync::resetChanges(ConfigurationStore &store)
@@ -301,6 +317,8 @@ FolderStatus FolderSync::synchronize(Direction direction)
             status.issues.push_back(std::move(*issue));
         if (pair.workspace)
             m_seen.insert(key);
+        for (const FolderKey &table : tableKeysOf(key, pair.workspace))
+            m_seen.insert(table);
         passOnSharedFiles(pair, *pairs);
     }
     if (const Result<void> moved = followGroups(*pairs); !moved)
@@ -338,6 +356,13 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
         return std::nullopt;
     }
     if (isWorkspaceChanged) {
+        // A table that the workspace has lacked since it was opened may be damaged, not deleted.
+        if (key.kind == FolderItemKind::LookupTables && pair.found) {
+            for (const FolderKey &table : tableKeysOf(key, *pair.found->item)) {
+                if (!m_seen.contains(table))
+                    return describe(key, pair, Kind::Conflict);
+            }
+        }
         if (areFilesChanged && direction == Direction::Both)
             return combine(key, pair);
         if (areFilesChanged || (!pair.workspace && !m_seen.contains(key)))

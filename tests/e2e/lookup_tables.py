@@ -1,9 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Uses lookup tables from commands, running channels, previews, backups and folders of files."""
+import contextlib
+import hashlib
 import json
 import os
 import pathlib
+import sqlite3
 import subprocess
 import sys
 
@@ -196,6 +199,21 @@ def a_new_table_from_an_untrusted_folder_needs_review(w):
 
     w.data = w.folder / "empty"
     w.attempt("folder", "--link", w.repo)
+    expect(rows(w, "Sex"), BRIDGELINK["values"])
+
+
+@check
+def a_damaged_table_keeps_its_file(w):
+    import_sex(w)
+    w.run("lookup", "create", "Ward")
+    w.run("folder", "--link", w.repo)
+    with contextlib.closing(sqlite3.connect(w.data / "millrace.db")) as database, database:
+        damage = "UPDATE configuration SET value = 'AAAA' WHERE name = ?"
+        expect(database.execute(damage, [hashlib.sha256(b"Sex").hexdigest()]).rowcount, 1)
+    w.attempt("lookup", "set", "Ward", "4", "W")
+    w.attempt("folder")
+    assert (w.repo / "lookup-tables" / "sex.json").exists()
+    w.run("folder", "--take", "lookup-tables")
     expect(rows(w, "Sex"), BRIDGELINK["values"])
 
 
