@@ -10,6 +10,7 @@
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/events/event_bus.h"
 #include "engine/workspace/event_log.h"
+#include "engine/workspace_files/lookup_items.h"
 #include "engine/workspace_files/script_secrets.h"
 
 #include <QCryptographicHash>
@@ -90,6 +91,20 @@ std::vector<FolderKey> tableKeysOf(const FolderKey &key, const std::optional<Fol
             keys.push_back({key.kind, table.string("name")});
     }
     return keys;
+}
+
+// Returns the event for an item that the files have changed from `before` to `after`.
+ServerEvent filesAuditEvent(const FolderKey &key, const std::optional<FolderItem> &before,
+                            const std::optional<FolderItem> &after, const Result<void> &outcome)
+{
+    QMap<QString, QString> attributes{{u"item"_s, key.toString()}};
+    if (key.kind == FolderItemKind::LookupTables) {
+        const auto from = lookupTablesIn(before ? before->document : PropertyTree());
+        const auto to = lookupTablesIn(after ? after->document : PropertyTree());
+        if (from && to)
+            attributes.insert(u"changes"_s, describeLookupChanges(*from, *to).join(u", "_s));
+    }
+    return auditEvent(u"Import from files"_s, outcome, attributes);
 }
 
 FolderIssue strayChannel(const FoundItem &found, const QString &error)
@@ -495,9 +510,8 @@ Result<FolderItems::Outcome> FolderSync::takeFiles(const FolderKey &key, Pair &p
     const auto outcome = m_items.store(key, proposed, consent, m_trust, pair.workspace);
     if (pair.workspace != before) {
         pair.agreed.workspace = digestOf(key, pair.workspace);
-        m_events.publish(auditEvent(u"Import from files"_s,
-                                    outcome ? Result<void>() : outcome.error(),
-                                    {{u"item"_s, key.toString()}}));
+        m_events.publish(filesAuditEvent(key, before, pair.workspace,
+                                         outcome ? Result<void>() : outcome.error()));
     }
     if (!outcome) {
         return Error{outcome.error().code,
@@ -678,8 +692,13 @@ Result<void> FolderSync::resolve(const FolderIssue &issue, FolderSide side,
     return decide(issue, [&](const FolderKey &key, Pair &pair) -> Result<void> {
         if (side == FolderSide::Workspace)
             return writeFiles(key, pair, Overwrite::Changed);
-        if (!pair.found)
-            return m_items.remove(key, undelivered);
+        if (!pair.found) {
+            RETURN_IF_ERROR(m_items.remove(key, undelivered));
+            if (key.kind == FolderItemKind::LookupTables)
+                m_events.publish(
+                    filesAuditEvent(key, pair.workspace, std::nullopt, Result<void>()));
+            return {};
+        }
         RETURN_IF_ERROR(pair.found->item);
         RETURN_IF_ERROR(takeFiles(key, pair, FolderItems::Consent::Given));
         return {};

@@ -173,6 +173,8 @@ def check_folder(w, folder):
     w.run("test", code=1)
     w.run("folder", "--take", "lookup-tables")
     expect(rows(w, "Sex")["U"], "u")
+    events = w.output("events")
+    assert "Ward (new, rows: 1)" in events and "Sex (1 changed)" in events, events
     added.write_text(text.replace("Ward", "Room"))
     w.attempt("folder", "--keep", "lookup-tables")
     expect([each["name"] for each in w.json("lookup", "list")], ["Sex", "Ward"])
