@@ -152,10 +152,12 @@ Result<LookupTable> readLookupJson(QByteArrayView json)
     for (const JsonNode &row : rows->children) {
         const QString key = unquoteJson(row.name).value_or(QString());
         const std::optional<QString> value = lookupFileText(&row);
+        // Errors can reach the event log, and a key may identify a patient.
+        const qsizetype number = table.values.size() + 1;
         if (!value)
-            return invalidLookup(u"The key \"%1\" has no value"_s.arg(key));
+            return invalidLookup(u"Row %1 has no value"_s.arg(number));
         if (table.values.contains(key))
-            return invalidLookup(u"The key \"%1\" is there twice"_s.arg(key));
+            return invalidLookup(u"Row %1 repeats a key"_s.arg(number));
         table.values.insert(key, *value);
     }
     RETURN_IF_ERROR(checkLookupTables({table}));

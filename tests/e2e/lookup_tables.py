@@ -73,6 +73,14 @@ def commands(w):
 
 
 @check
+def errors_do_not_quote_keys(w):
+    for values in '{"a": "1", "secret": null}', '{"secret": "1", "secret": "2"}':
+        text = '{"group": {"name": "T"}, "values": ' + values + "}"
+        error = w.run("lookup", "import", "-", stdin=text, code=1).stderr
+        assert "Row 2" in error and "secret" not in error, error
+
+
+@check
 def an_edit_reaches_a_running_channel(w):
     channel = w.file(w.channel_xml("adt", [("sex", STEP)]))
     with w.running(channel):
