@@ -352,7 +352,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         };
         pool.idleWork = freeRemovedTables;
     }
-    ASSIGN_OR_RETURN(auto writers, WriterPool::start(std::move(pool)));
+    ASSIGN_OR_RETURN(auto writers, WriterPool::start(pool));
     std::unique_ptr<SqlMessageStore> store(
         new SqlMessageStore(options, std::move(writers), serverId, codec));
     if (isWritable) {
@@ -364,9 +364,14 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         });
         if (!recovered)
             return recovered.error();
-        if (!SqlConnection::isAddress(options.database))
-            store->m_journal = std::make_unique<Journal>(
-                options.database, position, *store->m_writers, options.journalAfterMessages);
+        std::unique_ptr<JournalConnection> server;
+        if (SqlConnection::isAddress(options.database)) {
+            ASSIGN_OR_RETURN(auto opened, JournalConnection::open(options.database, pool.attach));
+            server = std::move(opened);
+        }
+        store->m_journal = std::make_unique<Journal>(options.database, position, *store->m_writers,
+                                                     options.journalAfterMessages,
+                                                     std::move(server));
         (void)store->m_writers->read([&store](SqlConnection &connection) {
             const auto indexed = SearchIndex::enabledChannels(connection);
             if (!indexed || !indexed->empty()) // The indexer reports an error.
@@ -825,7 +830,9 @@ void SqlMessageStore::changeStatistics(const ChannelId &channelId,
 bool SqlMessageStore::mayNeedRecovery(const ChannelId &channelId)
 {
     const std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
-    if (!channel || !m_journal || !m_journal->apply(channelId))
+    // On PostgreSQL, a reader costs less than pausing all writers.
+    if (!channel || !m_journal || SqlConnection::isAddress(m_options.database)
+        || !m_journal->apply(channelId))
         return true;
     bool isFinished = false;
     (void)m_writers->read([&](SqlConnection &connection) -> Result<void> {

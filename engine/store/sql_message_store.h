@@ -29,7 +29,7 @@ struct SqlStoreOptions
     QString database;
     DatabaseAccess access = DatabaseAccess::ReadWrite;
     KeyLocation key = {}; ///< For SQLite, its folder defaults to that of the database.
-    /// On SQLite, the Journal is used after this many messages in quick succession.
+    /// The Journal is used after this many messages in quick succession.
     int journalAfterMessages = 32;
 };
 
@@ -120,7 +120,7 @@ private:
     std::map<ChannelId, QDeadlineTimer> m_unreadableStatistics; // When to try again.
     const std::unique_ptr<WriterPool> m_writers;
     std::unique_ptr<SearchIndexer> m_indexer;
-    std::unique_ptr<Journal> m_journal; // Null if read-only, and on PostgreSQL.
+    std::unique_ptr<Journal> m_journal; // Null if read-only.
     SqlConfigurationStore m_configuration;
     SqlEventStore m_events;
 };

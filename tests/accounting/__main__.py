@@ -44,7 +44,7 @@ def parse_options():
         "--postgres",
         action="store_true",
         dest="only_postgres",
-        help="with --repairs: use PostgreSQL",
+        help="use PostgreSQL for every seed",
     )
     parser.add_argument("--jobs", type=int, default=4, help="how many seeds run at once")
     parser.add_argument(
@@ -80,7 +80,7 @@ def scenario_of(options, seed):
     return (
         repair_scenario(seed, options.only_postgres)
         if options.repairs
-        else Generator(seed).scenario()
+        else Generator(seed, options.only_postgres).scenario()
     )
 
 

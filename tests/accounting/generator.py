@@ -60,10 +60,14 @@ MOST_CHANNELS = 3
 
 
 class Generator:
-    def __init__(self, seed):
+    def __init__(self, seed, only_postgres=False):
         self.random = random.Random(seed)
         self.ids = (f"M{number:03}" for number in itertools.count(1))
         self.messages, self.channel_count = [], 0
+        self.only_postgres = only_postgres
+
+    def on_postgres(self):
+        return self.chance(0.15) or self.only_postgres
 
     def scenario(self):
         if self.chance(0.03):
@@ -86,7 +90,7 @@ class Generator:
             and not (batches or entry.has_source_queue)
             and self.chance(0.5)
         )
-        scenario = Scenario(entry, rounds, on_postgres=self.chance(0.15), prunes=self.chance(0.15))
+        scenario = Scenario(entry, rounds, on_postgres=self.on_postgres(), prunes=self.chance(0.15))
         for each in rounds:
             self.add_fault(each, scenario)
         if entry.mode in DURABLE and entry.direct_peers and self.chance(0.5):
@@ -152,7 +156,7 @@ class Generator:
                 for number, queue in enumerate(queues, 1)
             ],
         )
-        return Scenario(entry, [self.repair_round()], on_postgres=self.chance(0.15))
+        return Scenario(entry, [self.repair_round()], on_postgres=self.on_postgres())
 
     def repair_round(self):
         """No destination filters or refuses these messages, so each repair succeeds."""

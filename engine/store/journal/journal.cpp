@@ -33,12 +33,23 @@ constexpr qint64 maxRecordBytes = journalBytes / 8;
 // Per channel. The results of a longer backlog go to the database.
 constexpr size_t maxRememberedRows = 20'000;
 
+// Estimates the size that a record of the batch would have.
+qint64 estimatedBytes(const WriteBatch &batch)
+{
+    constexpr qint64 overhead = 64;
+    qint64 bytes = overhead;
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        const auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
+        bytes += overhead + (content ? content->content.size() : 0);
+    }
+    return bytes;
+}
+
 // Encrypted custom metadata is encoded only when it is applied, so the file would expose it.
 // Attachments are read back for each send, and applying the journal for that is slower than not
 // using it.
 bool canBeJournaled(const WriteBatch &batch)
 {
-    qint64 bytes = 0;
     for (const WriteBatch::Operation &operation : batch.operations()) {
         const auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
         if ((content && !content->isEncoded)
@@ -46,9 +57,8 @@ bool canBeJournaled(const WriteBatch &batch)
             || (std::holds_alternative<WriteBatch::StoreMetaData>(operation)
                 && batch.settings().encryption.customMetaData))
             return false;
-        bytes += content ? content->content.size() : 0;
     }
-    return bytes <= maxRecordBytes && batch.series() && batch.isProgress();
+    return estimatedBytes(batch) <= maxRecordBytes && batch.series() && batch.isProgress();
 }
 
 bool removesContent(const WriteBatch &batch)
@@ -59,13 +69,38 @@ bool removesContent(const WriteBatch &batch)
     });
 }
 
+// Merges the batches of each message, even if a queue has divided them into several series.
+class BatchMerger
+{
+public:
+    // Appends to `merged`, without changing what it has already.
+    explicit BatchMerger(std::vector<JournaledBatch> &merged) : m_merged(merged) {}
+
+    void add(const OpenChannel &channel, WriteBatch batch)
+    {
+        const MessageId id = batch.messageId();
+        const size_t place = id == 0
+            ? m_merged.size()
+            : m_places.try_emplace({&channel, id}, m_merged.size()).first->second;
+        if (place == m_merged.size())
+            m_merged.push_back({channel.tables, {batch.channelId(), batch.settings()}});
+        m_merged[place].batch.absorb(std::move(batch));
+    }
+
+private:
+    std::vector<JournaledBatch> &m_merged;
+    std::map<std::pair<const OpenChannel *, MessageId>, size_t> m_places;
+};
+
 } // namespace
 
 struct Journal::Entry final : CommitTicket::Commit
 {
     Entry(Journal &owner, std::shared_ptr<OpenChannel> target, const WriteBatch &changes,
           Durability needed)
-        : journal(owner), channel(std::move(target)), record(batchToRecord(changes)),
+        : journal(owner), channel(std::move(target)),
+          record(owner.m_server ? QByteArray() : batchToRecord(changes)),
+          size(owner.m_server ? estimatedBytes(changes) : record.size()),
           isDeferred(needed == Durability::Durable && changes.isSyncDeferred()),
           durability(isDeferred ? Durability::Relaxed : needed)
     {}
@@ -73,7 +108,8 @@ struct Journal::Entry final : CommitTicket::Commit
 
     Journal &journal;
     const std::shared_ptr<OpenChannel> channel;
-    QByteArray record;
+    QByteArray record; // Empty on PostgreSQL.
+    const qint64 size;
     const bool isDeferred;
     const Durability durability;
     std::optional<WriteBatch> batch;
@@ -103,11 +139,12 @@ Journal::Suspension::~Suspension()
 }
 
 Journal::Journal(const QString &database, qint64 position, WriterPool &writers,
-                 int busyAfterMessages)
+                 int busyAfterMessages, std::unique_ptr<JournalConnection> server)
     : m_database(database), m_writers(writers), m_busyAfterMessages(busyAfterMessages),
-      m_end(position), m_committedEnd(position), m_appliedEnd(position), m_syncedEnd(position),
-      m_durableEnd(position), m_deferredEnd(position), m_removedEnd(position),
-      m_erasedEnd(position), m_thread(&Journal::run, this)
+      m_server(std::move(server)), m_end(position), m_committedEnd(position),
+      m_appliedEnd(position), m_syncedEnd(position), m_durableEnd(position),
+      m_deferredEnd(position), m_removedEnd(position), m_erasedEnd(position),
+      m_thread(&Journal::run, this)
 {}
 
 Journal::~Journal()
@@ -200,7 +237,8 @@ void Journal::checkInvariants() const
 bool Journal::admits(Channel &channel, const WriteBatch &batch, Spooling spooling)
 {
     const bool continuesQueued = forgetQueued(channel, batch);
-    if (spooling != Spooling::None || !canBeJournaled(batch)) {
+    if (spooling != Spooling::None || !canBeJournaled(batch)
+        || (m_server && !batch.settings().durable)) {
         channel.directMessages = m_busyAfterMessages;
         return false;
     }
@@ -260,7 +298,7 @@ bool Journal::isOpenFor(const BatchSeries &series) const
 // Returns false if the ring is full.
 bool Journal::append(const std::shared_ptr<Entry> &entry)
 {
-    const qint64 size = entry->record.size();
+    const qint64 size = entry->size;
     const qint64 offset = m_end % journalBytes;
     const bool beginsLap = offset > 0 && (offset + size > journalBytes || !m_oldestNeeded);
     entry->start = beginsLap ? m_end - offset + journalBytes : m_end;
@@ -268,7 +306,9 @@ bool Journal::append(const std::shared_ptr<Entry> &entry)
     if (entry->end - m_oldestNeeded.value_or(entry->start) > journalBytes)
         return false;
     m_waiting.push_back(entry);
-    placeRecord(entry->record, std::exchange(m_end, entry->end));
+    if (!m_server)
+        placeRecord(entry->record, m_end);
+    m_end = entry->end;
     if (!m_oldestNeeded) {
         m_oldestNeeded = m_erasedEnd = entry->start;
         m_lastApplied = Clock::now();
@@ -361,12 +401,17 @@ void Journal::writeWaiting() noexcept
 
 void Journal::syncWritten(Lock &lock) noexcept
 {
-    MILLRACE_CHECK(!m_isSyncing && m_file && m_waiting.empty());
+    MILLRACE_CHECK(!m_isSyncing && (m_file || m_server) && m_waiting.empty());
     const qint64 covered = m_end;
     m_isSyncing = true;
-    lock.unlock();
-    const Result<void> synced = m_file->sync();
-    lock.lock();
+    Result<void> synced;
+    if (m_server) {
+        synced = commitToServer(lock);
+    } else {
+        lock.unlock();
+        synced = m_file->sync();
+        lock.lock();
+    }
     m_isSyncing = false;
     if (synced) {
         m_syncedEnd = covered;
@@ -382,6 +427,28 @@ void Journal::syncWritten(Lock &lock) noexcept
         }
     }
     advance(covered);
+    if (m_server && synced)
+        setApplied(covered);
+}
+
+// The batches are copied: after a failure, only those whose submitters were told that they are
+// committed are tried again.
+Result<void> Journal::commitToServer(Lock &lock)
+{
+    const Budget::Suspension suspension; // They are the batches of other messages too.
+    Entries entries = m_unapplied;
+    entries.insert(entries.end(), m_written.begin(), m_written.end());
+    const qint64 position = m_end;
+    lock.unlock();
+    const Result<void> committed = unlessOutOfMemory([&] {
+        std::vector<JournaledBatch> merged;
+        BatchMerger merger(merged);
+        for (const std::shared_ptr<Entry> &entry : entries)
+            merger.add(*entry->channel, *entry->batch);
+        return m_server->commit(std::move(merged), position);
+    });
+    lock.lock();
+    return committed;
 }
 
 // The senders are about to be refused, so a restart must not find their messages intact.
@@ -459,6 +526,8 @@ void Journal::wakeSleepers(Lock &lock)
 
 Result<void> Journal::write(const Entries &entries)
 {
+    if (m_server)
+        return {};
     if (!m_file) {
         ASSIGN_OR_RETURN(auto opened, VfsFile::open(journalPath(m_database)));
         RETURN_IF_ERROR(VfsFile::open(journalMarkerPath(m_database)));
@@ -477,6 +546,10 @@ Result<void> Journal::write(const Entries &entries)
 Result<void> Journal::apply()
 {
     const Budget::Suspension suspension;
+    if (Lock lock(m_mutex); m_server && syncUpTo(lock, m_end)) {
+        closeIfUnwanted();
+        return {};
+    }
     const Result<void> applied = m_writers.write(
         [this](SqlConnection &connection) { return apply(connection); });
     return applied ? applied : Error{ErrorCode::Io, applied.error().message};
@@ -492,50 +565,91 @@ Result<void> Journal::apply(const ChannelId &channelId)
     return isBehind ? apply() : Result<void>();
 }
 
-// The stored position also passes the records whose write has failed. They may be in the file, and
-// must not come back after their batches have been submitted again.
 Result<void> Journal::apply(SqlConnection &connection)
 {
     Lock lock(m_mutex);
-    commitUpTo(lock, m_end);
-    const qint64 position = m_committedEnd;
-    if (position > m_appliedEnd) {
-        const Entries entries = std::exchange(m_unapplied, {});
-        lock.unlock();
-        merge(entries);
-        const Result<std::set<ChannelId>> rejected = applyJournaled(connection, m_merged, position);
-        if (rejected)
-            m_merged.clear();
-        lock.lock();
-        m_lastApplied = Clock::now();
-        if (!std::exchange(m_hasApplyFailed, !rejected) && !rejected) {
+    if (!m_server || !syncUpTo(lock, m_end)) {
+        commitUpTo(lock, m_end);
+        const Result<void> applied = applyCommitted(lock, connection);
+        if (!std::exchange(m_hasApplyFailed, !applied) && !applied) {
             Log::error("store", u"The journal can't be moved to the database"_s,
-                       {Log::reason(rejected.error())});
+                       {Log::reason(applied.error())});
         }
-        if (!rejected)
+        if (!applied)
             return Error{ErrorCode::Io,
-                         u"%1: %2"_s.arg(connection.name(), rejected.error().message)};
-        for (const ChannelId &channelId : *rejected)
-            m_channels[channelId].wasRejected = true;
-        m_oldestNeeded = m_appliedEnd = position;
-        m_durableEnd = std::max(m_durableEnd, position);
+                         u"%1: %2"_s.arg(connection.name(), applied.error().message)};
     }
     // A sync may still be using the file, although all of its records have been applied.
     while (m_isSyncing && m_appliedEnd == m_end)
         sleep(lock, m_syncSleepers, 0);
     eraseApplied();
+    closeIfUnwanted();
+    return {};
+}
+
+// The stored position also passes the records whose write has failed. They may be in the file, and
+// must not come back after their batches have been submitted again.
+Result<void> Journal::applyCommitted(Lock &lock, SqlConnection &connection)
+{
+    if (m_committedEnd == m_appliedEnd)
+        return {};
+    if (m_server)
+        RETURN_IF_ERROR(forgetStored(lock, connection));
+    const qint64 position = m_mergedEnd = m_committedEnd;
+    const Entries entries = std::exchange(m_unapplied, {});
+    lock.unlock();
+    BatchMerger merger(m_merged);
+    for (const std::shared_ptr<Entry> &entry : entries)
+        merger.add(*entry->channel, *std::exchange(entry->batch, std::nullopt));
+    const Result<std::set<ChannelId>> rejected = applyJournaled(connection, m_merged, position);
+    lock.lock();
+    m_lastApplied = Clock::now();
+    RETURN_IF_ERROR(rejected);
+    m_merged.clear();
+    for (const ChannelId &channelId : *rejected)
+        m_channels[channelId].wasRejected = true;
+    setApplied(position);
+    return {};
+}
+
+// A commit whose response was lost may have succeeded, and must then not be repeated.
+Result<void> Journal::forgetStored(Lock &lock, SqlConnection &connection)
+{
+    MILLRACE_CHECK(m_hasFileFailed && !m_isSyncing); // So no other commit can begin.
+    lock.unlock();
+    const Result<qint64> stored = storedJournalPosition(connection);
+    lock.lock();
+    m_lastApplied = Clock::now();
+    RETURN_IF_ERROR(stored);
+    if (*stored >= m_mergedEnd)
+        m_merged.clear();
+    std::erase_if(m_unapplied, [&stored](const auto &entry) { return entry->end <= *stored; });
+    return {};
+}
+
+void Journal::setApplied(qint64 position)
+{
+    std::erase_if(m_unapplied, [position](const auto &entry) { return entry->end <= position; });
+    m_oldestNeeded = m_appliedEnd = position;
+    m_durableEnd = std::max(m_durableEnd, position);
+    m_hasApplyFailed = false;
+    m_lastApplied = Clock::now();
+    checkInvariants();
+}
+
+void Journal::closeIfUnwanted()
+{
     const bool isUnwanted = m_suspensions > 0 || m_hasFileFailed
         || Clock::now() - m_lastApplied >= idleFileLifetime;
-    if (m_oldestNeeded && m_appliedEnd == m_end && isUnwanted) {
-        MILLRACE_CHECK(!m_isSyncing && m_unapplied.empty() && m_merged.empty());
-        m_file.reset();
-        (void)removeJournalFiles(
-            m_database); // If it stays, its records are all behind the position.
-        m_oldestNeeded.reset();
-        m_hasFileFailed = false;
-    }
+    if (!m_oldestNeeded || m_appliedEnd != m_end || !isUnwanted)
+        return;
+    MILLRACE_CHECK(!m_isSyncing && m_unapplied.empty() && m_merged.empty());
+    m_file.reset();
+    if (!m_server) // If the file stays, its records are all behind the position.
+        (void)removeJournalFiles(m_database);
+    m_oldestNeeded.reset();
+    m_hasFileFailed = false;
     checkInvariants();
-    return {};
 }
 
 // Removed content must not stay in the ring until it happens to be overwritten.
@@ -550,23 +664,6 @@ void Journal::eraseApplied()
         if (!m_file->write(offset, QByteArray(size, '\0')))
             return noteFileFailure(); // The file will be deleted.
         m_erasedEnd += size;
-    }
-}
-
-// The batches of one message are merged, even if a queue has divided them into several series.
-void Journal::merge(const Entries &entries)
-{
-    std::map<std::pair<const OpenChannel *, MessageId>, size_t> places;
-    for (const std::shared_ptr<Entry> &entry : entries) {
-        WriteBatch &batch = *entry->batch;
-        const MessageId id = batch.messageId();
-        const size_t place = id == 0
-            ? m_merged.size()
-            : places.try_emplace({entry->channel.get(), id}, m_merged.size()).first->second;
-        if (place == m_merged.size())
-            m_merged.push_back({entry->channel->tables, {batch.channelId(), batch.settings()}});
-        m_merged[place].batch.absorb(std::move(batch));
-        entry->batch.reset();
     }
 }
 
@@ -600,8 +697,12 @@ void Journal::maintain(Lock &lock)
     if (!isDue)
         return;
     lock.unlock();
-    (void)apply(); // It logs a failure.
+    const Result<void> applied = apply(); // It logs a failure.
     lock.lock();
+    if (!applied) { // That includes a server that cannot be reached.
+        m_hasApplyFailed = m_appliedEnd < m_end;
+        m_lastApplied = Clock::now();
+    }
 }
 
 } // namespace millrace

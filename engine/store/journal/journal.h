@@ -17,7 +17,7 @@ class VfsFile;
 class WriterPool;
 struct OpenChannel;
 
-/// A write-ahead log in front of the SQLite database, which a busy store uses. Committing a batch
+/// A write-ahead log in front of the database, which a busy store uses. Committing a batch
 /// here costs one short write instead of a dozen database pages. The batches are *applied*, that is
 /// moved to the database, in bulk a moment later. See docs/reference/storage.md.
 ///
@@ -47,13 +47,21 @@ struct OpenChannel;
 /// **Positions.** The file is a ring buffer of `journalBytes`. A position counts all bytes ever
 /// appended, so it only grows, and `position % journalBytes` is an offset in the file.
 ///
+/// **On PostgreSQL** there is no file, because a standby could not read it. The batches stay in
+/// memory, and a sync applies them, through a JournalConnection. A message that is routed through
+/// three channels thus needs no commit until something leaves the engine. The end of the process
+/// then loses what a power failure would, so only the storage modes that sync before each effect
+/// use the journal. A failed commit is handled like a failure of the file.
+///
 /// Thread-safe. The destructor applies all batches; no call may overlap it.
 class Journal
 {
 public:
     /// Continues at `position`, which recoverJournal() has returned. `writers` must outlive this
     /// object. The store is busy after `busyAfterMessages` messages in quick succession.
-    Journal(const QString &database, qint64 position, WriterPool &writers, int busyAfterMessages);
+    /// `server` is null for SQLite.
+    Journal(const QString &database, qint64 position, WriterPool &writers, int busyAfterMessages,
+            std::unique_ptr<JournalConnection> server);
     ~Journal();
 
     /// Whether a batch adds or removes files in the spool, which needs a commit to the database.
@@ -118,6 +126,11 @@ private:
     void writeWaiting() noexcept;
     Result<void> write(const Entries &entries);
     void syncWritten(Lock &lock) noexcept;
+    Result<void> commitToServer(Lock &lock);
+    Result<void> forgetStored(Lock &lock, SqlConnection &connection);
+    Result<void> applyCommitted(Lock &lock, SqlConnection &connection);
+    void setApplied(qint64 position);
+    void closeIfUnwanted();
     bool invalidateFrom(const Entry &entry);
     void finish(Entry &entry, const Result<void> &result);
     void noteFileFailure();
@@ -127,12 +140,13 @@ private:
     void maintain(Lock &lock);
 
     Result<void> waitFor(const Entry &entry);
-    void merge(const Entries &entries);
     void run();
 
     const QString m_database;
     WriterPool &m_writers;
     const int m_busyAfterMessages;
+    // Null for SQLite. The thread that set m_isSyncing uses it without the mutex.
+    const std::unique_ptr<JournalConnection> m_server;
 
     std::mutex m_mutex;
     std::condition_variable m_changed; // Wakes m_thread.
@@ -170,7 +184,9 @@ private:
     bool m_isStopping = false;
     std::unique_ptr<VfsFile> m_file; // The thread that set m_isSyncing syncs it without the mutex.
 
-    std::vector<JournaledBatch> m_merged; // Used only in tasks of the writers.
+    // Used only in tasks of the writers:
+    std::vector<JournaledBatch> m_merged; // What the database has failed to take.
+    qint64 m_mergedEnd = 0;
     std::thread m_thread;
 };
 

@@ -12,7 +12,8 @@ namespace millrace {
 
 namespace {
 
-// Writes journaled batches within a transaction that the caller manages.
+// Writes journaled batches within a transaction that the caller manages. It can be used again for
+// the next transaction.
 class JournalApplier
 {
 public:
@@ -30,16 +31,21 @@ public:
 
     Result<void> apply(std::span<JournaledBatch> batches, qint64 position)
     {
-        Result<void> state;
-        for (auto each = batches.begin(); state && each != batches.end(); ++each)
-            state = apply(*each);
-        for (auto &[local, channel] : m_channels) {
-            if (state)
-                state = updateTotals(channel);
+        m_channels.clear();
+        // Nothing else refers to the tables of a channel that has been changed or removed.
+        std::erase_if(m_appliers,
+                      [](const auto &entry) { return entry.second.tables().use_count() == 1; });
+        for (JournaledBatch &batch : batches)
+            RETURN_IF_ERROR(apply(batch));
+        for (auto &[local, channel] : m_channels)
+            RETURN_IF_ERROR(updateTotals(channel));
+        if (!m_storePosition) {
+            ASSIGN_OR_RETURN(auto prepared,
+                             m_connection.prepare("UPDATE journal_position SET position = ?1"));
+            m_storePosition = std::move(prepared);
         }
-        return state ? m_connection.execute("UPDATE journal_position SET position = "
-                                            + QByteArray::number(position))
-                     : state;
+        m_storePosition->bind(1, position);
+        return m_storePosition->post();
     }
 
     std::set<ChannelId> rejectedChannels;
@@ -47,12 +53,8 @@ public:
 private:
     struct Channel
     {
-        Channel(SqlConnection &connection, const std::shared_ptr<const ChannelTables> &tables)
-            : applier(connection, tables)
-        {}
-
-        BatchApplier applier;
-        ChannelStatistics counts;
+        BatchApplier &applier;
+        ChannelStatistics counts = {};
         MessageId nextId = 0;
     };
 
@@ -60,15 +62,16 @@ private:
     template<typename Write, typename Rejected>
     Result<void> isolated(const Write &write, const Rejected &rejected)
     {
-        const bool isolates = m_onRejection == OnRejection::SetAside;
-        Result<void> state = isolates ? m_connection.execute("SAVEPOINT batch") : Result<void>();
+        if (m_onRejection == OnRejection::Fail)
+            return write(); // The commit reports what PostgreSQL rejects.
+        Result<void> state = m_connection.execute("SAVEPOINT batch");
         if (state)
             state = write();
         if (const Result<void> flushed = m_connection.flush(); state)
             state = flushed;
         if (state)
-            return isolates ? m_connection.execute("RELEASE batch") : state;
-        if (!isolates || !isRejection(state.error()) || !m_connection.inTransaction())
+            return m_connection.execute("RELEASE batch");
+        if (!isRejection(state.error()) || !m_connection.inTransaction())
             return state;
         const Result<void> undone = m_connection.execute("ROLLBACK TO batch; RELEASE batch");
         return undone ? rejected(state.error()) : undone;
@@ -76,8 +79,10 @@ private:
 
     Result<void> apply(JournaledBatch &item)
     {
+        BatchApplier &applier =
+            m_appliers.try_emplace(item.tables.get(), m_connection, item.tables).first->second;
         Channel &channel =
-            m_channels.try_emplace(item.tables->local, m_connection, item.tables).first->second;
+            m_channels.try_emplace(item.tables->local, Channel{applier}).first->second;
         channel.nextId = nextIdAfter(item.batch, channel.nextId);
         bool isStored = true;
         const Result<void> state = isolated([&] { return channel.applier.apply(item.batch); },
@@ -152,7 +157,34 @@ private:
 
     SqlConnection &m_connection;
     const OnRejection m_onRejection;
+    std::map<const ChannelTables *, BatchApplier> m_appliers;
+    std::unique_ptr<SqlStatement> m_storePosition;
+    // Those of this transaction. Sorted, so that all writers lock their totals in the same order.
     std::map<LocalChannelId, Channel> m_channels;
+};
+
+struct JournalWrite final : SqlWrite
+{
+    QString description() const override { return u"the latest messages"_s; }
+
+    std::vector<JournaledBatch> batches;
+    qint64 position = 0;
+};
+
+class JournalWriteHandler final : public WriteHandler
+{
+public:
+    Result<void> apply(SqlConnection &connection, SqlWrite &write) override
+    {
+        if (!m_applier)
+            m_applier.emplace(connection, JournalApplier::OnRejection::Fail);
+        auto &item = static_cast<JournalWrite &>(write);
+        return m_applier->apply(item.batches, item.position);
+    }
+    void releaseStatements() override { m_applier.reset(); }
+
+private:
+    std::optional<JournalApplier> m_applier;
 };
 
 // Runs `prologue`, if there is one, in the same transaction.
@@ -222,7 +254,9 @@ Result<std::vector<JournaledBatch>> batchesOf(SqlConnection &connection,
 
 Result<qint64> storedJournalPosition(SqlConnection &connection)
 {
-    ASSIGN_OR_RETURN(QSqlQuery row, connection.query(u"SELECT position FROM journal_position"_s));
+    ASSIGN_OR_RETURN(QSqlQuery row,
+                     connection.query(u"SELECT position FROM journal_position"_s
+                                      + QLatin1String(connection.dialect().lockForUpdate)));
     if (!row.next() || row.value(0).toLongLong() < 0)
         return Error{ErrorCode::Corrupt,
                      u"%1 lacks the position of its journal"_s.arg(connection.name())};
@@ -233,6 +267,29 @@ Result<std::set<ChannelId>> applyJournaled(SqlConnection &connection,
                                            std::span<JournaledBatch> batches, qint64 position)
 {
     return commitJournaled(connection, batches, position, {});
+}
+
+Result<std::unique_ptr<JournalConnection>> JournalConnection::open(const QString &database,
+                                                                   const SqlTask &attach)
+{
+    WriterOptions options;
+    options.database = database;
+    options.threadName = u"Journal Writer"_s;
+    options.createHandler = [] { return std::make_unique<JournalWriteHandler>(); };
+    options.initialize = options.attach = attach;
+    ASSIGN_OR_RETURN(auto writer, GroupWriter::start(std::move(options)));
+    return std::unique_ptr<JournalConnection>(new JournalConnection(std::move(writer)));
+}
+
+Result<void> JournalConnection::commit(std::vector<JournaledBatch> batches, qint64 position)
+{
+    auto write = std::make_unique<JournalWrite>();
+    write->batches = std::move(batches);
+    write->position = position;
+    const Result<void> committed = m_writer->submit(std::move(write)).wait();
+    if (committed || committed.error().code == ErrorCode::Timeout)
+        return committed;
+    return Error{ErrorCode::Io, committed.error().message};
 }
 
 Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serverId,

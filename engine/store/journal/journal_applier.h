@@ -2,9 +2,11 @@
 #pragma once
 
 /// \file
-/// Moves what the Journal holds into the database. Call these functions on the connection's thread,
-/// outside a transaction. They fail with Io, Busy or Corrupt, and have then changed nothing.
+/// Moves what the Journal holds into the database. Call the functions on the connection's thread,
+/// outside a transaction. They fail with Io, Busy or Corrupt, and have then changed nothing, unless
+/// a connection to PostgreSQL was lost during the commit. The stored position tells.
 
+#include "engine/db/group_writer.h"
 #include "engine/store/batch_applier.h"
 #include "engine/store/journal/journal_record.h"
 
@@ -19,7 +21,8 @@ struct JournaledBatch
     WriteBatch batch;
 };
 
-/// Returns the position up to which the journal has been applied.
+/// Returns the position up to which the journal has been applied. On PostgreSQL, it first waits for
+/// a transaction that is changing it.
 Result<qint64> storedJournalPosition(SqlConnection &connection);
 
 /// Stores the batches, their statistics and `position` in one transaction. A batch that the
@@ -32,5 +35,24 @@ Result<std::set<ChannelId>> applyJournaled(SqlConnection &connection,
 /// continues.
 Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serverId,
                               const ContentCodec &codec);
+
+/// The connection through which the Journal commits to PostgreSQL. It keeps its prepared
+/// statements, and does not pause the store's other writers. Use it from one thread at a time.
+class JournalConnection
+{
+public:
+    /// Connects to `database`. `attach` runs on each new connection. Returns the error of either.
+    static Result<std::unique_ptr<JournalConnection>> open(const QString &database,
+                                                           const SqlTask &attach);
+
+    /// Like applyJournaled(), but on any thread, and one rejected batch fails all. Fails with
+    /// Timeout if the commit may have succeeded, and otherwise with Io.
+    Result<void> commit(std::vector<JournaledBatch> batches, qint64 position);
+
+private:
+    explicit JournalConnection(std::unique_ptr<GroupWriter> writer) : m_writer(std::move(writer)) {}
+
+    const std::unique_ptr<GroupWriter> m_writer;
+};
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the journal in front of SQLite. While a BusyWriter exists, nothing can reach the database,
-// so whatever is committed then is only in the journal.
+// so whatever is committed then is only in the journal. The last tests are of the journal in front
+// of PostgreSQL.
 #include "engine/base/durable_file.h"
 #include "engine/base/folder_lock.h"
 #include "engine/db/sql_connection.h"
@@ -10,6 +11,7 @@
 #include "engine/store/keys/key_rotation.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/support/need.h"
+#include "tests/support/postgres_server.h"
 #include "tests/support/power_loss_vfs.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -17,6 +19,7 @@
 #include <QSqlRecord>
 #include <QTemporaryDir>
 
+#include <future>
 #include <random>
 #include <thread>
 
@@ -119,6 +122,11 @@ std::vector<WriteBatch> deferred(std::vector<WriteBatch> batches)
 struct Workspace
 {
     explicit Workspace(int journalAfterMessages = 0) { open(journalAfterMessages); }
+    explicit Workspace(PostgresServer &server, int journalAfterMessages = 0)
+        : database(need(server.makeDatabase()))
+    {
+        open(journalAfterMessages);
+    }
     Workspace(const PowerLossVfs &disk, const Workspace &crashed, Lost lost, quint32 seed = 0)
     {
         if (!disk.saveAfterPowerLoss(crashed.folder.path(), folder.path(), lost, seed))
@@ -128,7 +136,8 @@ struct Workspace
     void open(int journalAfterMessages = 0, DatabaseAccess access = DatabaseAccess::ReadWrite)
     {
         store.reset();
-        store = need(SqlMessageStore::open({database, access, {}, journalAfterMessages}));
+        store = need(
+            SqlMessageStore::open({database, access, {folder.path()}, journalAfterMessages}));
         if (access == DatabaseAccess::ReadWrite)
             need(store->openChannel(channelA, columns));
     }
@@ -200,7 +209,18 @@ class TestJournal : public QObject
 {
     Q_OBJECT
 
+    PostgresServer &postgres()
+    {
+        if (!m_postgres)
+            m_postgres = need(PostgresServer::start());
+        return *m_postgres;
+    }
+
+    std::unique_ptr<PostgresServer> m_postgres;
+
 private Q_SLOTS:
+    void cleanupTestCase() { m_postgres.reset(); }
+
     // The earlier version may have crashed just before the upgrade.
     void readsRecordsOfVersion8()
     {
@@ -864,9 +884,17 @@ private Q_SLOTS:
         QCOMPARE(workspace.load(1).connectorMessages.front().raw->data, rawOf(1));
     }
 
+    void concurrentMessagesReadersAndDeletions_data()
+    {
+        QTest::addColumn<bool>("isOnPostgres");
+        QTest::newRow("SQLite") << false;
+        QTest::newRow("PostgreSQL") << true;
+    }
+
     void concurrentMessagesReadersAndDeletions()
     {
-        Workspace workspace;
+        QFETCH(bool, isOnPostgres);
+        Workspace workspace = isOnPostgres ? Workspace(postgres()) : Workspace();
         std::atomic<int> failures = 0;
         const auto work = [&] {
             const auto reader = workspace.store->openReader();
@@ -888,6 +916,114 @@ private Q_SLOTS:
         QVERIFY(workspace.isConsistent(200));
         workspace.open();
         QVERIFY(workspace.isConsistent(200));
+    }
+
+    // While the table is locked, a batch that needed the database would hang.
+    void onPostgresOnlyASyncWaitsForTheDatabase()
+    {
+        Workspace direct(postgres(), never);
+        Workspace journaled(postgres());
+        const auto other = need(SqlConnection::open(journaled.database, DatabaseAccess::ReadWrite));
+        QVERIFY_OK(other->execute("BEGIN; LOCK TABLE d_m1"));
+        for (MessageId id = 1; id <= 6; ++id) {
+            QVERIFY_OK(direct.commit(batchesOf(id)));
+            QVERIFY_OK(journaled.commit(deferred(batchesOf(id))));
+        }
+        QCOMPARE(journaled.totals(), direct.totals());
+        QVERIFY_OK(other->execute("COMMIT"));
+        QVERIFY_OK(journaled.store->sync());
+        QCOMPARE(rowsOf(journaled), rowsOf(direct));
+
+        QVERIFY_OK(direct.commit(batchesOf(7)));
+        QVERIFY_OK(journaled.commit(batchesOf(7)));
+        QCOMPARE(rowsOf(journaled), rowsOf(direct));
+    }
+
+    // Such a mode never calls sync(), but its commits must survive the end of the process.
+    void onPostgresRawModeIsNotJournaled()
+    {
+        Workspace workspace(postgres());
+        QVERIFY_OK(workspace.commit(batchesOf(1, 100, StorageSettings::forMode(StorageMode::Raw)),
+                                    Durability::Relaxed));
+        QCOMPARE(need(postgres().run(workspace.database, u"SELECT count(*) FROM d_m1"_s)).toInt(),
+                 1);
+    }
+
+    void onPostgresDeferredBatchesOutlastAnOutage()
+    {
+        Workspace workspace(postgres());
+        postgres().stop();
+        QVERIFY_OK(workspace.commit(deferred(batchesOf(1))));
+        QVERIFY(!workspace.commit(batchesOf(2)));
+        QCOMPARE(workspace.store->sync().error().code, ErrorCode::Io);
+        QVERIFY(!workspace.commit(deferred(batchesOf(3))));
+        QVERIFY_OK(postgres().launch());
+        QVERIFY_OK(workspace.store->sync());
+        QCOMPARE(workspace.ids(), std::vector<MessageId>{1});
+        QVERIFY_OK(workspace.commit(batchesOf(2)));
+        workspace.open();
+        QVERIFY(workspace.isConsistent(2));
+    }
+
+    // The server commits, waits for a replica that does not exist, and is disconnected.
+    void onPostgresACommitWithoutAResponseIsNotRepeated()
+    {
+        Workspace workspace(postgres());
+        const auto run = [&](const QString &sql) {
+            return need(postgres().run(workspace.database, sql)).toInt();
+        };
+        const auto setReplica = [&](const QString &name) {
+            run(u"ALTER SYSTEM SET synchronous_standby_names = '%1'"_s.arg(name));
+            run(u"SELECT pg_reload_conf()"_s);
+        };
+        const QString waiting = u" FROM pg_stat_activity WHERE wait_event = 'SyncRep'"_s;
+        setReplica(u"missing"_s);
+        // The setting takes effect a moment later, so the first messages may get a response.
+        MessageId count = 0;
+        std::future<Result<void>> synced;
+        while (run(u"SELECT count(*)"_s + waiting) == 0) {
+            if (synced.valid()
+                && synced.wait_for(std::chrono::seconds(0)) != std::future_status::ready)
+                continue;
+            QVERIFY_OK(workspace.commit(deferred(batchesOf(++count))));
+            synced = std::async(std::launch::async, [&] { return workspace.store->sync(); });
+        }
+        run(u"SELECT pg_terminate_backend(pid, 10000)"_s + waiting);
+        setReplica({});
+        QVERIFY_OK(synced.get());
+        QCOMPARE(run(u"SELECT count(*) FROM journal_rejected"_s), 0);
+        QCOMPARE(run(u"SELECT received FROM d_ms1 WHERE metadata_id IS NULL"_s), count);
+        QVERIFY_OK(workspace.commit(batchesOf(++count)));
+        QCOMPARE(workspace.totals().received, count);
+        workspace.open();
+        QVERIFY(workspace.isConsistent(count));
+    }
+
+    void onPostgresARejectedMessageStopsNoOther()
+    {
+        Workspace workspace(postgres());
+        QVERIFY_OK(workspace.execute("ALTER TABLE d_m1 ADD CONSTRAINT refuse CHECK (id <> 2)"));
+        QVERIFY_OK(workspace.commit(deferred(batchesOf(1))));
+        QVERIFY_OK(workspace.commit(deferred(batchesOf(2))));
+        QVERIFY_OK(workspace.store->sync());
+        QVERIFY_OK(workspace.commit(batchesOf(3)));
+        QCOMPARE(workspace.ids(), (std::vector<MessageId>{1, 3}));
+        QVERIFY_OK(workspace.execute("ALTER TABLE d_m1 DROP CONSTRAINT refuse"));
+        workspace.open();
+        QVERIFY(workspace.isConsistent(3));
+    }
+
+    void onPostgresAReplacedEngineCannotSync()
+    {
+        Workspace workspace(postgres());
+        QVERIFY_OK(workspace.commit(batchesOf(1)));
+        QVERIFY_OK(postgres().disconnectAll());
+        const auto second = need(SqlMessageStore::open(
+            {workspace.database, DatabaseAccess::ReadWrite, {workspace.folder.path()}}));
+        QVERIFY_OK(workspace.commit(deferred(batchesOf(2))));
+        QVERIFY(workspace.store->sync().error().message.contains(u"another engine"_s));
+        workspace.store.reset();
+        QCOMPARE(need(second->openReader()->count(channelA)), 1);
     }
 };
 
