@@ -130,6 +130,7 @@ Result<void> MessageProcessor::enqueue(const WhenStored &whenStored)
 
 PendingCommits MessageProcessor::submitToQueue(const WhenStored &whenStored)
 {
+    m_pending.bypassJournal();
     storeReceived(PendingCommits::Sync::WithCommit, whenStored);
     return m_pending;
 }

@@ -38,6 +38,13 @@ public:
         return std::make_shared<Sequence>(m_compiled, m_halted);
     }
 
+    void bypassJournal()
+    {
+        const std::lock_guard lock(m_mutex);
+        MILLRACE_CHECK(m_commits.empty());
+        m_series->route = BatchSeries::Route::Database;
+    }
+
     // Returns null if there is nothing to wait for.
     std::shared_ptr<Commit> append(Commit added)
     {
@@ -165,6 +172,11 @@ Result<void> PendingCommits::waitForAll()
 {
     RETURN_IF_ERROR(waitUntilWritten());
     return sync();
+}
+
+void PendingCommits::bypassJournal()
+{
+    m_sequence->bypassJournal();
 }
 
 Result<void> PendingCommits::commitSeparately(WriteBatch batch, Durability durability)

@@ -52,6 +52,9 @@ public:
     /// Makes the next sync() include what other messages and threads have written so far, because
     /// this message follows from that.
     void followOthers() { m_needsSync = true; }
+    /// Keeps the batches out of the store's journal, which could commit them before those that this
+    /// thread has submitted for earlier messages and not waited for. Call it before submit().
+    void bypassJournal();
     /// Waits for all tracked batches, then commits `batch` in the same way. Its failure does not
     /// affect the message's other commits.
     Result<void> commitSeparately(WriteBatch batch, Durability durability);

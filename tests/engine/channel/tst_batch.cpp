@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "tests/support/batch_sources.h"
+#include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 
@@ -312,6 +313,39 @@ private Q_SLOTS:
             QCOMPARE(b.order(), mode == StorageMode::Raw ? "1 3 4 5" : "1 2 3 4 5");
             QCOMPARE(b.h.recoveredReplies, QByteArrayList());
         }
+    }
+
+    // The store becomes busy in the middle of it. The journal could then overtake the database.
+    void theRestOfABatchIsCommittedInOrder()
+    {
+        struct Observer : ForwardingStore
+        {
+            Observer(MessageStore &real, std::atomic<int> &count)
+                : ForwardingStore(real), journaled(count)
+            {}
+            CommitTicket submit(WriteBatch batch, Durability durability) override
+            {
+                const BatchSeries *series = batch.beginsMessage() ? batch.series() : nullptr;
+                const CommitTicket ticket = ForwardingStore::submit(std::move(batch), durability);
+                journaled += series && series->route == BatchSeries::Route::Journal;
+                return ticket;
+            }
+            std::atomic<int> &journaled;
+        };
+        std::atomic<int> journaled = 0;
+        BatchChannel b;
+        b.h.useStore(
+            [&](MessageStore &real) { return std::make_unique<Observer>(real, journaled); });
+        b.set("firstResponse", "true");
+        QVERIFY(b.h.deploy());
+        QByteArrayList numbers;
+        for (int number = 1; number <= 50; ++number)
+            numbers << QByteArray::number(number);
+        QVERIFY(b.dispatch("MSH|^~\\&|" + numbers.join("\rMSH|^~\\&|") + '\r',
+                           {.earlyReply = {[](const DispatchResult &) {}}}));
+        QVERIFY(b.h.waitForQueues());
+        QCOMPARE(journaled, 0);
+        QCOMPARE(b.order(), numbers.join(' '));
     }
 
     void aPayloadWithoutMessagesMakesNone()
