@@ -341,7 +341,7 @@ Result<QStringList> Push::readLaterUsers(const PushedItem &item)
         return QStringList();
     ASSIGN_OR_RETURN(const PropertyTree channels, m_client.get("/channels", "list"));
     ASSIGN_OR_RETURN(const Libraries libraries, readServerLibraries(m_client));
-    return laterUsers(item.id, m_record.libraries, m_id, channels.children, libraries);
+    return laterUsers(item.id, item.added, m_record.libraries, m_id, channels.children, libraries);
 }
 
 Result<void> Push::restoreSharedCode()

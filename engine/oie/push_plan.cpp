@@ -329,10 +329,16 @@ private:
         record.ranOtherVersion = earlier.ranOtherVersion;
         for (const PushedItem &item : earlier.templates) {
             const auto same = std::ranges::find(record.templates, item.id, &PushedItem::id);
-            if (same != record.templates.end())
+            if (same != record.templates.end()) {
                 same->before = item.before;
-            else if (m_facts.comparison.stateOf(item.id) == SyncState::Same)
+                same->added = item.added;
+                // Saving it again will change its date.
+                if (const auto stored = findTemplate(m_facts.comparison.there, item.id);
+                    stored && item.before.isEmpty() && item.added == 0)
+                    same->added = stored->document.number("lastModified/time", 0);
+            } else if (m_facts.comparison.stateOf(item.id) == SyncState::Same) {
                 record.templates.push_back(item);
+            }
         }
         for (const PushedLibrary &before : earlier.libraries) {
             if (std::ranges::count(m_facts.server.libraries, before.id, &CodeTemplateLibrary::id)

@@ -45,7 +45,7 @@ void restoreLibraries(std::vector<CodeTemplateLibrary> &libraries,
     }
 }
 
-QStringList laterUsers(const QString &id, const std::vector<PushedLibrary> &pushed,
+QStringList laterUsers(const QString &id, Timestamp added, const std::vector<PushedLibrary> &pushed,
                        const ChannelId &channel, const std::vector<PropertyTree> &channels,
                        const std::vector<CodeTemplateLibrary> &libraries)
 {
@@ -57,7 +57,8 @@ QStringList laterUsers(const QString &id, const std::vector<PushedLibrary> &push
         const bool isNewLibrary = std::ranges::any_of(pushed, [&](const PushedLibrary &change) {
             return change.id == library.id && change.isCreated;
         });
-        const Timestamp added = code->document.number("lastModified/time", 0);
+        if (added == 0)
+            added = code->document.number("lastModified/time", 0);
         for (const PropertyTree &other : channels) {
             if (other.trimmed("id") != channel && library.isEnabledFor(other.trimmed("id"))
                 && (isNewLibrary

@@ -32,8 +32,9 @@ void restoreLibraries(std::vector<CodeTemplateLibrary> &libraries,
 
 /// Returns the names of the channels that may need the code template `id`, which a push of
 /// `channel` has added: they get it, and have been saved or given its library since. `channels`
-/// and `libraries` are the server's. Cannot fail.
-QStringList laterUsers(const QString &id, const std::vector<PushedLibrary> &pushed,
+/// and `libraries` are the server's. If `added` is zero, the template's own date counts. Cannot
+/// fail.
+QStringList laterUsers(const QString &id, Timestamp added, const std::vector<PushedLibrary> &pushed,
                        const ChannelId &channel, const std::vector<PropertyTree> &channels,
                        const std::vector<CodeTemplateLibrary> &libraries);
 

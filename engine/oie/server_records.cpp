@@ -38,13 +38,18 @@ QJsonObject itemToJson(const PushedItem &item)
             {u"name"_s, item.name},
             {u"before"_s, QString::fromUtf8(item.before)},
             {u"after"_s, QString::fromUtf8(item.after)},
-            {u"replaced"_s, item.replaced}};
+            {u"replaced"_s, item.replaced},
+            {u"added"_s, item.added}};
 }
 
 PushedItem itemFromJson(const QJsonValue &json)
 {
-    return {json[u"id"].toString(), json[u"name"].toString(), json[u"before"].toString().toUtf8(),
-            json[u"after"].toString().toUtf8(), json[u"replaced"].toString()};
+    return {json[u"id"].toString(),
+            json[u"name"].toString(),
+            json[u"before"].toString().toUtf8(),
+            json[u"after"].toString().toUtf8(),
+            json[u"replaced"].toString(),
+            json[u"added"].toInteger()};
 }
 
 QJsonObject pushToJson(const PushRecord &push)

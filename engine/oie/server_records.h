@@ -37,6 +37,8 @@ struct PushedItem
     QByteArray before; ///< The XML to roll back to. Empty if the server did not have the item.
     QByteArray after;
     QString replaced; ///< The fingerprint that was reviewed. Not `before` after an undeployed push.
+    Timestamp added =
+        0; ///< When an undeployed push added this code template, by the server's clock.
 };
 
 /// All that is needed to finish or undo the last push of a channel. It is stored before each step.

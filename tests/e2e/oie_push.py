@@ -347,6 +347,8 @@ def a_rollback_keeps_a_new_code_template_that_a_later_channel_may_need(box):
     box.callback(box.oie.remove, later)
     box.run("import", box.channel(later, step="bed();"))
     box.run("oie", "push", "prod", "--channel", later, "--yes")
+    box.edit_template_here("return 2;", "return 3;")
+    box.do("push", "--yes")
     assert f"stays, because these channels may need it: {later}." in box.do("rollback")
     expect(box.templates_there(later), {"wards": ["t1", "t2"]})
 
