@@ -206,6 +206,7 @@ public:
     Result<bool> read(const std::vector<Element> &elements)
     {
         for (const Element &element : elements) {
+            Budget::spend(element.kind == Element::Kind::Region ? 100 : 1);
             if (Result<bool> matches = read(element); !matches || !*matches)
                 return matches;
         }

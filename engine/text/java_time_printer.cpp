@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/java_time_format.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/calendar_days.h"
 #include "engine/text/java_time_zone.h"
@@ -39,8 +40,10 @@ public:
 
     Result<void> print(const std::vector<Element> &elements)
     {
-        for (const Element &element : elements)
+        for (const Element &element : elements) {
+            Budget::spend(element.kind == Element::Kind::Region ? 100 : 1);
             RETURN_IF_ERROR(print(element));
+        }
         return {};
     }
     const QString &text() const { return m_text; }
