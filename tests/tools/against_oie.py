@@ -121,13 +121,15 @@ def a_push_changes_only_the_revision_and_date(box):
             "GET", f"{target}{'&' if '?' in target else '?'}channelId={channel_id}"
         )
 
-    pull_all(box, "--messages", 0)
-    box.run("oie", "set", "prod", "--access", "read-write")
-    box.serve()
+    box.add_server()
     rows, changed = box.json("oie", "status", "prod"), []
     for row in rows[:: box.options.every]:
         before = stored(row["id"])
         box.front.intercept = functools.partial(list_only, row["id"])
+        box.data = box.folder / row["id"]  # A push also reads all channels of its workspace.
+        box.data.mkdir(mode=0o700)
+        box.add_server("--access", "read-write")
+        box.run("oie", "pull", "prod", "--channel", row["name"], "--messages", 0, "--accept", "all")
         push = "oie", "push", "prod", "--channel", row["name"], "--yes"
         original = box.run("export", "--channel", row["name"]).stdout
         for xml in original.replace(b"<description>", b"<description>x", 1), original:
@@ -135,6 +137,7 @@ def a_push_changes_only_the_revision_and_date(box):
             assert "has saved" in box.output(*push), row
         if stored(row["id"]) != before:
             changed.append(row["name"])
+        print("changed" if row["name"] in changed else "same", row["name"], flush=True)
     print(len(rows[:: box.options.every]), "channels")
     expect(changed, [])
 
