@@ -57,6 +57,16 @@ Result<int> takeGroupReference(QStringView &rest, const regex::Program &program)
     return group;
 }
 
+// Like JavaRegex::next(). A match that starts inside a pair is ignored, so the text that it covers
+// is searched again.
+Result<JavaRegexMatch> nextToReplace(const JavaRegex &pattern, const QString &text,
+                                     const JavaRegexMatch &previous)
+{
+    return regex::splitsPair(text, previous.capturedStart())
+        ? pattern.match(text, JavaRegex::Anchor::None, previous.capturedStart() + 1)
+        : pattern.next(text, previous);
+}
+
 } // namespace
 
 Result<JavaRegex> JavaRegex::compile(const QString &pattern)
@@ -118,7 +128,7 @@ Result<QString> JavaRegex::replace(const QString &text, const QString &replaceme
 {
     QString result;
     qsizetype copied = 0;
-    for (auto found = match(text);; found = next(text, *found)) {
+    for (auto found = match(text);; found = nextToReplace(*this, text, *found)) {
         if (!found)
             return found.error();
         if (!found->hasMatch())
@@ -143,7 +153,7 @@ Result<QStringList> JavaRegex::split(const QString &text, int limit) const
     QStringList parts;
     qsizetype start = 0;
     for (auto found = match(text); limit <= 0 || parts.size() < limit - 1;
-         found = next(text, *found)) {
+         found = nextToReplace(*this, text, *found)) {
         if (!found)
             return found.error();
         if (!found->hasMatch())

@@ -117,6 +117,10 @@ private Q_SLOTS:
 
     void keepsSurrogatePairsWhole()
     {
+        // Java's match starts inside the pair. The rest of it must not stay unmasked.
+        QCOMPARE(*JavaRegex::compile(u"(?!^).+"_s)
+                      ->replace(u"\U0001F600secret"_s, u"*"_s, JavaRegex::Replace::All),
+                 u"\U0001F600*"_s);
         const JavaRegex regex = JavaRegex::compile(u"x*"_s).value();
         QCOMPARE(regex.replace(u"\U0001F600"_s, u"-"_s, JavaRegex::Replace::All).value(),
                  u"-\U0001F600-"_s);
