@@ -157,10 +157,9 @@ private:
 
     int nextStart(const Construct &first, int failed) const
     {
-        // If `.*x` has failed, it would also fail from every other character of the line.
+        // If `.*x` or `.+x` has failed, it would also fail from every other character of the line.
         const int start = failed;
-        if (first.kind == Kind::Run && first.min == 0 && first.max == unbounded
-            && !m_program.dependsOnCaptures) {
+        if (first.kind == Kind::Run && first.max == unbounded && !m_program.dependsOnCaptures) {
             while (after(first.set, failed) == failed + 1 && !m_text[failed].isSurrogate())
                 ++failed;
         }
