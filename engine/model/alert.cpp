@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/alert.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/java_regex.h"
 
@@ -40,8 +41,12 @@ bool AlertTrigger::matches(const ErrorEvent &event) const
     if (!pattern)
         return false;
     // If matching fails, a needless alert is better than a missed one.
-    const Result<JavaRegexMatch> match = pattern->match(event.error);
-    return !match || match->hasMatch();
+    bool isMatch = true;
+    (void)withinBudget({.processorTime = std::chrono::seconds(1)}, event.error.size(), {}, [&] {
+        const Result<JavaRegexMatch> match = pattern->match(event.error);
+        isMatch = !match || match->hasMatch();
+    });
+    return isMatch;
 }
 
 bool isActionSupported(const AlertAction &action)
