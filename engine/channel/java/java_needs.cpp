@@ -210,7 +210,7 @@ public:
         m_drivers.removeDuplicates();
         for (JavaNeed &need : m_needs) {
             if (need.isJdbcMethod())
-                need.classes = m_drivers;
+                need.classes = m_lackingDriver.value_or(m_drivers);
         }
         return std::move(m_needs);
     }
@@ -292,9 +292,14 @@ private:
             if (!driver.isEmpty())
                 m_drivers << driver;
             // Unlike DatabaseConnectionFactory, the JVM's DriverManager has no built-in drivers.
-            if (use.usesDriverManager && libraryOf(driver))
+            if (!use.usesDriverManager)
+                return;
+            const JavaLibrary *library = libraryOf(driver);
+            if (library)
                 add(JavaNeed{JavaNeed::Kind::LibraryClass, driver, {driver}, {}, {}}, location,
                     where);
+            if (!library || !library->isInstalled())
+                m_lackingDriver = library ? QStringList(driver) : QStringList();
         }
     }
 
@@ -319,6 +324,9 @@ private:
     std::set<std::pair<JavaNeed::Kind, QString>> m_names;
     std::vector<JavaNeed> m_needs;
     QStringList m_drivers; // Those of the connections that scripts open.
+    // Set if DriverManager may find no driver on the JVM, so that a method of JDBC must not select
+    // it. The list is empty if the driver is not known.
+    std::optional<QStringList> m_lackingDriver;
     BuiltInTrial m_trial;
 };
 

@@ -433,7 +433,7 @@ private:
             found.url = m_tokens.text(*url).value_or(QString());
             found.isUrlComplete = isOneOf(*url + 1, {",", ")"});
         }
-        if (!found.driver.isEmpty() || !found.url.isEmpty())
+        if (m_tokens.is(method, "getConnection") || !found.driver.isEmpty() || !found.url.isEmpty())
             scope().uses.push_back(found);
     }
 

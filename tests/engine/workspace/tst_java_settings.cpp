@@ -339,6 +339,12 @@ void TestJavaSettings::jdbcMethodsNeedTheDriver()
     const JavaLibrary *driver = libraryOf(u"org.sqlite.JDBC"_s);
     QCOMPARE(choiceFor(channel).usesJvm, driver->isInstalled());
     QCOMPARE(problemText(channel).contains(driver->debianPackage), !driver->isInstalled());
+
+    // On the JVM, DriverManager may have no driver for this URL.
+    const ChannelConfig computed = channelWith("try { java.sql.DriverManager.getConnection(u); } "
+                                               "catch (e) { e.javaException.getErrorCode(); }");
+    QVERIFY(!choiceFor(computed).usesJvm);
+    QVERIFY(problemText(computed).contains(u"Add the JDBC driver"));
 }
 
 void TestJavaSettings::searchesEveryKindOfScript()
