@@ -133,6 +133,9 @@ def form_fields_are_utf8_unless_they_cannot_be(box):
         body = '--B\r\nContent-Disposition: form-data; name="name"\r\n\r\nZoë\r\n--B--\r\n'
         request = post(body.encode(encoding), "Content-Type: multipart/form-data; boundary=B")
         assert ">Zoë</Content>".encode() in listener.raw(request)
+    upload = body.replace('name="name"', 'name="name"; filename="a.txt"')
+    request = post(upload.encode(), "Content-Type: multipart/form-data; boundary=B")
+    assert ">ZoÃ«</Content>".encode() in listener.raw(request)
 
 
 @check

@@ -44,11 +44,25 @@ qsizetype escapedContentSize(const QByteArray &text)
     return size;
 }
 
+// Browsers and curl send the fields of a form in UTF-8 without saying so (RFC 7578, 5.1). That does
+// not hold for an uploaded file, whose bytes a script may recover from ISO-8859-1.
+Result<QByteArray> decodeRequestPart(const QByteArray &body, const HttpHeaders &headers)
+{
+    const HttpContentType type = HttpContentType::of(headers);
+    const auto disposition = HttpContentType::parse(headerValue(headers, "Content-Disposition"));
+    const bool isField = disposition.mimeType == "form-data"
+        && !disposition.parameters.contains("filename")
+        && !disposition.parameters.contains("filename*");
+    if (isField && !type.parameters.contains("charset") && body.isValidUtf8())
+        return body;
+    return requestTextToUtf8(body, type);
+}
+
 // Writes a document with four spaces of indentation per level.
 class HttpXmlWriter
 {
 public:
-    using Decoder = std::function<Result<QByteArray>(const QByteArray &, const HttpContentType &)>;
+    using Decoder = std::function<Result<QByteArray>(const QByteArray &, const HttpHeaders &)>;
 
     // The reservation in `memory`, which may be null, stays at least that for `bodyBytes`.
     HttpXmlWriter(const HttpXmlOptions &options, Decoder decode,
@@ -102,13 +116,7 @@ public:
             leaf(name, mimeBase64(body), R"( encoding="Base64" multipart="no")");
             return {};
         }
-        // Browsers and curl send the fields of a form in UTF-8 without saying so (RFC 7578, 5.1).
-        const bool isFormField =
-            headerValue(headers, "Content-Disposition").toLower().startsWith("form-data");
-        const bool isUtf8 = isFormField && !type.parameters.contains("charset")
-            && body.isValidUtf8();
-        ASSIGN_OR_RETURN(const QByteArray text,
-                         isUtf8 ? Result<QByteArray>(body) : m_decode(body, type));
+        ASSIGN_OR_RETURN(const QByteArray text, m_decode(body, headers));
         leaf(name, text, R"( multipart="no")");
         return {};
     }
@@ -156,7 +164,7 @@ Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders 
                               const QByteArray &body, const HttpXmlOptions &options,
                               MemoryReservation &memory)
 {
-    HttpXmlWriter writer(options, requestTextToUtf8, &memory, body.size());
+    HttpXmlWriter writer(options, decodeRequestPart, &memory, body.size());
     writer.open("HttpRequest");
     if (options.includesMetadata) {
         writer.leaf("RemoteAddress", request.peer.host.toUtf8());
@@ -176,8 +184,8 @@ Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders 
 
 QByteArray responseXml(const HttpResponse &response, const Charset &charset, HttpXmlOptions options)
 {
-    HttpXmlWriter writer(options, [&charset](const QByteArray &body, const HttpContentType &type) {
-        return Result<QByteArray>(type.charset(charset).toUtf8(body));
+    HttpXmlWriter writer(options, [&charset](const QByteArray &body, const HttpHeaders &headers) {
+        return Result<QByteArray>(HttpContentType::of(headers).charset(charset).toUtf8(body));
     });
     writer.open("HttpResponse");
     if (options.includesMetadata) {
