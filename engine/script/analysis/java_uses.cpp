@@ -7,6 +7,8 @@
 #include "engine/script/analysis/name_uses.h"
 #include "engine/script/analysis/script_tokens.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <optional>
 
@@ -82,6 +84,22 @@ Classes fieldClasses(const Classes &owners, const QString &name)
         }
     }
     return found;
+}
+
+// Returns whether the root of `text` is xsl:stylesheet or xsl:transform, or has an xsl:version.
+bool isStylesheetText(const QString &text)
+{
+    static const QRegularExpression root(
+        uR"((?s)^(?:[^<]++|<!--.*?-->|<[?!])*+<)"
+        R"((?:(?:[\w.-]+:)?(?:stylesheet|transform)\s|[^>]*\s[\w.-]+:version\s*=))"_s);
+    return text.contains(u"http://www.w3.org/1999/XSL/Transform") && text.contains(root);
+}
+
+// Returns whether an E4X literal has a brace outside its quoted attribute values.
+bool hasE4xExpression(QString xml)
+{
+    static const QRegularExpression value(uR"(=\s*(?:"[^"<]*"|'[^'<]*'))"_s);
+    return xml.remove(value).contains(u'{');
 }
 
 // Returns the pattern that the call `use` passes to Java.
@@ -185,15 +203,16 @@ private:
             scope().uses.push_back({.literal = JavaLiteral{kind, *text}, .line = m_line});
         };
         // An XML literal can have expressions in it.
-        const bool isWhole = m_tokens[start].text.front() != '<'
-            && isOneOf(start - 1, {"(", "[", ","}) && isOneOf(end, {",", ")"});
+        const bool isXml = m_tokens[start].text.front() == '<';
+        const bool isWhole = !isXml && isOneOf(start - 1, {"(", "[", ","})
+            && isOneOf(end, {",", ")"});
         if (isWhole && m_tokens.is(start - 1, "(") && m_groups.back().call)
             m_groups.back().call->details.firstText = text;
         if (isWhole && m_tokens.is(start - 1, "[") && isInArgument(2, u"validate"_s, 2))
             add(Pattern);
         else if (isWhole && m_tokens.is(end, ")") && isInArgument(0, u"__steps.xslt"_s, 1))
             add(Stylesheet);
-        else if (text->contains(u"http://www.w3.org/1999/XSL/Transform"))
+        else if (isStylesheetText(*text) && !(isXml && hasE4xExpression(*text)))
             add(PossibleStylesheet);
     }
 

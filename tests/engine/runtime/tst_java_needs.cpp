@@ -139,6 +139,17 @@ void TestJavaNeeds::findsNames_data()
     row("java.util.regex.Pattern.compile('(?c)a')", "java.util.regex.Pattern");
     row("java.util.regex.Pattern.compile('*')", "java.util.regex.Pattern java.util.regex.Pattern!");
 
+    const QByteArray xsl = " xmlns:x='http://www.w3.org/1999/XSL/Transform'";
+    const auto sheetRow = [&](const QByteArray &body, const char *expected) {
+        row(QByteArray("s = <x:stylesheet version='1.0'" + xsl + '>' + body + "</x:stylesheet>;")
+                .constData(),
+            expected);
+    };
+    const char *jdkXslt = "javax.xml.transform.TransformerFactory";
+    row(QByteArray("s = \"<ClinicalDocument" + xsl + "/>\"").constData(), "");
+    sheetRow("<x:template match='/'><r a='{b}'/><x:output/></x:template>", jdkXslt);
+    sheetRow("{templates}", "");
+
     const auto jdbcRow = [&row](const QByteArray &script, const char *expected) {
         row(QByteArray("var d = DatabaseConnectionFactory.createDatabaseConnection(a, b); "
                        + script)
