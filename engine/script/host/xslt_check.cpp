@@ -162,8 +162,11 @@ private:
         needJdkIf(role == "for-each" && select.startsWith('$')
                       && context.fragments.contains(select.sliced(1)),
                   "selects a result tree fragment");
-        needJdkIf(role == "template" && attribute(element, "match").contains('$'),
-                  "has a variable in its pattern");
+        static const QRegularExpression quoted(uR"('[^']*'|"[^"]*")"_s);
+        needJdkIf(
+            role == "template"
+                && QString::fromUtf8(attribute(element, "match")).remove(quoted).contains(u'$'),
+            "has a variable in its pattern");
         needJdkIf(role == "comment" && element.children
                       && libxml::view(element.children->content).contains("--"),
                   "contains --");

@@ -149,6 +149,8 @@ void TestJavaNeeds::findsNames_data()
     row(QByteArray("s = \"<ClinicalDocument" + xsl + "/>\"").constData(), "");
     sheetRow("<x:template match='/'><r a='{b}'/><x:output/></x:template>", jdkXslt);
     sheetRow("{templates}", "");
+    sheetRow("<x:template match=\"price[@currency='$']\"/>", "");
+    sheetRow("<x:param name='c'/><x:template match='price[@currency=$c]'/>", jdkXslt);
 
     const auto jdbcRow = [&row](const QByteArray &script, const char *expected) {
         row(QByteArray("var d = DatabaseConnectionFactory.createDatabaseConnection(a, b); "
