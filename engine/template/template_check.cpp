@@ -2,6 +2,7 @@
 // Tries the calls of a template on sample values, so that there is no second list of the methods.
 #include "engine/template/template_check.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/template/template_methods.h"
 #include "engine/template/template_parser.h"
@@ -22,6 +23,20 @@ public:
     }
     TemplateCall call(const QByteArray &, const TemplateArguments &) override { return {}; }
 };
+
+// A call that is too costly to try, such as repeat(268000000), has no result and is not reported.
+TemplateCall callBriefly(const TemplateValue &receiver, const QByteArray &method,
+                         const TemplateArguments &arguments)
+{
+    const BudgetLimits limits{.memoryBytes = 1 << 20,
+                              .processorTime = std::chrono::milliseconds(100)};
+    TemplateCall call;
+    const Result<void> finished = withinBudget(limits, 0, std::stop_token(), [&] {
+        call = callMethod(receiver, method, arguments);
+        Budget::check();
+    });
+    return finished ? call : TemplateCall();
+}
 
 class FailingCallFinder
 {
@@ -123,7 +138,7 @@ private:
                 const bool isConstant = argument.kind == TemplateExpression::Kind::Constant;
                 arguments.push_back(isConstant ? argument.constant : sample);
             }
-            call = callMethod(receiver, step.name, arguments);
+            call = callBriefly(receiver, step.name, arguments);
             if (call.outcome != Outcome::Unsupported)
                 break;
         }

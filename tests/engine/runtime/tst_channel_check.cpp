@@ -295,6 +295,10 @@ void TestChannelCheck::finds_data()
                            "$mrn.substring($mrn, $mrn).split('(?<=a.?)') $date.format($mrn, $mrn) "
                            "$date.get('y').trim() $message.encodedData.length() $mrn.chars"),
         {}, "");
+    row("calls that are too costly to try",
+        destinationSetting(0, "properties/template",
+                           QByteArray("$mrn.repeat(268000000) ").repeated(200)),
+        {}, "");
     row("the strict parser on one side",
         setting(
             "sourceConnector/transformer/inboundProperties/serializationProperties/useStrictParser",
