@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/live_object.h"
 #include "engine/model/script_array.h"
+#include "engine/text/java_date_format.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -105,11 +106,22 @@ std::optional<Value> castTimestamp(const Value &value)
                           : std::nullopt;
 }
 
+// Returns the items of a list or a JavaScript array, or null for any other value.
+const ValueList *itemsOf(const Value &value)
+{
+    const auto *object = value.get<std::shared_ptr<const ScriptObject>>();
+    const auto *array = object ? dynamic_cast<const ScriptArray *>(object->get()) : nullptr;
+    return (array ? array->items() : value).list();
+}
+
 // A field that the message lacks is no mistake. Nor is "", which is HL7's null.
 bool isBlankValue(const Value &value)
 {
-    const QString text = value.toText().trimmed();
-    return value.list() ? value.list()->empty() : text.isEmpty() || text == u"\"\"";
+    const ValueList *items = itemsOf(value);
+    if (items && (items->empty() || items->front().isNull()))
+        return true;
+    const QString text = (items ? items->front() : value).toText().trimmed();
+    return text.isEmpty() || text == u"\"\"";
 }
 
 Value lookUp(const QString &name, const ConnectorMessage &message, const ScriptMaps &maps)
@@ -127,11 +139,7 @@ Value lookUp(const QString &name, const ConnectorMessage &message, const ScriptM
 std::optional<Value> castMetaData(const Value &given, MetaDataColumnType type)
 {
     // As in OIE, a list or an array stands for its first item.
-    const auto *object = given.get<std::shared_ptr<const ScriptObject>>();
-    const auto *array = object ? dynamic_cast<const ScriptArray *>(object->get()) : nullptr;
-    const ValueList *items = type == MetaDataColumnType::Timestamp
-        ? nullptr
-        : (array ? array->items() : given).list();
+    const ValueList *items = type == MetaDataColumnType::Timestamp ? nullptr : itemsOf(given);
     if (items && (items->empty() || items->front().isNull()))
         return std::nullopt;
     const Value &value = items ? items->front() : given;

@@ -11,7 +11,7 @@ class TestMetaDataColumns : public QObject
 {
     Q_OBJECT
 
-    static ConnectorMessage filled(const QString &value)
+    static ConnectorMessage filled(const Value &value)
     {
         ConnectorMessage message;
         message.channelMap.insert(u"t"_s, value);
@@ -48,6 +48,7 @@ private Q_SLOTS:
             QVERIFY(filled(text).warnings.value(0).contains(u"column TIME"));
         }
         QVERIFY(filled(u""_s).warnings.isEmpty());
+        QVERIFY(filled(Value(ValueList(1, Value(u""_s)))).warnings.isEmpty());
     }
 };
 
