@@ -71,6 +71,13 @@ constexpr std::array timestampPatterns{
     "hh:mm AP",
 };
 
+// The formats with zone names, in Java's syntax.
+constexpr std::array zoneNamePatterns{
+    "EEE MMM dd HH:mm:ss zzz yyyy",     "EEE MMM dd HH:mm:ss.SSS zzz yyyy",
+    "EEE MMM dd HH:mm:ss:SSS zzz yyyy", "EEE MMM dd zzz yyyy",
+    "EEE, dd MMM yyyy HH:mm:ss zzz",    "yyyy-MM-dd HH:mm:ss zzz",
+};
+
 // Reads the time stamps of HL7 v2 and of ISO 8601, with any fraction and offset.
 QDateTime standardTime(const QString &text)
 {
@@ -101,9 +108,15 @@ std::optional<Value> castTimestamp(const Value &value)
         if (time.isValid())
             return Value(DateValue{time.toMSecsSinceEpoch()});
     }
-    const QDateTime time = standardTime(text);
-    return time.isValid() ? std::optional(Value(DateValue{time.toMSecsSinceEpoch()}))
-                          : std::nullopt;
+    if (const QDateTime time = standardTime(text); time.isValid())
+        return Value(DateValue{time.toMSecsSinceEpoch()});
+    for (const char *pattern : zoneNamePatterns) {
+        const Result<ParsedDate> date = parseJavaDate(QString::fromLatin1(pattern), text,
+                                                      QTimeZone::utc(), DateParsing::Strict);
+        if (date && date->length == text.size())
+            return Value(DateValue{date->time});
+    }
+    return std::nullopt;
 }
 
 // Returns the items of a list or a JavaScript array, or null for any other value.
