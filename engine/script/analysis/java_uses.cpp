@@ -640,8 +640,13 @@ private:
                         results[i].clear();
                     if (!isLastPass || use.classes.empty())
                         continue;
-                    if (const std::optional<JavaLiteral> pattern = patternOf(use))
+                    if (std::optional<JavaLiteral> pattern = patternOf(use)) {
+                        // The variable may hold a JavaScript string by now, as after s = String(s).
+                        if (calls[i].start == Call::Start::Variable
+                            && calls[i].path.last() == u"split")
+                            pattern->kind = JavaLiteral::Kind::PossiblePattern;
                         uses.push_back({.literal = pattern, .source = source, .line = use.line});
+                    }
                     uses.push_back(std::move(use));
                 }
             }

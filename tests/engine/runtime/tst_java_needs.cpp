@@ -134,6 +134,7 @@ void TestJavaNeeds::findsNames_data()
     row("new java.lang.String(a).replaceAll('(?<=a\\\\d{1,3})b', '('); a.split('('); a.split('|')",
         "");
     row("new java.lang.String(a).split('(')", "java.util.regex.Pattern!");
+    row("var s = new java.lang.String(b); s = String(s); s.split('*')", "");
     row("$('a').matches('(?c)a')", "java.util.regex.Pattern!");
     row("a.replaceFirst('\\x5b', ''); a.replaceFirst('[' + b, '')", "java.util.regex.Pattern!");
     row("java.util.regex.Pattern.compile('(?c)a')", "java.util.regex.Pattern");
