@@ -164,6 +164,8 @@ int Style::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *
         // Underline mnemonics only in an open menu or while Alt is held.
         return qobject_cast<const QMenu *>(widget)
             || QGuiApplication::queryKeyboardModifiers().testFlag(Qt::AltModifier);
+    case SH_Table_GridLineColor:
+        return option ? int(Tokens::of(option->palette)[Token::Line].rgba()) : -1;
     case SH_ToolTip_WakeUpDelay: return 500;
     case SH_Widget_Animation_Duration:
         return qApp->property("reduceMotion").toBool()
