@@ -202,17 +202,18 @@ private:
         const auto add = [&](JavaLiteral::Kind kind) {
             scope().uses.push_back({.literal = JavaLiteral{kind, *text}, .line = m_line});
         };
-        // An XML literal can have expressions in it.
         const bool isXml = m_tokens[start].text.front() == '<';
-        const bool isWhole = !isXml && isOneOf(start - 1, {"(", "[", ","})
-            && isOneOf(end, {",", ")"});
+        if (isXml && hasE4xExpression(*text))
+            return;
+        const bool isArgument = isOneOf(start - 1, {"(", "[", ","}) && isOneOf(end, {",", ")"});
+        const bool isWhole = isArgument && !isXml;
         if (isWhole && m_tokens.is(start - 1, "(") && m_groups.back().call)
             m_groups.back().call->details.firstText = text;
         if (isWhole && m_tokens.is(start - 1, "[") && isInArgument(2, u"validate"_s, 2))
             add(Pattern);
-        else if (isWhole && m_tokens.is(end, ")") && isInArgument(0, u"__steps.xslt"_s, 1))
+        else if (isArgument && m_tokens.is(end, ")") && isInArgument(0, u"__steps.xslt"_s, 1))
             add(Stylesheet);
-        else if (isStylesheetText(*text) && !(isXml && hasE4xExpression(*text)))
+        else if (isStylesheetText(*text))
             add(PossibleStylesheet);
     }
 

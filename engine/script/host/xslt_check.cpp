@@ -46,6 +46,11 @@ public:
     StylesheetVerdict examine(xmlNode &root)
     {
         visit(root, {});
+        for (const auto &[name, call] : m_calls) {
+            // A prefix may differ between the call and the template.
+            if (!m_includesFiles && !name.contains(':') && !m_templates.contains(name))
+                note(Kind::Faulty, *call, "the template " + name + " is called but not defined");
+        }
         return m_verdict;
     }
     bool includesFiles() const { return m_includesFiles; }
@@ -151,6 +156,10 @@ private:
         };
         const QByteArray name = attribute(element, "name"), select = attribute(element, "select");
         m_includesFiles |= isAmong(role, " import include ");
+        if (role == "template")
+            m_templates << name.trimmed();
+        else if (role == "call-template")
+            m_calls.emplace_back(name.trimmed(), &element);
         if (role != "#element" && !isAmong(role, xsltDeclarations)
             && !isAmong(role, xsltInstructions))
             note(Kind::Faulty, element, "XSLT 1.0 has no xsl:" + role);
@@ -209,6 +218,8 @@ private:
 
     const bool m_knowsAllFunctions; // The stylesheet neither defines any nor asks for them.
     bool m_includesFiles = false;
+    QSet<QByteArray> m_templates; // The names of those that are defined.
+    std::vector<std::pair<QByteArray, const xmlNode *>> m_calls;
     StylesheetVerdict m_verdict;
 };
 

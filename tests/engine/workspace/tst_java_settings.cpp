@@ -293,6 +293,7 @@ void TestJavaSettings::examinesTheStylesheet_data()
     row("<x:apply-templates select=''/>", true, "only if the JVM is used");
     // Neither runs these.
     row("<x:value-of select='upper-case(a)'/>", false, "no function upper-case() at line 1");
+    row("<x:call-template name='gone'/>", false, "gone is called but not defined");
     row("<x:for-each-group/>", false, "no xsl:for-each-group");
     row("<r>", false, "not valid XML");
 }
@@ -317,6 +318,15 @@ void TestJavaSettings::examinesTheStylesheet()
     qputenv("JAVA_HOME", "/nonexistent");
     if (usesJvm && problem.isEmpty())
         QVERIFY(problemText(channel).contains(QRegularExpression(u"stylesheet.*default-jre"_s)));
+
+    // The step may also have it as an XML literal, which must be well-formed.
+    if (usesJvm || problem.isEmpty() || body == "<r>")
+        return;
+    step.set("template",
+             "<x:stylesheet version='1.0' xmlns:x='http://www.w3.org/1999/XSL/Transform'>"
+             "<x:template match='/'>"
+                 + body + "</x:template></x:stylesheet>");
+    QVERIFY(problemText(*authoring::readChannel(document)).contains(problem));
 }
 
 void TestJavaSettings::looksIntoTheJarFiles()
