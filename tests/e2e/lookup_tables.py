@@ -61,6 +61,9 @@ def commands(w):
     w.run("lookup", "remove", "Sex", "F")
     expect(rows(w, "Sex"), {"M": "m", "U": 'a,"b"'})
     expect(w.output("lookup", "export", "Sex", "--csv"), 'key,value\nM,m\nU,"a,""b"""\n')
+    w.run("lookup", "set", "Sex", "X", " padded ")
+    w.run("lookup", "export", "Sex", "--csv", code=1)
+    w.run("lookup", "remove", "Sex", "X")
     for bad in "", "key,value\n", 'A,"1\nB,2\n', "GLU,2345-7;LN\n":
         w.run("lookup", *csv, "--replace", stdin=bad, code=1)
     expect(len(rows(w, "Sex")), 2)

@@ -485,10 +485,10 @@ void LookupTablesPage::exportFile(const QString &fileName)
         return;
     const Result<LookupTable> table = tableOf(*current());
     const bool isCsv = fileName.endsWith(u".csv", Qt::CaseInsensitive);
-    const QString problem = table
-        ? writeFile(fileName,
-                    isCsv ? authoring::mapping::writeLookupCsv(*table) : writeLookupJson(*table))
-        : table.error().message;
+    const Result<QByteArray> content = !table ? Result<QByteArray>(table.error())
+        : isCsv                               ? authoring::mapping::writeLookupCsv(*table)
+                                              : Result<QByteArray>(writeLookupJson(*table));
+    const QString problem = content ? writeFile(fileName, *content) : content.error().message;
     if (!problem.isEmpty())
         m_bar->show(MessageBar::Kind::Error, tr("The table was not exported."), problem);
 }

@@ -121,8 +121,10 @@ Result<void> importLookupTable(LookupCall &call)
 Result<void> exportLookupTable(LookupCall &call)
 {
     ASSIGN_OR_RETURN(const LookupTable *const table, call.table());
-    return writeOut(call.line.has(u"--csv"_s) ? authoring::mapping::writeLookupCsv(*table)
-                                              : writeLookupJson(*table));
+    if (!call.line.has(u"--csv"_s))
+        return writeOut(writeLookupJson(*table));
+    ASSIGN_OR_RETURN(const QByteArray csv, authoring::mapping::writeLookupCsv(*table));
+    return writeOut(csv);
 }
 
 struct LookupAction

@@ -49,12 +49,20 @@ Result<LookupTable> readLookupFile(const QString &fileName, const QByteArray &co
     return table;
 }
 
-QByteArray writeLookupCsv(const LookupTable &table)
+Result<QByteArray> writeLookupCsv(const LookupTable &table)
 {
     QByteArray csv = "key,value\n";
     for (auto row = table.values.begin(); row != table.values.end(); ++row)
         csv += lookupCsvField(row.key()) + ',' + lookupCsvField(*row) + '\n';
-    return csv;
+    const Result<CodeTable> read = readLookupRows(csv);
+    const auto isUnchanged = [&table](const auto &row) {
+        return table.values.contains(row.first) && table.values.value(row.first) == row.second;
+    };
+    if (read && std::ssize(*read) == table.values.size() && std::ranges::all_of(*read, isUnchanged))
+        return csv;
+    return Error{ErrorCode::Invalid,
+                 u"CSV cannot hold this table exactly, because of spaces around a key or value, a "
+                 "carriage return, an empty row, or the key \"key\". Export it as JSON"_s};
 }
 
 } // namespace millrace::authoring::mapping
