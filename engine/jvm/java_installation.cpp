@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 
+#include <QFile>
 #include <QFileInfo>
 #include <QStandardPaths>
 
@@ -14,7 +15,13 @@ namespace {
 
 QString jarPath(const QString &name)
 {
-    return QString::fromUtf8(MILLRACE_JAR_FOLDER) + u'/' + name + u".jar"_s;
+    // The relocatable archive brings Rhino in a folder beside the program.
+    static const QString bundled = QFile::symLinkTarget(u"/proc/self/exe"_s).section(u'/', 0, -2)
+        + u"/jars"_s;
+    const QString file = u'/' + name + u".jar"_s;
+    if (QFileInfo::exists(bundled + file))
+        return bundled + file;
+    return QString::fromUtf8(MILLRACE_JAR_FOLDER) + file;
 }
 
 JavaLibrary library(const char *debianPackage, const char *prefixes, const char *jars)
