@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/durable_file.h"
 
+#include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
 
 #include <QFile>
 #include <QFileInfo>
 
 #include <cerrno>
-#include <system_error>
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -19,10 +19,8 @@ namespace {
 
 Error pathFailure(const char *action, const QString &path, int error)
 {
-    return {
-        ErrorCode::Io,
-        u"cannot %1 %2: %3"_s.arg(QLatin1String(action), path,
-                                  QString::fromStdString(std::generic_category().message(error)))};
+    return {ErrorCode::Io,
+            u"cannot %1 %2: %3"_s.arg(QLatin1String(action), path, errnoText(error))};
 }
 
 Result<void> syncByName(const QString &path)
@@ -116,6 +114,8 @@ Result<void> AtomicFile::commit()
 
 Error AtomicFile::lastError() const
 {
+    if (m_file.errorString() == qt_error_string(EROFS)) // QSaveFile does not keep errno.
+        return pathFailure("write", m_file.fileName(), EROFS);
     return {ErrorCode::Io, u"cannot write %1: %2"_s.arg(m_file.fileName(), m_file.errorString())};
 }
 

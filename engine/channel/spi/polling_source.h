@@ -24,7 +24,7 @@ public:
     ~PollingSource() override;
 
     /// Starts the polling thread. Never returns an error; see poll() for how polls fail.
-    Result<void> start() final;
+    Result<void> start() override;
     /// Waits for the running poll. During a halt, the channel interrupts the poll's scripts and
     /// messages.
     void stop() final;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/validation/channel_check.h"
 
+#include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/validation/problem_report.h"
@@ -152,6 +153,8 @@ std::optional<QString> whyNotWritable(const QString &folder)
     QFileInfo location(folder);
     if (location.exists() && !location.isDir())
         return u"%1 is a file, not a folder. Choose a folder."_s.arg(folder);
+    if (folderWriteError(folder) == EROFS)
+        return u"the folder %1 can't be written to: %2."_s.arg(folder, errnoText(EROFS));
     while (!location.exists() && location.absolutePath() != location.absoluteFilePath())
         location = QFileInfo(location.absolutePath());
     if (location.isDir() && location.isWritable())

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/document/render_process.h"
 #include "engine/connectors/file_names.h"
+#include "engine/connectors/folder_warning.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/url_content.h"
@@ -223,6 +224,8 @@ DocumentWriter::DocumentWriter(ConnectorContext &context)
 
 Result<void> DocumentWriter::start()
 {
+    if (outputOf(properties()) != DocumentOutput::Attachment)
+        warnOfUnwritableFolder(context(), "host", u"Directory"_s);
     return checkRenderer(formatOf(properties()));
 }
 

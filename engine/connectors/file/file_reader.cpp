@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/file_reader.h"
 
+#include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file.h"
 #include "engine/connectors/file/local_file_system.h"
+#include "engine/connectors/folder_warning.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/net/files/remote_file_system.h"
@@ -464,6 +466,23 @@ FileReader::FileReader(ConnectorContext &context, PollSchedule schedule,
       m_charset(std::move(charset))
 {}
 
+Result<void> FileReader::start()
+{
+    if (isRemote(properties()))
+        return PollingSource::start();
+    const FileAction after = m_settings.afterProcessing.action;
+    const FileAction unread = m_settings.errorReading.action;
+    const FileAction rejected = m_settings.errorResponse ? m_settings.errorResponse->action
+                                                         : FileAction::None;
+    if (after != FileAction::None || unread != FileAction::None || rejected != FileAction::None)
+        warnOfUnwritableFolder(context(), "host", u"Directory"_s);
+    if (after == FileAction::Move)
+        warnOfUnwritableFolder(context(), "moveToDirectory", u"Move-to directory"_s);
+    if (unread == FileAction::Move || rejected == FileAction::Move)
+        warnOfUnwritableFolder(context(), "errorMoveToDirectory", u"Error move-to directory"_s);
+    return PollingSource::start();
+}
+
 QString FileReader::endpoint() const
 {
     return folderSummary(properties());
@@ -569,6 +588,39 @@ Result<void> FileReader::checkPath(const QByteArray &path) const
     return m_remote ? Result<void>() : context().limits().checkPath(path);
 }
 
+// Fails if it is known that `file` could not be moved or deleted, in which case it would be sent
+// again after each restart. The error actions are not tested, because most files never need them.
+Result<void> FileReader::checkAfterProcessing(const FoundFile &file,
+                                              const ValueMap &sourceMap) const
+{
+    const AfterProcessingAction &how = m_settings.afterProcessing;
+    const bool moves = how.action == FileAction::Move;
+    const QString target = properties().trimmed("moveToDirectory");
+    if (m_remote || how.action == FileAction::None
+        || (moves && target.isEmpty() && properties().trimmed("moveToFileName").isEmpty()))
+        return {};
+    const auto checkFolder = [](const QString &label, const QByteArray &path) -> Result<void> {
+        const QString name = QFile::decodeName(path);
+        const int error = folderWriteError(name);
+        if (error == 0)
+            return {};
+        return Error{ErrorCode::Io,
+                     u"%1: files are not read until %2 can be written to: %3"_s.arg(
+                         label, name, errnoText(error))};
+    };
+    RETURN_IF_ERROR(checkFolder(u"Directory"_s, file.folder));
+    // Rendering ${COUNT} an extra time would skip a number.
+    if (!moves || target.isEmpty() || target.contains("COUNT"_L1))
+        return {};
+    const Result<QByteArray> folder = context().render(how.folder, TemplateTarget::Folder,
+                                                       sourceMap);
+    // Processing the message may yet set a variable that is missing now.
+    if (!folder || folder->trimmed().isEmpty() || folder->contains('$'))
+        return {};
+    const Result<QByteArray> local = context().limits().pathMap().toLocal(withoutSlash(*folder));
+    return local ? checkFolder(u"Move-to directory"_s, *local) : Result<void>();
+}
+
 Result<void> FileReader::processAll(std::vector<FoundFile> &files, const std::stop_token &stop)
 {
     const QString pollId = QString::number(
@@ -594,7 +646,7 @@ Result<void> FileReader::processAll(std::vector<FoundFile> &files, const std::st
     return next ? Result<void>() : next.error();
 }
 
-// Fails if the channel or the server is unavailable, which ends the poll.
+// Fails if the channel, the server or a folder is unavailable, which ends the poll.
 Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMap)
 {
     if (const Result<void> allowed = checkPath(file.path()); !allowed) {
@@ -610,6 +662,11 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
         && leftover.mapped().how == &m_settings.errorReading;
     if (leftover && leftover.mapped().state == file.state && !wasRefused) {
         applyAction(file, *leftover.mapped().how, leftover.mapped().sourceMap);
+    } else if (const Result<void> possible = checkAfterProcessing(file, sourceMap); !possible) {
+        if (m_settings.listing.recursion == Recursion::Off)
+            return possible.error();
+        failed(file, possible.error().message); // Other subdirectories may be writable.
+        return {};
     } else {
         const auto how = isBatch ? takeBatch(file, sourceMap, inputId)
             : m_settings.streams ? takeStreamed(file, sourceMap, inputId)

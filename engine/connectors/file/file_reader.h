@@ -58,6 +58,8 @@ public:
                Charset charset);
     ~FileReader() override { stop(); }
 
+    /// Warns of local folders that the actions cannot change, and starts polling.
+    Result<void> start() override;
     QString endpoint() const override;
 
 protected:
@@ -84,6 +86,7 @@ private:
     Result<void> reportUnreachable();
     bool endsPoll(const FoundFile &file, const Error &error);
     Result<void> checkPath(const QByteArray &path) const;
+    Result<void> checkAfterProcessing(const FoundFile &file, const ValueMap &sourceMap) const;
     Result<void> process(const FoundFile &file, const ValueMap &sourceMap);
     // These dispatch a file and return the action to apply, or null to leave it for the next poll.
     Result<const AfterProcessingAction *> takeWhole(const FoundFile &file,

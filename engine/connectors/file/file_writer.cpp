@@ -10,6 +10,7 @@
 #include "engine/connectors/file/remote_location.h"
 #include "engine/connectors/file/remote_writer.h"
 #include "engine/connectors/file_names.h"
+#include "engine/connectors/folder_warning.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/template_bytes.h"
@@ -374,8 +375,10 @@ QString FileWriter::endpoint() const
 
 Result<void> FileWriter::start()
 {
-    if (m_urlPrefix.isEmpty())
+    if (m_urlPrefix.isEmpty()) {
+        warnOfUnwritableFolder(context(), "host", u"Directory"_s);
         return {};
+    }
     ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context(), TlsRole::Client));
     const std::lock_guard lock(m_mutex);
     m_remote = std::make_shared<RemoteWriter>(context(), tls, m_claims);

@@ -2,6 +2,7 @@
 #include "engine/connectors/file/local_file.h"
 
 #include "engine/base/durable_file.h"
+#include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
 #include "engine/net/files/file_system.h"
 
@@ -13,7 +14,6 @@
 #include <cerrno>
 #include <climits>
 #include <cstdio>
-#include <system_error>
 #include <vector>
 
 #include <fcntl.h>
@@ -103,14 +103,13 @@ int openWithoutWaiting(const QByteArray &path, int flags)
 Error fileError(const char *what, const QByteArray &path)
 {
     return {ErrorCode::Io,
-            u"%1 %2: %3"_s.arg(QLatin1String(what), QFile::decodeName(path),
-                               QString::fromStdString(std::generic_category().message(errno)))};
+            u"%1 %2: %3"_s.arg(QLatin1String(what), QFile::decodeName(path), errnoText(errno))};
 }
 
 QString systemReasonIn(const QString &message)
 {
     for (int code = 1; code <= EHWPOISON; ++code) {
-        const QString text = QString::fromStdString(std::generic_category().message(code));
+        const QString text = errnoText(code);
         if (message.endsWith(text))
             return text;
     }
