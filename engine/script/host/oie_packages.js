@@ -15,7 +15,8 @@ java.alias('com.mirth.connect.userutil.Attachment', api.classNamed('Attachment')
 const methodNames = new Map();
 const noteMethods = (className, names) =>
     methodNames.set(className, new Set([...methodNames.get(className) ?? [], ...names]));
-noteMethods('com.mirth.connect.server.userutil.ContextFactory', ['getResourceIds', 'getClassLoader', 'getClass']);
+noteMethods('com.mirth.connect.server.userutil.ContextFactory',
+            ['getResourceIds', 'getClassLoader', 'getClass']);
 
 // Creates an object with `methods`. Calling any other method throws an error that names it.
 const partial = (className, methods, target = {}) => {
@@ -146,7 +147,8 @@ return {
         channelModel({});
         dashboardStatus({});
         noteMethods('org.apache.log4j.Logger', Object.keys(getLogger('')));
-        return Object.fromEntries(Array.from(methodNames, ([name, set]) => [name, Array.from(set)]));
+        return Object.fromEntries(
+            Array.from(methodNames, ([name, set]) => [name, Array.from(set)]));
     },
 };
 })

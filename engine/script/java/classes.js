@@ -397,8 +397,8 @@ const defineThrowables = (table) => {
 
 // Lists the built-in classes for built_in_classes.cpp, as JSON. Each has `statics` and `methods`,
 // with a bit for each number of arguments that they take. The class '' is JavaScript itself.
-// It also has the `unnamed` classes, which scripts get only as results, and the names of the methods
-// of the `partial` classes of OIE.
+// It also has the `unnamed` classes, which scripts get only as results, and the names of the
+// methods of the `partial` classes of OIE.
 const inventory = () => {
     const countsOf = (value) =>
         Array.from({length: 31}, (unused, count) => (value?.takes_?.(count) ?? true) << count)
@@ -427,8 +427,13 @@ const inventory = () => {
     const {Function, RegExp, Date, XML, JSON} = kit.base;
     const standard = [Array, Date, Function, Map, Number, Object, RegExp, Set, String, XML];
     const holders = [...standard, ...standard.map((type) => type.prototype), JSON, Math];
-    const unnamed = Object.fromEntries(Object.entries(kit.rowSet().samples()).map(
-        ([name, sample]) => [name, {methods: {...membersOf(Object.prototype), ...membersOf(sample), ...methodsOf(sample)}}]));
+    const unnamed = Object.fromEntries(
+        Object.entries(kit.rowSet().samples())
+            .map(
+                ([name, sample]) => [name, {
+                    methods:
+                        {...membersOf(Object.prototype), ...membersOf(sample), ...methodsOf(sample)}
+                }]));
     const methods = Object.assign({}, ...holders.map(membersOf));
     const all = {'': {methods, unnamed, partial: part('oiePackages').methodNames()}};
     for (const [name, type] of classes) {
