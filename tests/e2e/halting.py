@@ -83,7 +83,7 @@ def a_huge_index_in_a_message_is_an_error(box):
 @check
 def a_slow_pattern_in_a_template_is_an_error(box):
     box.run("settings", "--set", "messageSeconds=1")
-    template = r"${message.rawData.replaceAll('\s+[xy]', '')}"
+    template = r"${message.rawData.replaceAll('\s{1,2000000}[xy]', '')}"
     box.serve(box.channel("a", settings={"channelTemplate": template}))
     start_send(box, "a", " " * 1_000_000).wait(PATIENCE)
     assert "messageSeconds" in stored(box, "a")[0]
