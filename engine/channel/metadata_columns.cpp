@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/live_object.h"
 #include "engine/model/script_array.h"
+#include "engine/model/script_date.h"
 #include "engine/text/java_date_format.h"
 
 #include <QDateTime>
@@ -101,6 +102,10 @@ std::optional<Value> castTimestamp(const Value &value)
 {
     if (const DateValue *date = value.get<DateValue>())
         return Value(*date);
+    // OIE leaves the column empty for a JavaScript Date, whose text it cannot read.
+    const auto *object = value.get<std::shared_ptr<const ScriptObject>>();
+    if (object && dynamic_cast<const ScriptDate *>(object->get()))
+        return std::nullopt;
     const QString text = value.toText().trimmed();
     const QLocale english = QLocale::c();
     for (const char *pattern : timestampPatterns) {

@@ -7,6 +7,7 @@
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/model/script_array.h"
+#include "engine/model/script_date.h"
 #include "engine/model/sql_date_value.h"
 #include "engine/model/stored_object.h"
 #include "engine/script/e4x/e4x_runtime.h"
@@ -31,19 +32,6 @@ namespace {
 constexpr int maxDepth = 100;
 // Limits the size of a map value, because shared references multiply when expanded into a tree.
 constexpr int maxValues = 5'000'000;
-
-// A JavaScript Date. It remains a Date in memory and is stored as an ISO 8601 string.
-class DateObject final : public ScriptObject
-{
-public:
-    DateObject(double time, QString iso) : m_time(time), m_iso(std::move(iso)) {}
-    QString text() const override { return m_iso; }
-    double time() const { return m_time; }
-
-private:
-    double m_time;
-    QString m_iso;
-};
 
 // A regular expression: stored as its source.
 class PatternObject final : public ScriptObject
@@ -124,7 +112,7 @@ JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
     JSContext *context = host.context();
     if (const auto *stored = dynamic_cast<const StoredObject *>(&object))
         return valueToScript(host, stored->data());
-    if (const auto *date = dynamic_cast<const DateObject *>(&object))
+    if (const auto *date = dynamic_cast<const ScriptDate *>(&object))
         return JS_NewDate(context, date->time());
     if (const auto *pattern = dynamic_cast<const PatternObject *>(&object)) {
         const js::Owned source(context, js::newString(context, pattern->source()));
@@ -345,7 +333,7 @@ private:
             if (isoText.isException() || !js::toQString(m_context, isoText, iso))
                 return std::nullopt;
         }
-        return Value(std::shared_ptr<const ScriptObject>(std::make_shared<DateObject>(time, iso)));
+        return Value(std::shared_ptr<const ScriptObject>(std::make_shared<ScriptDate>(time, iso)));
     }
 
     std::optional<Value> convertPattern(JSValueConst value)
