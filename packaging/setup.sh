@@ -16,8 +16,9 @@ build_packages=(
 )
 # Optional: the UI's fonts and the translations of Qt's own texts.
 ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
-# Optional: for the PDF files of the Document Writer.
-pdf_packages=(weasyprint python3-pikepdf)
+# Optional: for the PDF files of the Document Writer. Without python3-munkres, apt would choose SciPy
+# in its place, and with it a C++ compiler.
+pdf_packages=(python3-munkres weasyprint python3-pikepdf)
 # The tests start their own PostgreSQL servers and do not use Debian's default cluster.
 test_packages=(python3 dcmtk iproute2 python3-aiosmtpd python3-hl7 python3-pil openssl postgresql odbc-postgresql clang-format-19 curl poppler-utils unrtf python3-zeep
     python3-asyncssh openssh-client putty-tools tinyproxy-bin python3-pyftpdlib python3-openssl apache2-bin git python3-qpid-proton
