@@ -8,14 +8,7 @@
 # debootstrap creates for this machine's release if it does not exist. Use it only once.
 set -euo pipefail
 
-# The functions up to in_root run inside ROOT.
-
-fail() {
-    echo "FAILED: $*" >&2
-    exit 1
-}
-
-apt_get() { DEBIAN_FRONTEND=noninteractive apt-get -qq --yes "$@" >/dev/null; }
+# These functions run inside ROOT.
 
 # wait_for COMMAND…: repeats the command until it succeeds.
 wait_for() {
@@ -72,26 +65,11 @@ purge_packages() {
     getent passwd millrace >/dev/null || fail "purging removed the owner of the workspace"
 }
 
-# in_root NETWORK USER FUNCTION [ARGUMENT]…: NETWORK is "shared", or "private" for loopback only.
-# No process outlives the function.
-in_root() {
-    local network=$1 user=$2 options=(--mount --pid --fork)
-    shift 2
-    [ "$network" = shared ] || options+=(--net)
-    say "$* (as $user)"
-    unshare "${options[@]}" bash -ec '
-        [ "$1" = shared ] || ip link set lo up
-        mount -t proc proc "$0/proc"
-        mount --rbind /dev "$0/dev"
-        chroot "$0" env -i LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin \
-            runuser -u "$2" -- bash -euo pipefail -c "$3"
-        exit' "$root" "$network" "$user" "$(declare -f); ${*@Q}"
-}
-
 root=$(realpath "${1:?usage: packaging/check_packages.sh ROOT [FOLDER]}")
 folder=${2:+$(realpath -e "$2")}
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . packaging/setup.sh
+. packaging/roots.sh
 packages=("${folder:-build}"/millrace{,-server}_*.deb)
 install_packages appstream debootstrap desktop-file-utils iproute2 lintian
 
@@ -108,7 +86,6 @@ mkdir "$root/packages" || fail "$root has been used before"
 install -m 644 "${packages[@]}" "$root/packages/"
 cp /etc/hosts /etc/resolv.conf "$root/etc/"
 printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$root/usr/sbin/policy-rc.d" # Start no services.
-echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/unsafe-io"
 
 in_root shared root install_server
 in_root private millrace run_example millrace-server serve

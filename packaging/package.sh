@@ -35,7 +35,7 @@ millrace ($version) unstable; urgency=medium
  -- $(sed -n 's/^Maintainer: //p' packaging/debian/control)  $(date -R -d "@${SOURCE_DATE_EPOCH:-$(date +%s)}")
 END
 
-add_notice() { printf '\n==== %s ====\n\n%s\n' "$1" "$(cat "$2")" >>"$work/debian/copyright"; }
+add_notice() { notice "$@" >>"$work/debian/copyright"; }
 add_notice hl7v2-dictionary resources/hl7/names.LICENSE
 quickjs_notice=$(cached MILLRACE_QUICKJS)/LICENSE
 [ -f "$quickjs_notice" ] || quickjs_notice=/usr/share/doc/libquickjs/copyright

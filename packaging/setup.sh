@@ -30,6 +30,15 @@ speed_packages=(ccache mold)
 
 say() { echo "==> $*"; }
 
+# notice TITLE FILE: prints one section of a file of license notices.
+notice() { printf '\n==== %s ====\n\n' "$1" && cat "$2"; }
+
+# list_packages [NAME]…: prints the versions of these installed packages, or of all.
+list_packages() {
+    echo '# Debian package, version, and the argument for "apt-get source"'
+    dpkg-query -W -f '${Package}\t${Version}\t${source:Package}=${source:Version}\n' "$@"
+}
+
 missing_of() {
     local package
     for package in "$@"; do
