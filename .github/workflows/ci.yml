@@ -3,6 +3,7 @@ name: ci
 on:
   push:
     branches: [main]
+    tags: ['*']
   pull_request:
   schedule:
     - cron: '17 2 * * *'
@@ -25,6 +26,26 @@ jobs:
           key: ccache-${{ matrix.debian }}-${{ github.sha }}
           restore-keys: ccache-${{ matrix.debian }}-
       - run: .ci/run
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12
+      options: --privileged # For the mounts in the systems that the scripts create.
+    timeout-minutes: 180
+    steps:
+      # Without git, the version would not name the commit.
+      - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
+      - uses: actions/checkout@v4
+      - run: packaging/release.sh
+      - run: packaging/check_release.sh /tmp/roots
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release
+          path: build/dist/
+          compression-level: 0
 
   nightly:
     if: github.event_name == 'schedule'
