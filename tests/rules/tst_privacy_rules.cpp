@@ -65,6 +65,9 @@ private Q_SLOTS:
             "database_reader.cpp: rows", // Only their number.
             "error_events.cpp: text", // The callers pass literals.
             "error_events.cpp: warning", // ConnectorMessage::warnings quote no content.
+            "folder_warning.h: cause", // The text of an errno value.
+            "folder_warning.h: folder", // Only the part of the setting before any variable.
+            "folder_warning.h: setting", // Its label.
             "global_script.cpp: problem.sentence()", // About Java classes and resources.
             "global_script.cpp: script", // Its name.
             "global_script.cpp: text", // A warning, which quotes no content.
