@@ -498,7 +498,9 @@ void TestChannelCheck::finds_data()
         sourceStep(step("com.mirth.connect.plugins.xsltstep.XsltStep", "x",
                         {{"sourceXml", "msg"},
                          {"resultVariable", "x"},
-                         {"template", "<?xml version='1.0'?>\n<a:b xmlns:a='u'>c d</a:b>"}})),
+                         {"template",
+                          "<?xml version='1.0'?>\n<a:b xmlns:a='u' x:version='1.0' "
+                          "xmlns:x='http://www.w3.org/1999/XSL/Transform'>c d</a:b>"}})),
         {}, "");
     row("a default without quotes", sourceStep(mapper("msg['PID']['PID.3']", "unknown")),
         {"Warning Word 0 Transformer 1:0"}, "default value: unknown is not defined.");

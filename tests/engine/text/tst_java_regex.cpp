@@ -88,7 +88,7 @@ private Q_SLOTS:
     void aBudgetEndsALongMatch()
     {
         // The first is slow over all starting positions, and the second from a single one.
-        for (const QString &pattern : {u"\\s+[xy]"_s, u"^\\s*\\s*[xy]"_s}) {
+        for (const QString &pattern : {u"\\s{1,2000000}[xy]"_s, u"^\\s*\\s*[xy]"_s}) {
             const JavaRegex regex = JavaRegex::compile(pattern).value();
             const Result<void> done = withinBudget(
                 {.processorTime = std::chrono::milliseconds(50)}, 0, {},
