@@ -106,6 +106,9 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     m_name->setToolTip(tr("Switch to another channel"));
     m_state->setObjectName(u"channelState"_s);
     m_state->setToolTip(tr("Start, stop and other commands"));
+    // Both have no text until the channel is listed.
+    m_name->setAccessibleName(m_name->toolTip());
+    m_state->setAccessibleName(m_state->toolTip());
     m_state->setPopupMode(QToolButton::InstantPopup);
     m_state->setMenu(new QMenu(m_state));
     m_edited->setObjectName(u"editedSinceDeployment"_s);
@@ -193,7 +196,7 @@ void ChannelHeader::refresh()
     if (!isVisible() || !snapshot)
         return;
     m_name->setText(m_channel.config().name);
-    m_name->setAccessibleName(m_name->text());
+    m_name->setAccessibleName(m_name->text().isEmpty() ? m_name->toolTip() : m_name->text());
     showState(*snapshot);
     m_save->setEnabled(m_channel.document() && m_channel.document()->isModified());
     const bool isBusy = snapshot->state == ChannelState::Deploying

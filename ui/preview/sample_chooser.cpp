@@ -18,6 +18,7 @@
 #include <QInputDialog>
 #include <QLabel>
 #include <QPainter>
+#include <QPlainTextEdit>
 
 namespace millrace::ui {
 
@@ -227,6 +228,9 @@ void askForContent(QWidget *parent, const QString &title, const QByteArray &cont
     dialog->setLabelText(
         SampleChooser::tr("Content (%1). It is not saved.").arg(dataTypeLabel(dataType)));
     dialog->setTextValue(editableText(start));
+    // The label's buddy remains the hidden line edit.
+    if (auto *editor = dialog->findChild<QPlainTextEdit *>())
+        editor->setAccessibleName(dialog->labelText());
     dialog->resize(scaled(800, parent), scaled(400, parent));
     QObject::connect(dialog, &QInputDialog::textValueSelected, parent,
                      [=](const QString &text) { accept(editedContent(text, start, dataType)); });

@@ -99,6 +99,8 @@ void askForHl7Type(QWidget *parent,
     dialog->setWindowTitle(TemplateChoices::tr("HL7 v2 message"));
     auto *types = new QListWidget(dialog);
     types->setObjectName(u"hl7Types"_s);
+    // An item view does not take its name from its label.
+    types->setAccessibleName(TemplateChoices::tr("Message type"));
     auto *version = new QComboBox(dialog);
     version->setObjectName(u"hl7Version"_s);
     version->addItems(mapping::hl7Versions());
@@ -120,7 +122,7 @@ void askForHl7Type(QWidget *parent,
     QObject::connect(dialog, &QDialog::accepted, parent,
                      [=] { accept(version->currentText(), types->currentItem()->text()); });
     auto *layout = new QFormLayout(dialog);
-    layout->addRow(TemplateChoices::tr("Message type"), types);
+    layout->addRow(types->accessibleName(), types);
     layout->addRow(TemplateChoices::tr("Version"), version);
     layout->addRow(buttons);
     dialog->resize(scaled(340, dialog), scaled(380, dialog));
@@ -141,6 +143,8 @@ void askForFhirResource(QWidget *parent, const QString &label,
         fhir::resourceNames());
     dialog->setComboBoxItems(names);
     dialog->setTextValue(names.front());
+    if (auto *list = dialog->findChild<QListView *>(QString(), Qt::FindDirectChildrenOnly))
+        list->setAccessibleName(label);
     QObject::connect(dialog, &QInputDialog::textValueSelected, parent, accept);
     dialog->open();
 }

@@ -74,8 +74,8 @@ void Style::polish(QWidget *widget)
     const QWidget *viewport = widget->parentWidget();
     const auto *view = qobject_cast<const QAbstractItemView *>(viewport ? viewport->parentWidget()
                                                                         : nullptr);
-    if (view && view->viewport() == viewport && qobject_cast<QLineEdit *>(widget)
-        && widget->accessibleName().isEmpty())
+    const bool isEditor = qobject_cast<QLineEdit *>(widget) || qobject_cast<QComboBox *>(widget);
+    if (view && view->viewport() == viewport && isEditor && widget->accessibleName().isEmpty())
         widget->setAccessibleName(view->accessibleName());
 }
 
