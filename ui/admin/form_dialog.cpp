@@ -205,6 +205,7 @@ QWidget *FormDialog::addCombo(const QString &label, const QStringList &items, in
                               const std::function<void(int)> &set)
 {
     auto *field = new QComboBox(this);
+    field->setMaximumWidth(scaled(800, this)); // An item can be a name of any length.
     field->addItems(items);
     field->setCurrentIndex(current);
     connect(field, &QComboBox::currentIndexChanged, this, [this, set](int index) {

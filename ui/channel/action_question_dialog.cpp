@@ -44,6 +44,7 @@ ActionQuestionDialog::ActionQuestionDialog(const QString &title, const ActionQue
     label->setTextFormat(Qt::PlainText);
     label->setText(u"%1\n\n%2"_s.arg(specText(question.text), question.detail).trimmed());
     label->setWordWrap(true);
+    label->setMinimumWidth(scaled(440, this)); // Otherwise it is that of the longest word.
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto *filter = new FilterEdit(u"filter"_s, tr("Filter"), this);
     m_tree->setAccessibleName(specText(question.text));

@@ -90,6 +90,8 @@ private:
     QLabel *makeText(const QString &text)
     {
         auto *label = new QLabel(text, this);
+        // A long name cannot wrap, and must not widen the dialog.
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
         return label;
