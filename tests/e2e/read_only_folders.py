@@ -66,6 +66,45 @@ def a_file_that_cannot_be_moved_is_not_read(box):
     expect((done / "new/a.txt/a.txt").read_text(), "x")
 
 
+def read_only_channels(box, folder):
+    """Returns a channel for each way to change `folder`, and one that only reads it."""
+
+    def reader(name, **settings):
+        return box.channel(name, source=("File Reader", "FileReceiver", settings))
+
+    (other := box.folder / "other").mkdir()
+    writer = {"host": folder, "outputPattern": "a", "template": "x"}
+    errors = {"errorReadingAction": "MOVE", "errorResponseAction": "MOVE"}
+    return [
+        reader("reads", host=folder, afterProcessingAction="NONE"),
+        reader("deletes", host=folder, afterProcessingAction="DELETE"),
+        reader("renames", host=folder, afterProcessingAction="MOVE", moveToFileName="a"),
+        reader("moves", host=other, afterProcessingAction="MOVE", moveToDirectory=folder / "new"),
+        reader("rejects", host=other, errorMoveToDirectory=folder, **errors),
+        box.channel("writes", destination=("File Writer", "FileDispatcher", writer)),
+    ]
+
+
+@check
+def commands_name_the_remedy(box):
+    (folder := box.folder / "hl7").mkdir()
+    channels = read_only_channels(box, folder)
+    box.serve(*channels)
+
+    def warned(*command):
+        outputs = {file.stem: box.run(*command, "--channel", file.stem) for file in channels}
+        return [
+            name
+            for name, done in outputs.items()
+            for line in (done.stdout + done.stderr).splitlines()
+            if b"ReadWritePaths" in line
+        ]
+
+    expect(warned("validate"), [])
+    with read_only(folder):
+        expect(warned("validate"), ["deletes", "renames", "moves", "rejects", "writes"])
+
+
 @check
 def a_writer_is_deployed_with_a_warning(box):
     out = box.folder / "out"

@@ -11,6 +11,8 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include <algorithm>
+
 namespace millrace {
 
 namespace {
@@ -147,14 +149,21 @@ bool isPresent(const ValidationContext &validation, const ChannelConfig &config,
                [&](const OtherChannel &otherChannel) { return otherChannel.config->id == id; });
 }
 
+std::optional<QString> whyReadOnly(const QString &folder)
+{
+    if (folderWriteError(folder) != EROFS)
+        return std::nullopt;
+    return u"the folder %1 can't be written to: %2."_s.arg(folder, errnoText(EROFS));
+}
+
 // A missing folder is acceptable if it can be created.
 std::optional<QString> whyNotWritable(const QString &folder)
 {
     QFileInfo location(folder);
     if (location.exists() && !location.isDir())
         return u"%1 is a file, not a folder. Choose a folder."_s.arg(folder);
-    if (folderWriteError(folder) == EROFS)
-        return u"the folder %1 can't be written to: %2."_s.arg(folder, errnoText(EROFS));
+    if (std::optional<QString> reason = whyReadOnly(folder))
+        return reason;
     while (!location.exists() && location.absolutePath() != location.absoluteFilePath())
         location = QFileInfo(location.absolutePath());
     if (location.isDir() && location.isWritable())
@@ -184,7 +193,16 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
                            "Import that one, or remove the dependency."_s.arg(id));
         }
     }
-    for (const ConnectorResource &use : connectorResources(config, connectors)) {
+    const std::vector<ConnectorResource> uses = connectorResources(config, connectors);
+    const auto has = [&uses](ExternalResource::Kind kind) {
+        return std::ranges::any_of(
+            uses, [kind](const ConnectorResource &each) { return each.use.kind == kind; });
+    };
+    const bool readsLocalFiles = has(ExternalResource::Kind::ReadsFolder);
+    const bool removesFiles = has(ExternalResource::Kind::DeletesFiles)
+        || has(ExternalResource::Kind::MovesFiles);
+    QStringList readerFolders; // Several actions of a File Reader can name the same folder.
+    for (const ConnectorResource &use : uses) {
         // checkConnectorPaths() reports a path that is not mapped.
         const Result<QString> local = connectors.limits().pathMap().toLocal(use.use.target);
         const QString target = local ? *local : QString();
@@ -201,6 +219,13 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
             wrong = whyNotWritable(target);
         } else if (use.use.kind == ExternalResource::Kind::ReadsFolder) {
             wrong = whyNotReadable(target);
+            if (!wrong && removesFiles)
+                wrong = whyReadOnly(target);
+            readerFolders << target;
+        } else if (use.use.kind == ExternalResource::Kind::MovesFiles && readsLocalFiles
+                   && !readerFolders.contains(target)) {
+            wrong = whyReadOnly(target);
+            readerFolders << target;
         }
         if (wrong)
             report.warning(ProblemKind::Folder, use.location(), use.where(), *wrong);
