@@ -100,9 +100,10 @@ def commands_name_the_remedy(box):
             if b"ReadWritePaths" in line
         ]
 
-    expect(warned("validate"), [])
+    expect(warned("deploy"), [])
     with read_only(folder):
-        expect(warned("validate"), ["deletes", "renames", "moves", "rejects", "writes"])
+        for command in "validate", "deploy":
+            expect(warned(command), ["deletes", "renames", "moves", "rejects", "writes"])
 
 
 @check
