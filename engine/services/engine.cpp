@@ -3,6 +3,7 @@
 
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/base/machine_memory.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/channel/attempt_counts.h"
@@ -70,6 +71,7 @@
 #include "engine/store/keys/key_location.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
+#include "engine/text/java_time_zone.h"
 #include "engine/workspace/certificate_store.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"
@@ -132,6 +134,21 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
     (*lock)->passOnAbandonment();
     RETURN_IF_ERROR(open(DatabaseAccess::ReadWrite));
     return open(DatabaseAccess::ReadOnly);
+}
+
+// Qt and the C library use UTC in place of a zone that they cannot find, and do not say so.
+void reportMissingTimeZone()
+{
+    const Result<QTimeZone> zone = installedDefaultTimeZone();
+    const QString name = QString::fromUtf8(defaultTimeZoneId());
+    // Only a name such as Europe/Berlin is judged: TZ can also be a path, which Qt does not read.
+    const bool isUnknown = zone.ok() && !zone->isValid() && name.indexOf(u'/') > 0;
+    if (zone.ok() && !isUnknown)
+        return;
+    Log::error("engine",
+               u"The time zone was not found, so local times are in UTC. Correct the variable TZ "
+               "or the system's setting, or install or update the package tzdata"_s,
+               {{"zone", name}});
 }
 
 } // namespace
@@ -481,6 +498,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         components->lateFailures.start(components->repository, components->router);
         components->notifier.start();
         if (options.lifetime == EngineOptions::Lifetime::Session) {
+            reportMissingTimeZone();
             components->pruner.start();
             components->storeMonitor.start(components->diskMonitor
                                                ? std::optional(DiskReserve(options.dataDir))
