@@ -114,7 +114,8 @@ def pdf_names_missing_packages(box):
             box.serve(writer(box, "pdf"))
             assert False, "the destination started"
         except StartupError as error:
-            assert "install weasyprint and python3-pikepdf" in str(error), error
+            remedy = "install weasyprint and python3-pikepdf, with python3-munkres"
+            assert remedy in str(error), error
 
 
 @check

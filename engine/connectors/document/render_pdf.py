@@ -59,7 +59,9 @@ def limit_resources():
 def check_installation():
     missing = [name for module, name in PACKAGES.items() if not importlib.util.find_spec(module)]
     if missing:
-        raise Unavailable(f"to write PDF files, install {' and '.join(missing)}")
+        # Unless python3-munkres is named too, apt installs SciPy and a C++ compiler for WeasyPrint.
+        also = ", with python3-munkres" if "weasyprint" in missing else ""
+        raise Unavailable(f"to write PDF files, install {' and '.join(missing)}{also}")
 
 
 class EmbeddedImages:
