@@ -311,7 +311,7 @@ void StepListPane::makeCommands()
         copy();
         remove();
     }));
-    m_paste = addCommand(u"paste"_s, tr("Paste"), {}, QKeySequence::Paste, [this] { paste(); });
+    addCommand(u"paste"_s, tr("Paste"), {}, QKeySequence::Paste, [this] { paste(); });
     needsOne(addCommand(u"remove"_s, tr("Delete"), u"trash"_s, QKeySequence::Delete,
                         [this] { remove(); }));
     addCommand(u"import"_s, tr("Import…"), u"import"_s, {}, [this] { chooseImport(); });

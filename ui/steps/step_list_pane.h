@@ -163,7 +163,6 @@ private:
     QAction *m_moveUp = nullptr;
     QAction *m_moveDown = nullptr;
     QAction *m_join = nullptr;
-    QAction *m_paste = nullptr;
     QAction *m_editScript = nullptr;
     StepPath m_revealed;
     std::vector<QAction *> m_ofSelection; ///< Actions that need a selection.

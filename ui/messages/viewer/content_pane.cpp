@@ -372,7 +372,6 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
 {
     ++m_generation;
     m_bytes = bytes;
-    m_dataType = dataType;
     m_treeIsFilled = m_hexIsFilled = false;
     m_hex->setData({});
     clearTables();

@@ -153,7 +153,6 @@ private:
     QByteArray m_sentXml; ///< The complete Sent content.
     Content m_payload; ///< The payload within m_sentXml, followed by any SQL values.
     QHash<ChannelId, QString> m_channelNames;
-    QString m_dataType;
     TextFormat m_format;
     Indent m_indent = Indent::On;
     std::shared_ptr<const PatientMask> m_mask;
