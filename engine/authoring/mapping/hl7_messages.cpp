@@ -235,15 +235,6 @@ QStringList hl7SegmentsOf(const QByteArray &message)
     return names;
 }
 
-Result<QString> hl7Structure(const QByteArray &version, const QByteArray &type)
-{
-    if (const Hl7Structure *structure = findStructure(version, type))
-        return membersOf(*structure);
-    return Error{ErrorCode::NotFound,
-                 u"HL7 %1 has no message type %2"_s.arg(QString::fromUtf8(version),
-                                                        QString::fromUtf8(type))};
-}
-
 QString hl7StructureOf(const QByteArray &message)
 {
     const MessageType type(message);

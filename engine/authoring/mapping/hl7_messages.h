@@ -23,9 +23,6 @@ QString hl7TypeOf(const QByteArray &message);
 /// Returns the names of the segments in `message`.
 QStringList hl7SegmentsOf(const QByteArray &message);
 
-/// Returns the Format::structure for a version such as "2.5.1" and a type such as "ORU_R01" or
-/// "ADT_A04". Fails with NotFound if HL7 does not define it.
-Result<QString> hl7Structure(const QByteArray &version, const QByteArray &type);
 /// Returns the Format::structure for the type in the MSH, or an empty string if there is none.
 QString hl7StructureOf(const QByteArray &message);
 /// Returns the groups that an empty Format::structure stands for, unless a message has a specimen

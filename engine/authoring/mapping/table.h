@@ -166,7 +166,7 @@ struct Format
     enum class Kind { Hl7, Csv, Xml, Json, Other }; ///< The fields of Other cannot be mapped.
 
     Kind kind = Kind::Other;
-    /// Only for Hl7: the result of hl7Structure(). If empty, the most common groups are assumed.
+    /// Only for Hl7: the result of hl7StructureOf(). If empty, the most common groups are assumed.
     QString structure = {};
     bool hasHeader = false; ///< Only for Csv: the first row has titles, and is not counted.
 

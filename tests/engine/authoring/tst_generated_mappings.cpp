@@ -104,8 +104,10 @@ private:
         const Format::Kind kind = oneIn(4) ? Format::Kind::Hl7 : Format::Kind(below(4));
         Dialect dialect{{kind}, oneIn(3)};
         dialect.format.hasHeader = kind == Format::Kind::Csv && oneIn(2);
-        if (kind == Format::Kind::Hl7 && oneIn(2))
-            dialect.format.structure = need(hl7Structure(oneIn(2) ? "2.5.1" : "2.4", "ORU_R01"));
+        if (kind == Format::Kind::Hl7 && oneIn(2)) {
+            const QString version = oneIn(2) ? u"2.5.1"_s : u"2.4"_s;
+            dialect.format.structure = hl7StructureOf(emptyHl7Message(version, u"ORU^R01"_s));
+        }
         return dialect;
     }
 

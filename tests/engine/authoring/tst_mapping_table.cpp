@@ -152,7 +152,7 @@ private Q_SLOTS:
     void editsInPlace()
     {
         start("HL7V2", "HL7V2");
-        table.inbound.structure = need(hl7Structure("2.5.1", "ADT_A04"));
+        table.inbound.structure = hl7StructureOf(emptyHl7Message(u"2.5.1"_s, u"ADT^A04"_s));
         Assignment whole = copy("PID/PID.3", "PID/PID.4");
         whole.copy = Assignment::Copy::Whole;
         QVERIFY(!drop(whole));
@@ -499,7 +499,8 @@ private Q_SLOTS:
                 texts << pathText(one);
             return texts.join(u' ');
         };
-        for (const QString &structure : {QString(), need(hl7Structure("2.5.1", "ORU_R01"))}) {
+        for (const QString &structure :
+             {QString(), hl7StructureOf(emptyHl7Message(u"2.5.1"_s, u"ORU^R01"_s))}) {
             QCOMPARE(
                 paths(structure, u"MSH PID NTE ORC OBR NTE OBX OBX NTE ORC OBR OBX ZDS"_s),
                 u"MSH PID PID/NTE[1] OBR[1]/ORC OBR[1] OBR[1]/NTE[1] OBR[1]/OBX[1] OBR[1]/OBX[2] "
@@ -551,7 +552,7 @@ private Q_SLOTS:
         assignment.sources[0].text = u"1"_s;
         assignment.conversions = {{Conversion::Kind::Date, u"dd MMM yyyy"_s, u"HL7"_s}};
         QVERIFY(error(assignment).contains(u"date format"));
-        QVERIFY(!hl7Structure("2.5", "ORU_X99"));
+        QVERIFY(hl7StructureOf("MSH|^~\\&|||||||ORU^X99||P|2.5\r").isEmpty());
     }
 
     void readsCodeTables()
