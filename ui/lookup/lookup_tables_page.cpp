@@ -26,7 +26,6 @@
 #include <QListWidget>
 #include <QSplitter>
 #include <QStackedWidget>
-#include <QToolButton>
 #include <QUndoStack>
 
 namespace millrace::ui {
@@ -160,14 +159,8 @@ QWidget *LookupTablesPage::buildSide()
     auto *side = new QWidget(this);
     auto *header = new PaneHeader(tr("Tables"), side);
     for (QAction *action : actions()) {
-        if (action->icon().isNull())
-            continue;
-        auto *button = new QToolButton(header);
-        button->setObjectName(action->objectName() + u".button"_s);
-        button->setDefaultAction(action);
-        button->setToolButtonStyle(Qt::ToolButtonIconOnly);
-        button->setAccessibleName(action->text());
-        header->addButton(button);
+        if (!action->icon().isNull())
+            header->addIconButton(action);
     }
     m_list = new QListWidget(side);
     m_list->setObjectName(u"lookupTableList"_s);

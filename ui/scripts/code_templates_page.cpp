@@ -35,7 +35,6 @@
 #include <QSettings>
 #include <QSplitter>
 #include <QStackedWidget>
-#include <QToolButton>
 #include <QTreeView>
 
 #include <algorithm>
@@ -201,14 +200,8 @@ QWidget *CodeTemplatesPage::buildSide()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     auto *header = new PaneHeader(tr("Libraries"), side);
-    for (QAction *action : actions()) {
-        auto *button = new QToolButton(header);
-        button->setObjectName(action->objectName() + u".button"_s);
-        button->setDefaultAction(action);
-        button->setToolButtonStyle(Qt::ToolButtonIconOnly);
-        button->setAccessibleName(action->text());
-        header->addButton(button);
-    }
+    for (QAction *action : actions())
+        header->addIconButton(action);
     m_tree = new QTreeView(side);
     m_tree->setObjectName(u"codeTemplateTree"_s);
     m_tree->setAccessibleName(tr("Libraries and code templates"));

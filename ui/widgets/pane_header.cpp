@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/pane_header.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/elided_label.h"
 
+#include <QAction>
 #include <QBoxLayout>
 #include <QLabel>
 #include <QPainter>
+#include <QToolButton>
 
 namespace millrace::ui {
 
@@ -43,6 +46,16 @@ void PaneHeader::addButton(QWidget *button)
 {
     button->setMaximumHeight(scaled(24, this));
     m_layout->addWidget(button);
+}
+
+void PaneHeader::addIconButton(QAction *action)
+{
+    auto *button = new QToolButton(this);
+    button->setObjectName(action->objectName() + u".button"_s);
+    button->setDefaultAction(action);
+    button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    button->setAccessibleName(action->text());
+    addButton(button);
 }
 
 void PaneHeader::paintEvent(QPaintEvent *)
