@@ -4,10 +4,8 @@
 import contextlib
 import hashlib
 import json
-import os
 import pathlib
 import sqlite3
-import subprocess
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -33,15 +31,7 @@ def rows(w, table):
 
 
 def in_folder(w, folder, *arguments, code=0):
-    done = subprocess.run(
-        [w.binary, *map(str, arguments)],
-        cwd=folder,
-        env={**os.environ, "MILLRACE_DATA_DIR": str(w.folder / "no workspace")},
-        capture_output=True,
-        text=True,
-        timeout=60,
-    )
-    assert done.returncode == code, done
+    done = w.run_in(folder, *arguments, code=code)
     return done.stdout + done.stderr
 
 

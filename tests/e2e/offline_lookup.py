@@ -3,11 +3,9 @@
 """Records a channel's calls to its peers once, and tests it in a fresh clone without them."""
 import http.client
 import json
-import os
 import pathlib
 import re
 import socketserver
-import subprocess
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -44,19 +42,6 @@ class Terminology(socketserver.StreamRequestHandler):
         self.wfile.write(reply(200, b"Glucose") if is_known else reply(401))
 
 
-def run(w, folder, *arguments, code=0):
-    done = subprocess.run(
-        [w.binary, *map(str, arguments)],
-        cwd=folder,
-        env={**os.environ, "MILLRACE_DATA_DIR": str(w.folder / "no workspace")},
-        capture_output=True,
-        text=True,
-        timeout=60,
-    )
-    assert done.returncode == code, done
-    return done
-
-
 def encoded(done):
     return json.loads(done.stdout)["connectorMessages"][0]["content"]["encoded"]["text"]
 
@@ -80,9 +65,9 @@ def offline_lookup(w):
         settings.write_text(
             f"db={database.url}\np={PASSWORD}\nservice={service.url}\nt={TOKEN}\naudit={audit}\n"
         )
-        refused = run(w, w.repo, *new_test, "--configuration-map", settings, code=1).stderr
+        refused = w.run_in(w.repo, *new_test, "--configuration-map", settings, code=1).stderr
         assert "select loinc, factor" in refused and "--record-calls" in refused, refused
-        run(w, w.repo, *new_test, "--configuration-map", settings, "--record-calls")
+        w.run_in(w.repo, *new_test, "--configuration-map", settings, "--record-calls")
         expect((len(service.received), database.sql("select uses from codes")), (1, ["0"]))
         service.server_close()
     commit(w.repo)
@@ -91,16 +76,16 @@ def offline_lookup(w):
 
     git(w.folder, "clone", w.repo, "clone")
     clone = w.folder / "clone"
-    assert run(w, clone, "test").stdout.endswith("1 passed, 0 failed\n")
-    previewed = run(w, clone, "preview", "--channel", "lab", message)
+    assert w.run_in(clone, "test").stdout.endswith("1 passed, 0 failed\n")
+    previewed = w.run_in(clone, "preview", "--channel", "lab", message)
     expect(encoded(previewed), RESULT)
     assert f"skipped: append {audit}" in previewed.stderr and not audit.exists()
 
     step = clone / "channels/lab/source/transformer/lookup.js"
     step.write_text(LOOKUP.replace("Looked up", "Found"))
-    assert "write3/content" in run(w, clone, "test", code=1).stdout
+    assert "write3/content" in w.run_in(clone, "test", code=1).stdout
     step.write_text(LOOKUP.replace("where code", "where name"))
-    failure = run(w, clone, "test", code=1).stdout
+    failure = w.run_in(clone, "test", code=1).stdout
     assert "codes where name = ?" in failure and "codes where code = ?" in failure, failure
 
 
@@ -109,22 +94,22 @@ def records_again_for_existing_tests_and_into_a_file(w):
     names, message = w.folder / "names.txt", w.folder / "message.txt"
     message.write_text("x")
     w.create(w.channel_xml("lab", [("read", "msg = 'a';")]))
-    run(w, w.repo, "test", "--record", "One", "--input", message)
+    w.run_in(w.repo, "test", "--record", "One", "--input", message)
     w.step_file("lab", "read").write_text(f"msg = String(FileUtil.read('{names}'));")
     names.write_text("a")
-    run(w, w.repo, "test", code=1)
-    run(w, w.repo, "test", "--record-calls")
+    w.run_in(w.repo, "test", code=1)
+    w.run_in(w.repo, "test", "--record-calls")
     names.unlink()
-    assert "not saved" in run(w, w.repo, "test", "--record-calls", code=1).stderr
+    assert "not saved" in w.run_in(w.repo, "test", "--record-calls", code=1).stderr
     names.write_text("b")
-    run(w, w.repo, "test")
+    w.run_in(w.repo, "test")
 
     preview = "preview", "--channel", "lab", message, "--calls", w.folder / "calls.json"
-    expect(encoded(run(w, w.repo, *preview, "--record-calls")), "b")
+    expect(encoded(w.run_in(w.repo, *preview, "--record-calls")), "b")
     names.unlink()
-    expect(encoded(run(w, w.repo, *preview)), "b")
+    expect(encoded(w.run_in(w.repo, *preview)), "b")
     (w.folder / "calls.json").write_text("{\n[")
-    assert "calls.json: line 2" in run(w, w.repo, *preview, code=2).stderr
+    assert "calls.json: line 2" in w.run_in(w.repo, *preview, code=2).stderr
 
 
 if __name__ == "__main__":

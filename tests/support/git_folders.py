@@ -74,6 +74,19 @@ class GitSandbox(ImportSandbox):
         other.run("folder", "--trust")
         return other
 
+    def run_in(self, folder, *arguments, code=0):
+        """Like run(), but in `folder` and without a workspace."""
+        done = subprocess.run(
+            [self.binary, *map(str, arguments)],
+            cwd=folder,
+            env={**os.environ, "MILLRACE_DATA_DIR": str(self.folder / "no workspace")},
+            capture_output=True,
+            text=True,
+            timeout=60,
+        )
+        assert done.returncode == code, done
+        return done
+
     def attempt(self, *arguments):
         """Like run(), for a command that may fail."""
         return subprocess.run(self.command(*arguments), capture_output=True, text=True, timeout=120)
