@@ -12,7 +12,8 @@ void millrace::fuzz::run(const QByteArray &input)
 {
     static const auto type = fuzz::make("JSON");
     fuzz::tryAll(*type, input);
-    if (!input.startsWith("\xef\xbb\xbf")) // A byte order mark is dropped.
+    // A byte order mark is dropped, and malformed UTF-8 is replaced.
+    if (input.isValidUtf8() && !input.startsWith("\xef\xbb\xbf"))
         fuzz::require(*type->deserialize(*type->serialize(input)) == input);
     attempt(input, [&] { (void)jsonToXml(input, {.multiplePI = true, .prettyPrint = true}); });
     attempt(input, [&] {
