@@ -208,11 +208,6 @@ std::optional<QString> unlessEmpty(const QString &text)
 
 } // namespace
 
-QString connectorPart(MetaDataId id)
-{
-    return id == sourceMetaDataId ? u"source"_s : u'd' + QString::number(id);
-}
-
 TestResults resultsOf(const Message &message, const ChannelConfig &channel,
                       const ResultScope &scope)
 {

@@ -6,6 +6,7 @@
 /// cannot fail.
 
 #include "engine/authoring/outline.h"
+#include "engine/base/literals.h"
 #include "engine/model/channel_test.h"
 #include "engine/testing/ignore_rules.h"
 
@@ -21,7 +22,10 @@ struct ResultScope
 };
 
 /// Returns "source", "d1" and so on.
-QString connectorPart(MetaDataId id);
+inline QString connectorPart(MetaDataId id)
+{
+    return id == sourceMetaDataId ? u"source"_s : u'd' + QString::number(id);
+}
 
 /// Returns the results of a message that `channel` processed. Attachment tokens lose their IDs.
 TestResults resultsOf(const Message &message, const ChannelConfig &channel,
