@@ -15,17 +15,27 @@ endforeach()
 add_fuzzer(xml millrace_datatype PkgConfig::libxml2)
 add_fuzzer(as4 millrace_as4 millrace_net)
 add_fuzzer(channel millrace_channel_xml)
+add_fuzzer(date millrace_text)
 add_fuzzer(http millrace_net)
 add_fuzzer(listener millrace_broker_server)
+add_fuzzer(regex millrace_text)
 add_fuzzer(selector millrace_broker)
 add_fuzzer(rewriter millrace_script)
 # Tracing every comparison of tokens would use up the time limit on linear work.
 target_compile_options(millrace_script PRIVATE -fno-sanitize-coverage=trace-cmp)
 add_fuzzer(template millrace_template)
 
-# Linking a connector would build most of the engine.
+# Linking the modules of these sources would build most of the engine.
 add_fuzzer(association)
 target_sources(fuzz_association PRIVATE
     "${PROJECT_SOURCE_DIR}/engine/connectors/dicom/associate_pdu.cpp")
 add_fuzzer(mllp)
 target_sources(fuzz_mllp PRIVATE "${PROJECT_SOURCE_DIR}/engine/connectors/tcp/frame_codec.cpp")
+add_fuzzer(oie millrace_channel_xml)
+target_sources(fuzz_oie PRIVATE "${PROJECT_SOURCE_DIR}/engine/oie/versions.cpp")
+add_fuzzer(project millrace_channel_xml millrace_datatype)
+target_sources(fuzz_project PRIVATE
+    "${PROJECT_SOURCE_DIR}/engine/authoring/mapping/inputs.cpp"
+    "${PROJECT_SOURCE_DIR}/engine/authoring/mapping/lookup_files.cpp"
+    "${PROJECT_SOURCE_DIR}/engine/authoring/outline.cpp"
+    "${PROJECT_SOURCE_DIR}/engine/testing/test_files.cpp")

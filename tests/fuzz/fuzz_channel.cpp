@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Fuzzes the import of channel files and other exports.
+// Fuzzes the import of channel files and other exports of configuration.
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
-#include "engine/channel_xml/message_xml.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "tests/fuzz/fuzz_main.h"
 
 void millrace::fuzz::run(const QByteArray &input)
 {
-    if (const Result<MessageDocument> exported = messageFromXml(input))
-        require(exported->message.connectorMessages.front().isSource());
     const Result<ImportFile> file = readChannels(input);
     if (!file)
         return;

@@ -4,14 +4,17 @@
 
 seeds.py NAME FOLDER
 """
+import ast
 import base64
 import gzip
 import pathlib
+import re
 import struct
 import sys
 import zlib
 
-CASES = pathlib.Path(__file__).resolve().parent.parent / "cases"
+TESTS = pathlib.Path(__file__).resolve().parent.parent
+CASES = TESTS / "cases"
 MSH = b"MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\r"
 LONG = b"Z" * 40_000
 # These fuzzers select their settings by the input's length modulo this number.
@@ -23,6 +26,13 @@ def samples(pattern):
     return sorted({path.read_bytes() for path in CASES.glob(pattern)}, key=lambda s: (len(s), s))[
         :20
     ]
+
+
+def rows(path):
+    """The texts in each call of row() in a C++ test."""
+    literal = r'"(?:[^"\\]|\\.)*"'
+    calls = re.findall(rf"\brow\(((?:{literal},?\s*)+)\)", (TESTS / path).read_text("utf-8"))
+    return [[ast.literal_eval(s).encode() for s in re.findall(literal, call)] for call in calls]
 
 
 def numbered(pattern, count):
@@ -271,6 +281,150 @@ def listener():
     ]
 
 
+def date():
+    parsed = [row[:2] for row in rows("engine/text/tst_java_date_parsing.cpp")]
+    recorded = (TESTS / "engine/script/data/java_dates.txt").read_bytes()
+    parsed += [
+        (pattern, text)
+        for text, pattern in re.findall(rb"parse\('([^']*)', [\w.]*ofPattern\('([^']*)'", recorded)
+    ]
+    parsed += [(pattern, b"") for pattern in re.findall(rb"ofPattern\('([^']*)'", recorded)]
+    parsed += [
+        (b"uuuu-MM-dd HH:mm[:ss[.n]] VV", b"2024-03-31 02:30:00.1 Europe/Berlin"),
+        (b"yyyy MM dd HH", b"999999999 999999999 999999999 999999999"),
+        (b"[" * 100_000, b""),
+        (b"y" * 50_000, b"9" * 50_000),
+        (b"d " * 2_000, b"1 " * 2_000),
+    ]
+    standard = [b"2024-01-02T03:04:05.6+01:00[Europe/Berlin]", b"2024-01-02T03:04:05Z"]
+    standard += [b"2024-01-02", b"20240102", b"03:04:05", b"Tue, 2 Jan 2024 03:04:05 GMT"]
+    return [
+        bytes([choice, number % 12]) + pattern + b"\f" + text
+        for number, (pattern, text) in enumerate(parsed)
+        for choice in (0, 2)
+    ] + [bytes([1 + 3 * number, 1]) + b"\f" + text for number in range(15) for text in standard]
+
+
+def oie():
+    def message(fields=b"", rest=b""):
+        return (
+            b"<message><messageId>1</messageId><connectorMessages><entry><c><metaDataId>0</metaDataId>"
+            b"<status>SENT</status>%s</c></entry></connectorMessages>%s</message>\n"
+            % (fields, rest)
+        )
+
+    def column(value):
+        return message(b"<metaDataMap><entry><string>k</string>%s</entry></metaDataMap>" % value)
+
+    def content(name, xml):
+        return message(b"<%s><content><![CDATA[%s]]></content></%s>" % (name, xml, name))
+
+    def read(path):
+        return (TESTS / path).read_bytes()
+
+    headers = b"com.mirth.connect.userutil.MessageHeaders"
+    attachment = b"<attachment><id>a</id><content>QQ==</content><type>t</type></attachment>"
+    library = (
+        b"<codeTemplateLibrary version='4.5.2'><id>l</id><name>l</name><includeNewChannels>true"
+        b"</includeNewChannels><codeTemplates><codeTemplate><id>t</id><name>t</name><properties><type>"
+        b"FUNCTION</type><code>f()</code></properties></codeTemplate></codeTemplates></codeTemplateLibrary>"
+    )
+    return [
+        read("e2e/data/oie/messages.xml"),
+        read("engine/channel_xml/data/message.xml"),
+        read("engine/runtime/data/everyday_message.xml"),
+        b"<list>" + read("e2e/data/oie/channel.xml") + library + b"</list>",
+        b"<list>" + library + b"</list>",
+        b"<list>" + attachment + b"</list>",
+        b"<list>" + message() * 2 + b"</list>",
+        message(rest=b"<attachments>" + attachment + b"</attachments>") + message(),
+        content(b"raw", MSH),
+        content(b"response", b"<response><status>ERROR</status><message>m</message></response>"),
+        content(b"sent", b"<p><host>http://a:b@c/</host><password>p</password></p>"),
+        column(b"<date>2026-01-02 03:04:05.6 UTC</date>"),
+        column(b"<sql-timestamp>2026-01-02 03:04:05.6</sql-timestamp>"),
+        column(b"<gregorian-calendar><time>1</time></gregorian-calendar>"),
+        column(b"<list><big-decimal>1.10</big-decimal><byte-array>QQ==</byte-array><null/></list>"),
+        column(
+            b"<%s><delegate><entry><string>h</string><list><string>v</string></list></entry></delegate></%s>"
+            % (headers, headers)
+        ),
+        column(b"<list>" * 150 + b"</list>" * 150),
+        column(b"<list>" + b"<int/>" * 5_000 + b"</list>"),
+        b"<list>" + b"<message>" * 10_000,
+        b"<message>\n" * 3_000,
+    ]
+
+
+def project():
+    def file(name, content):
+        return b"\f" + name + b"\n" + content
+
+    def example(page):
+        text = (TESTS.parent / "docs/reference" / page).read_bytes()
+        return re.search(rb"```json\n(.*?)```", text, re.S)[1]
+
+    channels = samples("*/channel.xml")[:5] + samples("old_channel_*/channel.xml")[:5]
+    deploy = b"<deployScript msync-fileref='DeployScript.js'/>"
+    documents = channels + [
+        re.sub(rb"<deployScript>.*?</deployScript>", deploy, channels[0], flags=re.S)
+        + file(b"DeployScript.js", b"a();\r\nb();\r\n"),
+        b"<map>\r\n <!-- c -->\r\n <entry><string>Deploy</string><string msync-fileref='Deploy.js'/>"
+        b"</entry>\r\n</map>" + file(b"Deploy.js", b"return;\n"),
+        b"<codeTemplate><name>a/b</name><properties><code>a &lt; &quot;\nb</code></properties></codeTemplate>",
+        b"<r>" + b"<a/>" * 20_000 + b"</r>",
+    ]
+    calls = [
+        example("recorded_calls.md"),
+        b'{"calls": [{"update": "u", "count": 2, "columns": ["a"], "rows": [[{"date": "2026-01-02"}],'
+        b' [{"decimal": "1.10"}], [{"double": "5.0"}], [{"base64": "QQ=="}], [1.5], [null], [true]]}]}',
+        b'{"calls": [{"http": "POST u", "body": {"base64": "AA=="}, "requestHeaders": ["A: b"],'
+        b' "error": "e", "exception": "x"}, {"exists": "f", "type": "file", "size": 1, "modified": 2},'
+        b' {"list": "d", "names": ["a"]}]}',
+        b'{"calls": [{"read": "f", "content": "' + b"\\n" * 10_000 + b'"}]}',
+        b"[" * 100_000,
+    ]
+    tests = [
+        example("testing.md")
+        + b"".join(file(n, MSH) for n in (b"input.hl7", b"replies/d2.hl7", b"expected/d1-sent.hl7"))
+        + file(b"calls.json", calls[0]),
+        b'{"name": "a", "input": {"file": "i", "form": "base64"}, "expected": {"d1/sent": "a\\r\\nb\\r"}}'
+        + file(b"i", b"AP8=\n"),
+    ]
+    tables = samples("*/messages/*.csv") + [
+        b'\xef\xbb\xbfkey,value\r\nU,"a,""b"""\r\nM,m\r\n',
+        b'a;"1,\n2"\nb;3\n',
+        b"a\t1\n",
+        b'{"group": {"name": "Sex", "description": "PID-8"}, "values": {"M": "\\u00e9", "F": 1}}',
+        numbered(b"%x,v\n", 3_000),
+        b"," * 30_000,
+        b'"' * 100_000,
+    ]
+    return [
+        bytes([choice]) + seed
+        for choice, seeds in enumerate((documents, tests, calls, tables))
+        for seed in seeds
+    ]
+
+
+def regex():
+    return [
+        b"\f".join((pattern, text, replacement))
+        for text, pattern, replacement, _ in rows("engine/text/tst_java_regex.cpp")
+    ] + [
+        b"(?>a|ab)++(?<n>c)??\\k<n>\\1(?!d)\\b\\G\\R\\X\\h\\x{1F600}\\z\fabcc",
+        "(?!^).+|x*\f\U0001f600a\f$0".encode(),
+        b"^(a+)+\\1$\f" + b"a" * 200 + b"!",
+        b"\\s*\\s*x\f" + b" " * 50_000,
+        b"(.*)\f" + LONG + b"\f" + b"$1" * 20_000,
+        b"((a{999}){999}){999}\f" + b"a" * 50_000,
+        b"(" * 100_000,
+        b"[" * 100_000,
+        b"()" * 20_000 + b"\f" + LONG,
+        b"(?iu)" + b"[\\pL&&[^a-z]]" * 5_000,
+    ]
+
+
 SEEDS = {
     "as4": as4,
     "association": association,
@@ -286,6 +440,7 @@ SEEDS = {
         b"<alerts><alertModel/></alerts><codeTemplateLibraries><codeTemplateLibrary/>"
         b"</codeTemplateLibraries><globalScripts><entry/></globalScripts></serverConfiguration>",
     ],
+    "date": date,
     "delimited": lambda: samples("*/messages/*.csv")
     + [
         b"," * 100_000,
@@ -330,6 +485,9 @@ SEEDS = {
         b"\x1d" * 100_000,
         b"<D0><TransactionHeaderRequest><BinNumber/></TransactionHeaderRequest><Claim a='1'/></D0>",
     ],
+    "oie": oie,
+    "project": project,
+    "regex": regex,
     "rewriter": lambda: samples("*/messages/*.xml")
     + hostile_xml()
     + [
