@@ -74,6 +74,24 @@ constexpr bool changesSearchedValues = std::is_same_v<Operation, WriteBatch::Sto
     || std::is_same_v<Operation, WriteBatch::StoreMetaData>
     || std::is_same_v<Operation, WriteBatch::ReopenMessage>;
 
+// Returns whether `operation` must not overtake the insertion of `row`.
+bool dependsOn(const WriteBatch::Operation &operation, const WriteBatch::StoreContent &row)
+{
+    return std::visit(
+        [&row]<typename Operation>(const Operation &each) {
+            if constexpr (std::is_same_v<Operation, WriteBatch::StoreContent>
+                          || std::is_same_v<Operation, WriteBatch::DeleteContent>) {
+                return each.messageId == row.messageId && each.metaDataId == row.metaDataId
+                    && each.type == row.type;
+            } else {
+                return std::is_same_v<Operation, WriteBatch::RemoveContent>
+                    || std::is_same_v<Operation, WriteBatch::ReopenMessage>
+                    || std::is_same_v<Operation, WriteBatch::ResolveFailures>;
+            }
+        },
+        operation);
+}
+
 } // namespace
 
 Result<std::shared_ptr<const ChannelTables>> ChannelTables::load(SqlConnection &connection,
@@ -123,11 +141,24 @@ Result<void> BatchApplier::apply(WriteBatch &batch)
 {
     RETURN_IF_ERROR(encodeContents(batch, m_tables->codec));
     m_encryption = batch.settings().encryption;
+    // Starting a statement costs PostgreSQL more than inserting a small row, so content is
+    // collected.
+    const size_t maxRows = m_connection.isSqlite() ? 1 : maxContentRows;
+    std::vector<const WriteBatch::StoreContent *> rows;
     for (WriteBatch::Operation &operation : batch.operations()) {
-        const Result<void> ran = std::visit([this](auto &which) { return run(which); }, operation);
-        if (!ran)
-            return ran;
+        if (rows.size() == maxRows || std::ranges::any_of(rows, [&operation](const auto *row) {
+                return dependsOn(operation, *row);
+            })) {
+            RETURN_IF_ERROR(storeContents(rows));
+            rows.clear();
+        }
+        if (const auto *row = std::get_if<WriteBatch::StoreContent>(&operation))
+            rows.push_back(row);
+        else
+            RETURN_IF_ERROR(std::visit([this](auto &which) { return run(which); }, operation));
     }
+    if (!rows.empty())
+        RETURN_IF_ERROR(storeContents(rows));
     return m_tables->isIndexed ? markPending(batch) : Result<void>();
 }
 
@@ -319,14 +350,28 @@ Result<void> BatchApplier::run(const WriteBatch::InsertConnectorMessage &operati
 
 Result<void> BatchApplier::run(const WriteBatch::StoreContent &operation)
 {
-    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::StoreContent));
-    const QByteArray dataType = operation.dataType.isEmpty() ? QByteArray()
-                                                             : operation.dataType.toUtf8();
-    sql->bind(1, operation.messageId);
-    sql->bind(2, qint64(operation.metaDataId));
-    sql->bind(3, qint64(operation.type));
-    sql->bindText(4, dataType);
-    sql->bindBytes(5, operation.content);
+    return storeContents(std::array{&operation});
+}
+
+// No two of the rows may have the same key.
+Result<void> BatchApplier::storeContents(std::span<const WriteBatch::StoreContent *const> rows)
+{
+    std::unique_ptr<SqlStatement> &sql = m_contentStatements.at(rows.size() - 1);
+    if (!sql) {
+        ASSIGN_OR_RETURN(auto prepared, m_connection.prepare(contentText(rows.size())));
+        sql = std::move(prepared);
+    }
+    int parameter = 0;
+    for (const WriteBatch::StoreContent *row : rows) {
+        sql->bind(++parameter, row->messageId);
+        sql->bind(++parameter, qint64(row->metaDataId));
+        sql->bind(++parameter, qint64(row->type));
+        if (row->dataType.isEmpty())
+            sql->bindNull(++parameter);
+        else
+            sql->bindCopy(++parameter, row->dataType);
+        sql->bindBytes(++parameter, row->content);
+    }
     return sql->post();
 }
 
@@ -592,11 +637,6 @@ QByteArray BatchApplier::templateText(Sql which) const
                "connector_name, chain_id, order_id, send_attempts, send_date, response_date, "
                "error_code, send_result, revision)"
                " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14)";
-    case Sql::StoreContent:
-        return "INSERT INTO d_mc@ (message_id, metadata_id, content_type, data_type, "
-               "content) VALUES (?1, ?2, ?3, ?4, ?5)"
-               " ON CONFLICT (message_id, metadata_id, content_type) DO UPDATE"
-               " SET data_type = excluded.data_type, content = excluded.content";
     case Sql::DeleteContent:
         return "DELETE FROM d_mc@ WHERE message_id = ?1 AND metadata_id = ?2 AND content_type = ?3";
     case Sql::UpdateStatus: return "UPDATE d_mm@ SET status = ?3 WHERE message_id = ?1 AND id = ?2";
@@ -651,6 +691,21 @@ QByteArray BatchApplier::templateText(Sql which) const
     case Sql::Count: break;
     }
     return {};
+}
+
+QByteArray BatchApplier::contentText(size_t rowCount) const
+{
+    constexpr size_t columnCount = 5;
+    QByteArray values;
+    for (size_t i = 0; i < rowCount * columnCount; ++i)
+        values += (i == 0                     ? "?"
+                       : i % columnCount == 0 ? "), (?"
+                                              : ", ?")
+            + QByteArray::number(i + 1);
+    return "INSERT INTO d_mc" + QByteArray::number(m_local)
+        + " (message_id, metadata_id, content_type, data_type, content) VALUES (" + values
+        + ") ON CONFLICT (message_id, metadata_id, content_type) DO UPDATE"
+          " SET data_type = excluded.data_type, content = excluded.content";
 }
 
 // A null value does not overwrite a stored one.

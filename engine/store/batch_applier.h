@@ -10,6 +10,7 @@
 
 #include <array>
 #include <memory>
+#include <span>
 
 namespace millrace {
 
@@ -59,11 +60,12 @@ public:
     Result<void> updateTotals(const ChannelStatistics &difference, MessageId nextId);
 
 private:
+    static constexpr size_t maxContentRows = 16; // In one statement.
+
     enum class Sql {
         InsertMessage,
         InsertRoute,
         InsertConnectorMessage,
-        StoreContent,
         DeleteContent,
         StoreMetaData,
         UpdateStatus,
@@ -104,6 +106,7 @@ private:
 
     Result<void> addStatistics(std::optional<MetaDataId> connector,
                                const ConnectorStatistics &difference);
+    Result<void> storeContents(std::span<const WriteBatch::StoreContent *const> rows);
     Result<void> expandDeltas(MessageId messageId);
     Result<void> storeNextId(MessageId next);
     Result<void> markPending(const WriteBatch &batch);
@@ -112,6 +115,7 @@ private:
     Result<SqlStatement *> statement(Sql which);
     QByteArray text(Sql which) const;
     QByteArray templateText(Sql which) const;
+    QByteArray contentText(size_t rowCount) const;
     QByteArray metaDataText() const;
 
     SqlConnection &m_connection;
@@ -122,6 +126,8 @@ private:
     EncryptionSettings m_encryption; ///< Of the batch being applied.
     /// Prepared on first use.
     std::array<std::unique_ptr<SqlStatement>, size_t(Sql::Count)> m_statements;
+    /// Element i inserts i + 1 rows.
+    std::array<std::unique_ptr<SqlStatement>, maxContentRows> m_contentStatements;
 };
 
 } // namespace millrace

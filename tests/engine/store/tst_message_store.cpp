@@ -36,6 +36,7 @@ private Q_SLOTS:
     void contentKeepsItsBytes();
     void contentIsReplacedAndRemoved();
     void emptiedMapIsRemoved();
+    void batchStoresManyContentRows();
     void contentIsRemovedOnCompletion();
     void metaDataKeepsExistingValues();
     void metaDataColumnsFollowTheChannel();
@@ -334,6 +335,28 @@ void TestMessageStore::emptiedMapIsRemoved()
     second.storeMaps(source);
     QVERIFY_OK(commit(std::move(second)));
     QVERIFY(load(1).connectorMessages[0].channelMap.isEmpty());
+}
+
+// PostgreSQL gets several rows in one statement, which must not name a row twice.
+void TestMessageStore::batchStoresManyContentRows()
+{
+    constexpr int destinationCount = 40;
+    WriteBatch batch = received(1);
+    for (int id = 1; id <= destinationCount; ++id) {
+        const ConnectorMessage destination = connectorMessage(1, id);
+        batch.insertConnectorMessage(destination);
+        batch.storeContent(destination, ContentType::Encoded, QByteArray::number(id), u"RAW"_s);
+    }
+    batch.operations().push_back(
+        WriteBatch::StoreContent{1, destinationCount, ContentType::Encoded, "later", {}, false});
+    QVERIFY_OK(commit(std::move(batch)));
+    const Message loaded = load(1);
+    QCOMPARE(loaded.connectorMessages.size(), size_t(destinationCount + 1));
+    for (int id = 1; id <= destinationCount; ++id) {
+        const auto &encoded = loaded.connectorMessages[size_t(id)].encoded;
+        QVERIFY(encoded);
+        QCOMPARE(encoded->data, id == destinationCount ? "later" : QByteArray::number(id));
+    }
 }
 
 void TestMessageStore::contentIsRemovedOnCompletion()
