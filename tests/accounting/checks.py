@@ -341,6 +341,13 @@ def check_outcomes(workspace, channel):
         yield Rule.OUTCOME, f"{channel.name} has failed {failed}, finds {found} and counts {count} of {failures}"
 
 
+def first_original(rows, number):
+    """Returns the number that a message had when it arrived, before it was reprocessed."""
+    while number in rows and rows[number].original:
+        number = rows[number].original
+    return number
+
+
 def check_repairs(workspace, channel):
     """Repairs twice. Most failures recur, so the second run selects originals and their copies.
 
@@ -358,11 +365,15 @@ def check_repairs(workspace, channel):
         ]
         if not failed or channel.mode is Mode.METADATA:
             return
-        workspace.repair(channel)
+        has_paused = workspace.repair(channel)
         after = workspace.messages(channel)
         # Messages are read one at a time, so a queue can finish a copy after its original was read.
         is_settled = all(row.outcome != "waiting" for row in after.values())
         copies = [row for number, row in after.items() if number not in before]
+        # A repair keeps the order of arrival, and pauses if its first three messages fail again.
+        failed.sort(key=lambda number: first_original(before, number))
+        if has_paused and all("ERROR" in row.statuses.values() for row in copies):
+            failed = failed[:3]
         if [row.original for row in copies] != failed:
             yield Rule.REPAIR, f"{channel.name} repaired {[c.original for c in copies]}, not {failed}"
         for row in copies:

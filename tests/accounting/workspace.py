@@ -222,9 +222,14 @@ class Workspace(contextlib.ExitStack):
         return sorted(json.loads(line)["messageId"] for line in found.splitlines())
 
     def repair(self, channel):
-        """Reprocesses the failures. The command fails for those whose content is not stored."""
+        """Reprocesses the failures, and returns whether the job has paused.
+
+        The command fails for those whose content is not stored.
+        """
         with contextlib.suppress(RuntimeError):
             self.run("reprocess", "--channel", channel.name, "--status", "ERROR", *EVERY_RESULT)
+        jobs = json.loads(self.run("jobs", "--channel", channel.name))
+        return bool(jobs) and jobs[0]["state"] == "paused"
 
     def status(self):
         return json.loads(self.run("status"))
