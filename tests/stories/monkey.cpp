@@ -76,7 +76,7 @@ QString describe(const QWidget *widget)
 } // namespace
 
 Monkey::Monkey(Workspace &workspace, quint32 seed, const QString &logFile)
-    : m_workspace(workspace), m_random(seed), m_log(logFile)
+    : m_workspace(workspace), m_seed(seed), m_log(logFile)
 {
     if (!logFile.isEmpty() && !m_log.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
         qWarning("no log: %s", qPrintable(m_log.errorString()));
@@ -103,6 +103,9 @@ void Monkey::step()
     QElapsedTimer timer;
     timer.start();
     ++m_steps;
+    // How many numbers a step draws depends on timing, which must not change all later steps.
+    const quint32 seeds[] = {m_seed, quint32(m_steps)};
+    m_random = QRandomGenerator(seeds);
     m_answers = 0;
     m_acts = true;
     armAnswer();

@@ -83,6 +83,7 @@ private:
     void find(const QString &finding);
 
     Workspace &m_workspace;
+    const quint32 m_seed;
     QRandomGenerator m_random;
     QFile m_log;
     std::unique_ptr<MainWindow> m_window;
