@@ -73,6 +73,21 @@ QString describe(const QWidget *widget)
     return path.join(u" in "_s);
 }
 
+// Lists the visible descendants that need more than `width`. Scrolled content needs nothing.
+QStringList wideParts(const QWidget *parent, int width)
+{
+    QStringList parts;
+    for (const QWidget *child : parent->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
+        const int needed = std::max(child->minimumSizeHint().width(), child->minimumWidth());
+        if (needed <= width || child->isWindow() || !child->isVisible())
+            continue;
+        parts << u"%1#%2 %3"_s.arg(QLatin1String(child->metaObject()->className()),
+                                   child->objectName(), QString::number(needed))
+              << wideParts(child, width);
+    }
+    return parts;
+}
+
 } // namespace
 
 Monkey::Monkey(Workspace &workspace, quint32 seed, const QString &logFile)
@@ -508,17 +523,8 @@ void Monkey::look()
         const int screen = scaled(narrowScreen, window);
         const int needed = window->layout() ? window->minimumSizeHint().width() : 0;
         if (needed > screen) {
-            // Children follow their parents, so this ends at the innermost cause.
-            const QWidget *cause = window;
-            for (const QWidget *child : window->findChildren<QWidget *>()) {
-                if (cause->isAncestorOf(child)
-                    && child->sizePolicy().horizontalPolicy() != QSizePolicy::Ignored
-                    && std::max(child->minimumSizeHint().width(), child->minimumWidth())
-                        > needed / 2)
-                    cause = child;
-            }
             find(u"Needs %1 of a screen of %2 px: %3"_s.arg(needed).arg(screen).arg(
-                describe(cause)));
+                wideParts(window, screen / 5).join(u", "_s)));
         }
         // A torn-off page keeps the size it had, also where it had that at a larger scale.
         if (window->objectName() != QLatin1String("pageWindow")
