@@ -8,6 +8,7 @@
 #include "tests/ui/screens.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/main_window.h"
@@ -112,6 +113,7 @@ private Q_SLOTS:
     void mnemonicsDiffer();
     void screens_data();
     void screens();
+    void splitViewFitsSmallScreen();
 
 private:
     void open();
@@ -227,6 +229,24 @@ void tst_German::mnemonicsDiffer()
     for (const QMenu *menu : m_window->menuBar()->findChildren<QMenu *>())
         check(menu->title(), menu->actions());
     QVERIFY2(flaws.isEmpty(), qPrintable(QLatin1Char('\n') + flaws.join(QLatin1Char('\n'))));
+}
+
+void tst_German::splitViewFitsSmallScreen()
+{
+    QSettings().setValue(u"language"_s, u"de"_s);
+    open();
+    const auto other = await(
+        m_workspace->engine().channels().importXml(exampleChannel(freePort())));
+    QVERIFY(other.ok());
+    const ChannelId id = addChannel();
+    showScreen(u"steps/0"_s, other->channels.front());
+    showScreen(u"steps/0"_s, id);
+    m_window->registry()->run(u"window.moveAside"_s);
+    m_window->registry()->run(u"view.channelList"_s);
+    QVERIFY(waitForIdle());
+    const QList<QWidget *> headers = m_window->findChildren<QWidget *>(u"channelHeader"_s);
+    QCOMPARE(std::ranges::count_if(headers, &QWidget::isVisible), 2);
+    QCOMPARE_LE(m_window->minimumSizeHint().width(), scaled(1280, m_window.get()));
 }
 
 void tst_German::screens_data()

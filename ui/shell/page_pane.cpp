@@ -517,6 +517,13 @@ void PagePane::refreshTab(int tab)
     cross->setAccessibleName(tr("Close %1").arg(title));
 }
 
+// Two panes and the channel list must fit a screen of 1280 pixels, even if that shortens the texts
+// of their headers.
+QSize PagePane::minimumSizeHint() const
+{
+    return QWidget::minimumSizeHint().boundedTo({scaled(520, this), QWIDGETSIZE_MAX});
+}
+
 void PagePane::resizeEvent(QResizeEvent *)
 {
     layOutFrame();

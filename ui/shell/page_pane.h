@@ -79,6 +79,7 @@ Q_SIGNALS:
     void channelListRequested(const QPoint &position);
 
 protected:
+    QSize minimumSizeHint() const override;
     bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
