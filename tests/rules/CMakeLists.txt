@@ -29,4 +29,6 @@ if(CMAKE_UNITY_BUILD AND NOT MILLRACE_LARGE_UNITS)
     endforeach()
     millrace_add_test(large_units LABEL rules
         COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/large_units.py" "${PROJECT_BINARY_DIR}" ${units})
+    # It is a long test, but tests/schedule.cmake can only name those that every preset has.
+    set_tests_properties(large_units PROPERTIES TIMEOUT 1500 COST 1000)
 endif()
