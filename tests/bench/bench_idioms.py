@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures the idioms of data/script_idioms.js, in microseconds of the script thread's processor time per call.
 
-    bench_idioms.py --millrace BIN [--baseline BIN] [--java built-in|jvm] [--rhino] [--only REGEX] [--runs 5]
+    bench_idioms.py --millrace BIN [--baseline BIN] [--java built-in|jvm] [--rhino] [--oie URL]
+                    [--only REGEX] [--runs 5]
 
 The contestants take turns, and each figure is the best of the runs. A JVM needs about ten to warm up.
 The x_ columns are the other's time divided by Millrace's, so
@@ -10,6 +11,7 @@ more than 1 means that Millrace is faster. Each set of idioms ends with their ge
 
 --only   Selects idioms by name, or the set `everyday` or `public`.
 --rhino  Also runs the idioms on Debian's Rhino, interpreted as in OIE. Those that need OIE's API are left out.
+--oie    Also runs them in an Open Integration Engine on this machine (see bench_oie.py).
 """
 import argparse
 import contextlib
@@ -22,6 +24,7 @@ import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from bench_oie import Oie
 from harness import Sandbox, program
 
 IDIOMS = (pathlib.Path(__file__).parent / "data/script_idioms.js").read_text()
@@ -29,13 +32,19 @@ MESSAGE = "<HL7Message><PID><PID.5><PID.5.1>DOE</PID.5.1></PID.5></PID></HL7Mess
 SCRIPT = f"msg = new XML('{MESSAGE}');\n{IDIOMS}\n"
 
 
-def start_millrace(stack, binary, options):
-    """Returns a function that measures all idioms once."""
-    box = stack.enter_context(Sandbox(argparse.Namespace(millrace=binary)))
+def write_channel(box, options):
+    """Returns a channel file that measures all idioms for each message, and the file of its result."""
     result = box.folder / "timings.json"
     call = f"measureAll({json.dumps(options.only)})"
     step = f"{SCRIPT}FileUtil.write({json.dumps(str(result))}, false, {call});"
-    box.run("import", box.channel("idioms", step=step))
+    return box.channel("idioms", step=step), result
+
+
+def start_millrace(stack, binary, options):
+    """Returns a function that measures all idioms once."""
+    box = stack.enter_context(Sandbox(argparse.Namespace(millrace=binary)))
+    channel, result = write_channel(box, options)
+    box.run("import", channel)
     box.run("java", "--channel", "idioms", "--mode", options.java)
     box.serve(options=["--deploy-all"])
 
@@ -44,6 +53,19 @@ def start_millrace(stack, binary, options):
         box.send("idioms", b"start")
         if not result.exists():
             raise SystemExit(f"the script failed: {json.dumps(box.engine.messages('idioms')[-1])}")
+        return json.loads(result.read_text())
+
+    return measure
+
+
+def start_oie(stack, options):
+    """Like start_millrace()."""
+    channel, result = write_channel(stack.enter_context(Sandbox(options)), options)
+    stack.enter_context(options.oie.deployed(channel))
+
+    def measure():
+        result.unlink(missing_ok=True)
+        options.oie.call("POST", "/channels/idioms/messages", b"start", "text/plain")
         return json.loads(result.read_text())
 
     return measure
@@ -98,6 +120,7 @@ def main():
     parser.add_argument("--baseline", type=os.path.abspath)
     parser.add_argument("--java", choices=["built-in", "jvm"], default="built-in")
     parser.add_argument("--rhino", action="store_true")
+    parser.add_argument("--oie", type=Oie)
     parser.add_argument("--only", default="")
     parser.add_argument("--runs", type=int, default=5)
     options = parser.parse_args()
@@ -107,6 +130,8 @@ def main():
             contestants["baseline"] = start_millrace(stack, options.baseline, options)
         if options.rhino:
             contestants["rhino"] = start_rhino(stack, options)
+        if options.oie:
+            contestants["oie"] = start_oie(stack, options)
         runs = {name: [] for name in contestants}
         for _ in range(options.runs):
             for name, measure in contestants.items():
