@@ -120,11 +120,21 @@ Timestamp timeWithOffsetOf(qint64 local, const QTimeZone &zone)
     return days::utcOffset(local - offset, zone) == offset ? local - offset : local - days::millis;
 }
 
+// Since 27 October 1968, the zone database may describe Ireland's summer as its standard time, and
+// its winter as a negative daylight saving time. In Java, its standard time is GMT.
+bool isIrishGmt(Timestamp time, const QTimeZone &zone)
+{
+    constexpr Timestamp start = -37'242'000'000;
+    return time >= start && (zone.id() == "Europe/Dublin" || zone.id() == "Eire");
+}
+
 int daylightOffsetAt(Timestamp time, const QTimeZone &zone)
 {
     if (time < days::firstZoneRule)
         return 0;
-    return zone.daylightTimeOffset(QDateTime::fromMSecsSinceEpoch(time, Qt::UTC)) * 1000;
+    const QDateTime instant = QDateTime::fromMSecsSinceEpoch(time, Qt::UTC);
+    return 1000
+        * (isIrishGmt(time, zone) ? zone.offsetFromUtc(instant) : zone.daylightTimeOffset(instant));
 }
 
 struct FieldRange
@@ -246,7 +256,8 @@ int utcOffset(Timestamp time, const QTimeZone &zone)
 {
     if (time >= firstZoneRule)
         return zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(time, Qt::UTC)) * 1000;
-    return zone.standardTimeOffset(QDateTime::currentDateTimeUtc()) * 1000;
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    return isIrishGmt(now.toMSecsSinceEpoch(), zone) ? 0 : zone.standardTimeOffset(now) * 1000;
 }
 
 CalendarFields fieldsOf(qint64 localMillis, WeekRules week)
