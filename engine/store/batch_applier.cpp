@@ -19,6 +19,8 @@ namespace millrace {
 namespace {
 
 constexpr qsizetype segmentSize = 10'000'000; // Bytes per attachment row, as in OIE.
+// A larger row gets its own statement, because PostgreSQL limits the size of a statement's values.
+constexpr qsizetype maxCollectedRowBytes = 64 << 10;
 
 MissingRowError missingRow(MessageId messageId, MetaDataId connector)
 {
@@ -152,7 +154,8 @@ Result<void> BatchApplier::apply(WriteBatch &batch)
             RETURN_IF_ERROR(storeContents(rows));
             rows.clear();
         }
-        if (const auto *row = std::get_if<WriteBatch::StoreContent>(&operation))
+        const auto *row = std::get_if<WriteBatch::StoreContent>(&operation);
+        if (row && row->content.size() <= maxCollectedRowBytes)
             rows.push_back(row);
         else
             RETURN_IF_ERROR(std::visit([this](auto &which) { return run(which); }, operation));

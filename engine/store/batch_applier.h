@@ -49,8 +49,8 @@ public:
 
     const std::shared_ptr<const ChannelTables> &tables() const { return m_tables; }
 
-    /// Executes the operations in order. Fails with NotFound if a row to update is missing. After a
-    /// failure the batch is partly applied and the caller must roll back.
+    /// Has the effect of the operations in order. Fails with NotFound if a row to update is
+    /// missing. After a failure the batch is partly applied and the caller must roll back.
     Result<void> apply(WriteBatch &batch);
     /// Returns whether the batch's first status change or new message is in the database. Returns
     /// false for a batch with neither, which can safely be applied twice.
