@@ -159,6 +159,7 @@ class Audit:
                 or row.id in destination.answers
                 or self.model.faults[row.id]
                 or self.model.has_invalid_bytes(row.id)
+                or self.model.may_fail_unstored(destination.target, row.id)
             )
             if is_ordinary and warnings:
                 yield Rule.WARNING, f"{destination.name} warns without cause: {warnings}"

@@ -163,6 +163,13 @@ class Model:
     def has_invalid_bytes(self, message_id):
         return "\ufffd" in self.messages[message_id].note.decode(errors="replace")
 
+    def may_fail_unstored(self, channel, message_id):
+        """Such a failure can only be recorded as a warning of the Channel Writer before it."""
+        if not channel or channel.mode is not Mode.DISABLED:
+            return False
+        outcomes = [self.outcomes[each.name].get(message_id) for each in channel.destinations]
+        return any(outcome and "ERROR" in outcome.statuses for outcome in outcomes)
+
     def repeats(self, transport, message_id):
         """Returns how many more copies at-least-once delivery can make over one link."""
         stores = {Transport.JMS: 1, Transport.PUBLISHER: 2}.get(transport, 0)
