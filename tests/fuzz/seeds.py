@@ -31,7 +31,7 @@ def samples(pattern):
 def rows(path):
     """The texts in each call of row() in a C++ test."""
     literal = r'"(?:[^"\\]|\\.)*"'
-    calls = re.findall(rf"\brow\(((?:{literal},?\s*)+)\)", (TESTS / path).read_text("utf-8"))
+    calls = re.findall(rf"\brow\(((?:{literal},?\s*)+)\)", (TESTS.parent / path).read_text("utf-8"))
     return [[ast.literal_eval(s).encode() for s in re.findall(literal, call)] for call in calls]
 
 
@@ -282,7 +282,7 @@ def listener():
 
 
 def date():
-    parsed = [row[:2] for row in rows("engine/text/tst_java_date_parsing.cpp")]
+    parsed = [row[:2] for row in rows("tests/engine/text/tst_java_date_parsing.cpp")]
     recorded = (TESTS / "engine/script/data/java_dates.txt").read_bytes()
     parsed += [
         (pattern, text)
@@ -410,7 +410,7 @@ def project():
 def regex():
     return [
         b"\f".join((pattern, text, replacement))
-        for text, pattern, replacement, _ in rows("engine/text/tst_java_regex.cpp")
+        for text, pattern, replacement, _ in rows("tests/engine/text/tst_java_regex.cpp")
     ] + [
         b"(?>a|ab)++(?<n>c)??\\k<n>\\1(?!d)\\b\\G\\R\\X\\h\\x{1F600}\\z\fabcc",
         "(?!^).+|x*\f\U0001f600a\f$0".encode(),
