@@ -585,6 +585,8 @@ class BufferedReader extends Reader {
     }
 }
 
+// The writers that write straight to a StringBuffer, which has its own exception for a bad range.
+const writesToBuffer = new WeakSet();
 class Writer {
     static implements = ['java.lang.AutoCloseable', 'java.io.Writer'];
     static construct = null;
@@ -603,10 +605,14 @@ class Writer {
         if (offset >= 0 && length >= 0 && offset + length <= text.length)
             return this.putText(text.substr(offset, length));
         // Java's writers disagree about whether a range without characters is an error.
-        return length > 0 ? java.fail('java.lang.IndexOutOfBoundsException', null)
-                          : refuse('the range is outside the text');
+        if (!(length > 0))
+            return refuse('the range is outside the text');
+        const prefix = value instanceof JavaChars || writesToBuffer.has(this) ? '' : 'String';
+        return java.fail(`java.lang.${prefix}IndexOutOfBoundsException`, null);
     }
     append(value, start = 0, end = javaText(value).length) {
+        if (start < end && (start < 0 || end > javaText(value).length))
+            java.fail('java.lang.StringIndexOutOfBoundsException', null);
         this.write(javaText(value), start, end - start);
         return this;
     }
@@ -620,6 +626,7 @@ class StringWriter extends Writer {
     constructor() {
         super();
         this.putText = (text) => { this.#buffer.append(text); };
+        writesToBuffer.add(this);
     }
     getBuffer() { return this.#buffer; }
     toString() { return String(this.#buffer); }
@@ -726,6 +733,8 @@ class PrintWriter extends Writer {
         this.#target = target;
         this.#flushesLines = flushesLines;
         this.putText = (text) => target.write(text);
+        if (writesToBuffer.has(target))
+            writesToBuffer.add(this);
     }
     #line(text) {
         this.putText(text);

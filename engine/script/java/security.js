@@ -25,6 +25,8 @@ class Collected {
     update(first, offset, length) {
         if (offset === undefined)
             return this.#pieces.write(first);
+        if (offset < 0 && length > 0 && offset + length <= first.length)
+            return java.fail('java.lang.ArrayIndexOutOfBoundsException', null);
         return offset < 0 || length < 0 || offset + length > first.length
             ? java.fail('java.lang.IllegalArgumentException', 'Bad arguments')
             : this.#pieces.write(first, offset, length);
