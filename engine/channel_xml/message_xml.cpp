@@ -384,17 +384,15 @@ PropertyTree connectorElement(const ConnectorMessage &row)
         setAttribute(content, "class", "map");
         tree.children.push_back({name, {}, {}, {element("encrypted", "false"), content}});
     }
-    PropertyTree columns = mapElement("metaDataMap", membersOfMap(row.metaData));
-    for (PropertyTree &entry : columns.children) { // OIE expects these classes in its columns.
-        PropertyTree &value = entry.children.back();
-        if (value.name == "double")
-            value.name = "big-decimal";
-        else if (value.name == "date")
-            value = calendarElement(
-                "gregorian-calendar",
-                row.metaData.value(QString::fromUtf8(entry.children.front().text))
-                    .get<DateValue>()
-                    ->time);
+    const ValueObject metaData = membersOfMap(row.metaData);
+    PropertyTree columns = mapElement("metaDataMap", metaData);
+    auto entry = columns.children.begin();
+    for (const auto &[name, value] : metaData) { // OIE expects these classes in its columns.
+        PropertyTree &written = (entry++)->children.back();
+        if (const DateValue *date = value.get<DateValue>())
+            written = calendarElement("gregorian-calendar", date->time);
+        else if (written.name == "double")
+            written.name = "big-decimal";
     }
     tree.children.push_back(std::move(columns));
     const std::pair<QByteArray, QString> errors[] = {

@@ -71,6 +71,14 @@ private Q_SLOTS:
         QCOMPARE(importText(lab, "<list>" + messageToXml(all[0]).left(500)).failed, 1);
     }
 
+    void exportsADateColumnOfAnyName()
+    {
+        MessageDocument document;
+        ConnectorMessage &source = document.message.connectorMessages.emplace_back();
+        source.metaData.insert(QChar(QChar::ByteOrderMark) + u"WHEN"_s, Value(DateValue{12345}));
+        QVERIFY(messageToXml(document).contains("<time>12345</time>"));
+    }
+
     void failuresAreNotThisEngines()
     {
         const QByteArray script = "if (msg['MSH']['MSH.10']['MSH.10.1'] == 'N1') throw 'no';";
