@@ -108,7 +108,9 @@ Result<QString> findJvm()
             return path;
         return Error{ErrorCode::NotFound, u"Install the package librhino-java"_s};
     }
-    const QString advice = u"Install the packages default-jre-headless and librhino-java"_s;
+    QString advice = u"Install a JRE, such as Debian's default-jre-headless"_s;
+    if (!libraries().front().isInstalled())
+        advice += u", and the package librhino-java"_s;
     return Error{ErrorCode::NotFound,
                  chosen.isEmpty()
                      ? u"No Java runtime (JRE) was found. "_s + advice

@@ -61,7 +61,10 @@ def check_installation():
     if missing:
         # Unless python3-munkres is named too, apt installs SciPy and a C++ compiler for WeasyPrint.
         also = ", with python3-munkres" if "weasyprint" in missing else ""
-        raise Unavailable(f"to write PDF files, install {' and '.join(missing)}{also}")
+        raise Unavailable(
+            f"to write PDF files, install {' and '.join(missing)}{also}, "
+            "or set MILLRACE_PYTHON to a Python that has WeasyPrint and pikepdf"
+        )
 
 
 class EmbeddedImages:

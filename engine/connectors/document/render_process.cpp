@@ -24,7 +24,8 @@ Result<QByteArrayList> pdfCommand()
     if (!QFileInfo(python).isExecutable()) {
         return Error{ErrorCode::NotFound,
                      u"the program %1 is missing; to write PDF files, install "
-                     "weasyprint and python3-pikepdf, with python3-munkres"_s.arg(python)};
+                     "weasyprint and python3-pikepdf, with python3-munkres, or set "
+                     "MILLRACE_PYTHON to a Python that has WeasyPrint and pikepdf"_s.arg(python)};
     }
     // -I keeps modules in the working directory, where a channel may write, from being imported.
     return QByteArrayList{QFile::encodeName(python), "-I", "-c", renderPdfScript};
