@@ -143,8 +143,12 @@ private:
             {"transformer", u"transformer/"_s},
             {"responseTransformer", u"response-transformer/"_s},
             {"exportData", u"export-data/"_s}};
-        if (element.name == "connector" || element.name == "codeTemplateLibrary")
-            return safeFileName(element.string("name"), u"unnamed"_s) + u'/';
+        if (element.name == "connector" || element.name == "codeTemplateLibrary") {
+            const QString name = safeFileName(element.string("name"), u"unnamed"_s);
+            // The folder "tests" beside the main file is reserved for saved tests.
+            const bool isReserved = name == u"tests" && element.name == "codeTemplateLibrary";
+            return name + (isReserved ? u"_/"_s : u"/"_s);
+        }
         const auto found = folders.find(element.name);
         return found == folders.end() ? QString() : found->second;
     }

@@ -8,6 +8,7 @@
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/plain_files.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/channel_xml/xml_tree.h"
 #include "engine/workspace_files/script_secrets.h"
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
@@ -535,6 +536,16 @@ private Q_SLOTS:
         QCOMPARE(channels.entryList(QDir::Dirs | QDir::NoDotAndDotDot).join(u' '),
                  u"channel git-x-y nul_ one one-2"_s);
         QVERIFY(contentOf(workspace.file(mainFile)).contains("<id>one<"));
+    }
+
+    void aLibraryMayBeNamedTests()
+    {
+        const PropertyTree libraries = need(
+            readXml("<list><codeTemplateLibrary><name>Tests</name><codeTemplates><codeTemplate>"
+                    "<name>a</name><properties><code>function a() {}</code></properties>"
+                    "</codeTemplate></codeTemplates></codeTemplateLibrary></list>"));
+        QVERIFY(splitDocument(libraries, u"main.xml"_s).contains(u"tests_/a.js"_s));
+        QVERIFY(need(throughFiles(libraries)) == libraries);
     }
 
     void onlyOurFilesAreReplacedOrDeleted()
