@@ -40,6 +40,8 @@ jobs:
       - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
       - uses: actions/checkout@v4
       - run: packaging/release.sh
+      - name: Check that the tag names this version
+        run: test -e "build/dist/millrace-${GITHUB_REF_NAME#v}-oci.tar"
       - run: packaging/check_release.sh /tmp/roots
       - uses: actions/upload-artifact@v4
         with:
