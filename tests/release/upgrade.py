@@ -1,0 +1,135 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests that --millrace delivers what the earlier version --old left waiting in a workspace.
+
+The earlier version fills the workspace while every receiver is down, and is then stopped or killed.
+packaging/check_packages.sh runs this with the programs of the packages.
+"""
+import argparse
+import contextlib
+import os
+import pathlib
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+import postgres_server
+from amqp_peer import Client
+from as4_partner import FRAGMENT, SPLIT, Partner, connect
+from driver import adt, reserve_port, until
+from harness import QUEUED, check, expect, option_parser, run_checks
+
+TEXTS = [adt(b"%d" % n, "Müller ".encode() * 40**n).decode() for n in range(4)]
+FILES = {f"{n:05}": os.urandom(size) for n, size in enumerate([5 * FRAGMENT, 100, 2 * FRAGMENT])}
+DEAD_MESSAGES = "queue://mq.sys.dmq"
+
+
+def use(box, program):
+    """Makes the sandbox run this program from now on."""
+    box.binary = program
+    box.options = argparse.Namespace(**vars(box.options) | {"millrace": program})
+
+
+def raw_contents(box, channel):
+    sources = [each["connectorMessages"][0] for each in box.engine.messages(channel)]
+    return [each["content"]["raw"]["text"] for each in sources]
+
+
+def broker_client(box):
+    url = box.json("broker", "status")[0]["url"]
+    return contextlib.closing(Client(int(url.rpartition(":")[2]), container="lab"))
+
+
+def fill_broker(box):
+    with broker_client(box) as client:
+        client.detach(client.receiver("topic://results", name="away", durable=True, credit=0))
+        for address in "queue://orders", "topic://results", "queue://purged":
+            client.send(client.sender(address), *TEXTS)
+    box.run("broker", "purge", "queue://purged", "keep")
+    # The publisher keeps documents in its outbound store while the broker is offline.
+    box.run("document-types", "--save", "order", "--format", "text")
+    box.run("broker", "offline")
+    box.run("publish", "--type", "order", "--to", "lab", *box.files(TEXTS))
+
+
+def expect_broker_delivers(box):
+    until(lambda: box.json("outbound-store")[0]["storedDocuments"] == 0, "the documents")
+    with broker_client(box) as client:
+        expect(client.bodies("topic://results", name="away", durable=True), TEXTS)
+        for address in "queue://orders", "client.lab", DEAD_MESSAGES:
+            expect(client.bodies(address), TEXTS)
+
+
+def upgrade(box, end):
+    """`end` ends the engine of the earlier version. The AS4 partner stays on that version."""
+    new = box.binary
+    use(box, box.options.old)
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT, "push")
+    port = reserve_port()
+    settings = {"remotePort": port, "ignoreResponse": True, "charsetEncoding": "UTF-8"} | QUEUED
+    broker = ["--broker-port", "0"]
+    box.serve(
+        box.channel("relay", destination=("TCP Sender", "TcpDispatcher", settings)),
+        sender.receiving_channel(),
+        sender.sending_channel("files"),
+        options=broker,
+    )
+    for text in TEXTS:
+        box.send("relay", text.encode())
+    for name, content in FILES.items():
+        sender.drop(name, content)
+    until(lambda: len(sender.transfers()) == len(FILES), "the transfers")
+    box.wait_for("out", sent=len(FILES))
+    fill_broker(box)
+    end()
+
+    use(box, new)
+    box.serve(options=broker)
+    expect(raw_contents(box, "relay"), TEXTS)
+    expect(box.engine.statistics("relay")["queued"], len(TEXTS))
+    expect_broker_delivers(box)
+
+    listener = {"port": port, "responseVariable": "None", "charsetEncoding": "UTF-8"}
+    receiver.box.serve(
+        receiver.receiving_channel(),
+        receiver.box.channel("target", ("TCP Listener", "TcpReceiver", listener)),
+    )
+    box.wait_for("relay", sent=len(TEXTS), queued=0)
+    receiver.box.wait_for("target", sent=len(TEXTS))
+    expect(raw_contents(receiver.box, "target"), TEXTS)
+
+    until(lambda: sender.count_acknowledged() == len(FILES), "the receipts")
+    receiver.box.wait_for("in", sent=len(FILES))
+    maps = [each["connectorMessages"][0]["maps"] for each in receiver.box.engine.messages("in")]
+    expect([each["source"]["originalFilename"] for each in maps], list(FILES))
+    expect({path.name: path.read_bytes() for path in receiver.inbox.iterdir()}, FILES)
+
+
+def use_postgresql(box):
+    server = postgres_server.Server(box.folder)
+    server.start()
+    box.callback(server.stop)
+    (box.data / "database").write_text(f"postgresql://millrace@/postgres?host={server.home}")
+
+
+@check
+def after_a_stop(box):
+    upgrade(box, lambda: box.engine.stop())
+
+
+@check
+def after_a_kill(box):
+    upgrade(box, box.kill)
+
+
+@check
+def after_a_kill_on_postgresql(box):
+    use_postgresql(box)
+    upgrade(box, box.kill)
+
+
+if __name__ == "__main__":
+    parser = option_parser(__doc__)
+    parser.add_argument("--old", required=True, type=os.path.abspath)
+    sys.exit(run_checks(parser.parse_args()))
