@@ -11,6 +11,7 @@
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/workspace_files/script_secrets.h"
 #include "tests/engine/services/folder_fixture.h"
+#include "tests/support/need.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
