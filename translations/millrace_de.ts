@@ -4422,7 +4422,7 @@
     </message>
     <message>
         <source>Disabled</source>
-        <translation>Disabled</translation>
+        <translation>Aus</translation>
     </message>
     <message>
         <source>Soft fail</source>
@@ -4518,7 +4518,7 @@
     </message>
     <message>
         <source>Their standard names, such as TLS_AES_256_GCM_SHA384.</source>
-        <translation>Ihre Standardnamen, etwa TLS_AES_256_GCM_SHA384.</translation>
+        <translation>Die Standardnamen, etwa TLS_AES_256_GCM_SHA384.</translation>
     </message>
 </context>
 <context>
@@ -4616,7 +4616,7 @@
     </message>
     <message>
         <source>%1 without readable raw content</source>
-        <translation>%1 ohne lesbaren Rohinhalt</translation>
+        <translation>%1 ohne lesbare Rohdaten</translation>
     </message>
     <message>
         <source>Sends nothing.</source>
@@ -5971,7 +5971,7 @@
     </message>
     <message>
         <source>Disabled</source>
-        <translation>Disabled</translation>
+        <translation>Deaktiviert</translation>
     </message>
     <message>
         <source>The alert %1 was changed elsewhere.</source>
@@ -6564,7 +6564,7 @@
     </message>
     <message>
         <source>The destination is stopped</source>
-        <translation>Das Ziel ist gestoppt</translation>
+        <translation>Das Ziel ist angehalten</translation>
     </message>
     <message>
         <source>The channel should be running</source>
@@ -6620,11 +6620,11 @@
     </message>
     <message>
         <source>Start</source>
-        <translation>Start</translation>
+        <translation>Starten</translation>
     </message>
     <message>
         <source>Deploy</source>
-        <translation>Deploy</translation>
+        <translation>Bereitstellen</translation>
     </message>
     <message>
         <source>Open channel</source>
@@ -6739,11 +6739,11 @@
     </message>
     <message>
         <source>Resubmit all parked documents?</source>
-        <translation>Alle zurückgestellten Dokumente erneut einreichen?</translation>
+        <translation>Alle geparkten Dokumente erneut einreichen?</translation>
     </message>
     <message>
         <source>Resubmit all parked documents of the type %1?</source>
-        <translation>Alle zurückgestellten Dokumente des Typs %1 erneut einreichen?</translation>
+        <translation>Alle geparkten Dokumente des Typs %1 erneut einreichen?</translation>
     </message>
     <message>
         <source>They are sent in their original order, after those that are waiting.</source>
@@ -9257,7 +9257,7 @@
     </message>
     <message>
         <source>The message format. It determines how scripts see messages and how batches are split. Its properties are in the Summary.</source>
-        <translation>Das Nachrichtenformat. Es bestimmt, wie Skripte Nachrichten sehen und wie Stapel aufgeteilt werden. Seine Eigenschaften stehen in der Übersicht.</translation>
+        <translation>Das Nachrichtenformat. Es bestimmt, wie Skripte Nachrichten sehen und wie Batches aufgeteilt werden. Seine Eigenschaften stehen in der Übersicht.</translation>
     </message>
     <message>
         <source>Type</source>
@@ -11023,11 +11023,11 @@
     </message>
     <message>
         <source>Raw content of the newest matches: %1.</source>
-        <translation>Rohinhalt der neuesten Treffer: %1.</translation>
+        <translation>Rohdaten der neuesten Treffer: %1.</translation>
     </message>
     <message>
         <source>Raw content of all matches: %1.</source>
-        <translation>Rohinhalt aller Treffer: %1.</translation>
+        <translation>Rohdaten aller Treffer: %1.</translation>
     </message>
     <message>
         <source>Not stored, or not HL7 v2, XML or JSON: %1.</source>
@@ -11361,7 +11361,7 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
     <message>
         <source>This channel is disabled and keeps its messages. When its files return, deploy it to deliver what is queued.</source>
-        <translation>Dieser Kanal ist deaktiviert und behält seine Nachrichten. Sind seine Dateien wieder da, leert das Bereitstellen seine Warteschlangen.</translation>
+        <translation>Dieser Kanal ist deaktiviert und behält seine Nachrichten. Sind seine Dateien wieder da, stellen Sie ihn bereit, um wartende Nachrichten zuzustellen.</translation>
     </message>
     <message>
         <source>Trust this folder…</source>
@@ -11942,7 +11942,7 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
     <message>
         <source>Show its messages</source>
-        <translation>Ihre Nachrichten anzeigen</translation>
+        <translation>Nachrichten dazu anzeigen</translation>
     </message>
     <message>
         <source>Revision %1 is no longer kept.</source>
@@ -13058,7 +13058,7 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
     <message>
         <source>Open another workspace, or a clone that Millrace or mirthSync wrote</source>
-        <translation>Anderen Arbeitsbereich oder einen Klon von Millrace oder mirthSync öffnen</translation>
+        <translation>Anderen Arbeitsbereich oder einen Klon mit Dateien von Millrace oder mirthSync öffnen</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -14028,7 +14028,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Group their errors by cause</source>
-        <translation>Ihre Fehler nach Ursache gruppieren</translation>
+        <translation>Die Fehler nach Ursache gruppieren</translation>
     </message>
     <message>
         <source>Fields</source>
@@ -14714,7 +14714,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>received since the statistics were cleared</source>
-        <translation>empfangen seit dem Löschen der Statistik</translation>
+        <translation>empfangen seit dem Zurücksetzen der Statistik</translation>
     </message>
     <message>
         <source>Tests</source>
@@ -15050,7 +15050,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>The PDF requires a password. Save it to open it elsewhere.</source>
-        <translation>Das PDF verlangt ein Kennwort. Gespeichert lässt es sich anderswo öffnen.</translation>
+        <translation>Das PDF verlangt ein Passwort. Gespeichert lässt es sich anderswo öffnen.</translation>
     </message>
     <message>
         <source>The PDF is damaged and can&apos;t be shown. Save it to open it elsewhere.</source>
@@ -16696,7 +16696,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Number</source>
-        <translation>Nummer</translation>
+        <translation>Zahl</translation>
     </message>
     <message>
         <source>Boolean</source>
@@ -18373,7 +18373,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Pull</source>
-        <translation>Pull</translation>
+        <translation>Holen</translation>
     </message>
     <message>
         <source>Why it cannot be pushed</source>
@@ -18432,7 +18432,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Server</source>
-        <translation>Lauschen (Server)</translation>
+        <translation>Server</translation>
     </message>
     <message>
         <source>Refresh</source>
@@ -18704,7 +18704,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>The server gets the channel and the shared code templates from before your push. If yours was deployed, it redeploys the channel, which starts stopped destinations and erases the values of metadata columns that the push has added. A channel that was not deployed before is undeployed, and one that the push has created is deleted unless it has messages.</source>
-        <translation>Der Server erhält den Kanal und die gemeinsamen Codevorlagen von vor Ihrer Übertragung. War Ihre Version bereitgestellt, stellt er den Kanal neu bereit. Das startet gestoppte Ziele und löscht die Werte der Metadatenspalten, die mit der Übertragung hinzukamen. War der Kanal vorher nicht bereitgestellt, wird seine Bereitstellung aufgehoben. Hat die Übertragung ihn angelegt, wird er gelöscht, sofern er keine Nachrichten hat.</translation>
+        <translation>Der Server erhält den Kanal und die gemeinsamen Codevorlagen von vor Ihrer Übertragung. War Ihre Version bereitgestellt, stellt er den Kanal neu bereit. Das startet angehaltene Ziele und löscht die Werte der Metadatenspalten, die mit der Übertragung hinzukamen. War der Kanal vorher nicht bereitgestellt, wird er zurückgezogen. Hat die Übertragung ihn angelegt, wird er gelöscht, sofern er keine Nachrichten hat.</translation>
     </message>
 </context>
 <context>
@@ -19385,7 +19385,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Disabled</source>
-        <translation>Disabled</translation>
+        <translation>Deaktiviert</translation>
     </message>
     <message>
         <source>Invalid</source>
@@ -20003,11 +20003,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>you can queue, recover after a crash and reprocess failed messages</source>
-        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz und das erneute Verarbeiten fehlgeschlagener Nachrichten möglich sind</translation>
+        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz und das Neuverarbeiten fehlgeschlagener Nachrichten möglich sind</translation>
     </message>
     <message>
         <source>you can queue, recover after a crash and reprocess</source>
-        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz und das erneute Verarbeiten möglich sind</translation>
+        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz und das Neuverarbeiten möglich sind</translation>
     </message>
     <message>
         <source>every stage of each message</source>
@@ -20015,7 +20015,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>you can queue, recover after a crash, reprocess and see what each transformer did</source>
-        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz, das erneute Verarbeiten und das Prüfen jedes Transformers möglich sind</translation>
+        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz, das Neuverarbeiten und das Prüfen jedes Transformers möglich sind</translation>
     </message>
     <message>
         <source>each message as it was received, sent and answered</source>
@@ -20027,19 +20027,19 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>you can reprocess failed messages and queue at the source, but not queue at a destination or recover after a crash</source>
-        <translation>das erneute Verarbeiten fehlgeschlagener Nachrichten und eine Warteschlange an der Quelle möglich sind, aber keine an einem Ziel und keine Wiederherstellung nach einem Absturz</translation>
+        <translation>das Neuverarbeiten fehlgeschlagener Nachrichten und eine Warteschlange an der Quelle möglich sind, aber keine an einem Ziel und keine Wiederherstellung nach einem Absturz</translation>
     </message>
     <message>
         <source>you can reprocess and queue at the source, but not queue at a destination or recover after a crash</source>
-        <translation>das erneute Verarbeiten und eine Warteschlange an der Quelle möglich sind, aber keine an einem Ziel und keine Wiederherstellung nach einem Absturz</translation>
+        <translation>das Neuverarbeiten und eine Warteschlange an der Quelle möglich sind, aber keine an einem Ziel und keine Wiederherstellung nach einem Absturz</translation>
     </message>
     <message>
         <source>Keeps the status, errors and metadata of each message but not its content, so you can look it up, but not queue, recover or reprocess it.</source>
-        <translation>Speichert Status, Fehler und Metadaten jeder Nachricht, aber nicht ihren Inhalt, sodass Sie sie nachschlagen, aber nicht einreihen, wiederherstellen oder erneut verarbeiten können.</translation>
+        <translation>Speichert Status, Fehler und Metadaten jeder Nachricht, aber nicht ihren Inhalt, sodass Sie sie nachschlagen, aber nicht einreihen, wiederherstellen oder neu verarbeiten können.</translation>
     </message>
     <message>
         <source>Keeps only statistics, so you can count messages, but not look them up, queue, recover or reprocess them.</source>
-        <translation>Speichert nur Statistiken, sodass Sie Nachrichten zählen, aber nicht nachschlagen, einreihen, wiederherstellen oder erneut verarbeiten können.</translation>
+        <translation>Speichert nur Statistiken, sodass Sie Nachrichten zählen, aber nicht nachschlagen, einreihen, wiederherstellen oder neu verarbeiten können.</translation>
     </message>
     <message>
         <source>%1 (encrypted)</source>
@@ -20913,7 +20913,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Stage or step</source>
-        <translation>Phase oder Schritt</translation>
+        <translation>Stufe oder Schritt</translation>
     </message>
     <message>
         <source>Share</source>
@@ -20953,7 +20953,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Sending</source>
-        <translation>Sendet</translation>
+        <translation>Senden</translation>
     </message>
     <message>
         <source>Response transformer</source>
@@ -21405,7 +21405,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Redo the last undone change</source>
-        <translation>Erneut ausführen</translation>
+        <translation>Die zuletzt zurückgenommene Änderung wiederherstellen</translation>
     </message>
     <message>
         <source>Undone: %1</source>
