@@ -90,9 +90,9 @@ def xdotool(*arguments):
 
 @check
 def bare_window_runs_the_first_example(box):
-    server = box.start(
-        "xvfb", ["Xvfb", "-displayfd", "1", "-screen", "0", "1280x720x24"], stdout=subprocess.PIPE
-    )
+    # Without -noreset, each poll of xdotool would restart the server, which drops a connecting window.
+    xvfb = ["Xvfb", "-noreset", "-displayfd", "1", "-screen", "0", "1280x720x24"]
+    server = box.start("xvfb", xvfb, stdout=subprocess.PIPE)
     os.environ["DISPLAY"] = ":" + server.stdout.readline().decode().strip()
     box.start("window", box.command())
     window = until(lambda: xdotool("search", "--onlyvisible", "--name", "Millrace"), "the window")
