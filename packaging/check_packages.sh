@@ -37,7 +37,7 @@ install_server() {
 run_example() {
     local count=$1 program=$2 examples=/usr/share/doc/$2/examples engine
     shift
-    "$program" import --data-dir ~ "$examples/adt_example.xml"
+    [ "$count" != 1 ] || "$program" import --data-dir ~ "$examples/adt_example.xml"
     QT_QPA_PLATFORM=offscreen "$@" --data-dir ~ &
     engine=$!
     wait_for "$program" status --data-dir ~
