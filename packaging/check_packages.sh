@@ -56,6 +56,9 @@ install_desktop() {
     getent passwd tester >/dev/null || useradd --create-home tester
     chmod 700 ~tester
     compgen -G '/usr/lib/*/qt6/plugins/platforms/libqxcb.so' >/dev/null || fail "Qt has no X11 plugin"
+}
+
+render_rtf() {
     printf '<p>Text</p>' | millrace-render 595 842 20 20 20 20 | grep -F '{\rtf1' >/dev/null \
         || fail "millrace-render wrote no RTF"
 }
@@ -105,6 +108,7 @@ for index in "${!versions[@]}"; do
     in_root shared root install_desktop "/packages/${versions[index]}"
     in_root private tester run_example $((index + 1)) millrace
 done
+in_root private tester render_rtf
 in_root private root purge_packages
 if [ -n "$old" ]; then
     say "Upgrading workspaces that have waiting messages"
