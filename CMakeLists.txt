@@ -12,6 +12,11 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 # All modules end up in one executable. Without this, -fPIC keeps their functions from being inlined.
 add_compile_options($<$<CONFIG:RelWithDebInfo,Release>:-fno-semantic-interposition>)
+# GCC 14 reports this for sound uses of std::optional and std::variant, and warnings are errors in
+# the preset "dev". GCC 12 keeps the check.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wno-maybe-uninitialized>)
+endif()
 
 option(MILLRACE_TESTS "Build the tests" ON)
 option(MILLRACE_BENCH "Build the benchmarks" OFF)
