@@ -143,12 +143,8 @@ private:
             {"transformer", u"transformer/"_s},
             {"responseTransformer", u"response-transformer/"_s},
             {"exportData", u"export-data/"_s}};
-        if (element.name == "connector" || element.name == "codeTemplateLibrary") {
-            const QString name = safeFileName(element.string("name"), u"unnamed"_s);
-            // The folder "tests" beside the main file is reserved for saved tests.
-            const bool isReserved = name == u"tests" && element.name == "codeTemplateLibrary";
-            return name + (isReserved ? u"_/"_s : u"/"_s);
-        }
+        if (element.name == "connector" || element.name == "codeTemplateLibrary")
+            return safeFileName(element.string("name"), u"unnamed"_s) + u'/';
         const auto found = folders.find(element.name);
         return found == folders.end() ? QString() : found->second;
     }
@@ -393,9 +389,10 @@ Result<QString> referencedPath(const PropertyTree &element, const QString &mainF
         return QString(mainFile.left(mainFile.lastIndexOf(u'.')) + u'/' + name);
     }
     static const QRegularExpression allowed(
-        uR"(\A(?!tests/)(?:[^./\\][^/\\]*/)*[^./\\][^/\\]*\.(?:js|txt|xsd|json)\z)"_s);
+        uR"(\A(?:[^./\\][^/\\]*/)*[^./\\][^/\\]*\.(?:js|txt|xsd|json)\z)"_s);
     const QString path = QString::fromUtf8(element.attribute(fileAttribute));
-    if (!path.contains(allowed)) {
+    const bool isSavedTest = mainFile.endsWith(u"channel.xml") && path.startsWith(u"tests/");
+    if (isSavedTest || !path.contains(allowed)) {
         return invalid(
             u"%1: \"%2\" is not a .js or .txt file of this folder"_s.arg(mainFile, path));
     }

@@ -545,8 +545,10 @@ private Q_SLOTS:
             readXml("<list><codeTemplateLibrary><name>Tests</name><codeTemplates><codeTemplate>"
                     "<name>a</name><properties><code>function a() {}</code></properties>"
                     "</codeTemplate></codeTemplates></codeTemplateLibrary></list>"));
-        QVERIFY(splitDocument(libraries, u"main.xml"_s).contains(u"tests_/a.js"_s));
-        QVERIFY(need(throughFiles(libraries)) == libraries);
+        const FileSet files = splitDocument(libraries, u"libraries.xml"_s);
+        QVERIFY(files.contains(u"tests/a.js"_s));
+        const auto read = [&files](const QString &path) { return Result<QByteArray>(files[path]); };
+        QVERIFY(need(joinDocument(u"libraries.xml"_s, read)) == libraries);
     }
 
     void onlyOurFilesAreReplacedOrDeleted()
