@@ -72,7 +72,7 @@ purge_packages() {
     getent passwd millrace >/dev/null || fail "purging removed the owner of the workspace"
 }
 
-root=$(realpath "${1:?usage: packaging/check_packages.sh ROOT [FOLDER]}")
+root=$(realpath "${1:?usage: packaging/check_packages.sh ROOT [FOLDER [OLD]]}")
 folder=${2:+$(realpath -e "$2")}
 old=${3:+$(realpath -e "$3")}
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
