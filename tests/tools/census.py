@@ -8,7 +8,7 @@ Every *.xml below FOLDER that holds a channel (alone, in a group or in a backup)
 A file counts where all its channels do. Round trip: the export equals the <channel> as canonical XML, but for indentation
 and the order within sets. A reason is the first that millrace met; there may be more behind it.
 Prints the reasons by count of files, the figures of each subfolder, and closes with 'N files, N import, N deploy, N round-trip'.
-No message is sent: that a channel deploys does not say that its scripts run.
+Windows paths are mapped to local folders, as the import suggests. No message is sent: that a channel deploys does not say that its scripts run.
 
 Other people's channels call real hosts, delete the files they read and run commands. So all runs in Linux namespaces of its own: no
 network but loopback, all files read-only but a scratch folder, no process left behind, and as `nobody` where root started it.
@@ -183,6 +183,9 @@ def examine(engine, xml):
         "deploy": [],
         "round-trip": [d for c, e in zip(channels, exports) for d in differences(c, e[0])],
     }
+    # The import prints a command that maps Windows paths, which a user would run next.
+    if mappings := re.search(r"'(pathMappings=.*)'", "\n".join(said)):
+        engine.cli("settings", "--set", mappings[1])
     for name in names:
         done, _, said = engine.cli("deploy", "--channel", name)
         if done:
