@@ -183,6 +183,14 @@ def import_prints_the_command_that_maps_them(box):
 
 
 @check
+def import_into_a_running_engine_adds_to_its_mappings(box):
+    box.serve()
+    box.run("settings", "--set", "pathMappings=Z:=/srv/z")
+    command = box.run("import", *channels(box)).stderr.decode().partition("local folders, run: ")[2]
+    assert "Z:=/srv/z" in command and f"C:={box.folder}/data-files/C" in command, command
+
+
+@check
 def are_mapped_or_refused_on_the_jvm(box):
     os.chdir(box.folder)
     box.serve()

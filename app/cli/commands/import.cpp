@@ -221,8 +221,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
             return failed(channel.error());
         files = {*channel};
     }
-    ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::Write, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
     if (const auto resolved = resolveConflicts(line, files, services.channels); !resolved)
         return failed(resolved.error());
     std::vector<ChannelId> imported;
