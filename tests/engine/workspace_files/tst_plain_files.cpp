@@ -8,10 +8,8 @@
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/plain_files.h"
 #include "engine/channel_xml/secrets.h"
-#include "engine/channel_xml/xml_tree.h"
 #include "engine/workspace_files/script_secrets.h"
 #include "tests/engine/services/folder_fixture.h"
-#include "tests/support/need.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -541,14 +539,15 @@ private Q_SLOTS:
 
     void aLibraryMayBeNamedTests()
     {
-        const PropertyTree libraries = need(
-            readXml("<list><codeTemplateLibrary><name>Tests</name><codeTemplates><codeTemplate>"
-                    "<name>a</name><properties><code>function a() {}</code></properties>"
-                    "</codeTemplate></codeTemplates></codeTemplateLibrary></list>"));
-        const FileSet files = splitDocument(libraries, u"libraries.xml"_s);
-        QVERIFY(files.contains(u"tests/a.js"_s));
-        const auto read = [&files](const QString &path) { return Result<QByteArray>(files[path]); };
-        QVERIFY(need(joinDocument(u"libraries.xml"_s, read)) == libraries);
+        Linked workspace;
+        CodeTemplateLibrary library = sampleLibrary(u"a"_s, "old();");
+        library.name = u"Tests"_s;
+        require(workspace->configuration().saveCodeTemplateLibraries({library}));
+        QCOMPARE(workspace.sync(), QString());
+        const QString file = workspace.file(u"code-templates/tests/greet.js"_s);
+        QCOMPARE(contentOf(file), "old();");
+        putContent(file, "changed();");
+        QCOMPARE(workspace.sync(), u"review"_s);
     }
 
     void onlyOurFilesAreReplacedOrDeleted()
