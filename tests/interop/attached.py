@@ -60,7 +60,9 @@ def add_check(module, name):
         done = subprocess.run(
             [tests, name], env=environment, capture_output=True, text=True, errors="replace"
         )
-        assert done.returncode == 0, re.sub(r"(?m)^PASS.*\n", "", done.stdout + done.stderr)[-3000:]
+        assert done.returncode == 0, (
+            re.sub(r"(?m)^PASS.*\n", "", done.stdout)[-3000:] + done.stderr[-500:]
+        )
 
     run.__name__ = name
     check(run)
