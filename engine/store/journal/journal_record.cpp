@@ -173,7 +173,7 @@ private:
         bool isSet = false;
         read(isSet);
         if (isSet)
-            read(value.emplace());
+            read(value.emplace(T{})); // Clang rejects emplace() for a nested type with defaults.
     }
     template<typename T>
     void read(T &value)
