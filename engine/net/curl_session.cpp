@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 
+#include <openssl/ssl.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -33,6 +35,7 @@ CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const ch
     set(CURLOPT_QUICK_EXIT, 1L); // An interrupted transfer does not wait for its name lookup.
     set(CURLOPT_PROXY, "");
     set(CURLOPT_NOPROXY, ""); // Otherwise no_proxy could bypass a proxy that is set later.
+    set(CURLOPT_SSL_CTX_FUNCTION, &onTlsContext);
     set(CURLOPT_PREREQFUNCTION, &onConnected);
     set(CURLOPT_PREREQDATA, this);
     set(CURLOPT_XFERINFOFUNCTION, &onProgress);
@@ -81,7 +84,6 @@ void CurlTransfer::setTls(const SharedTls &tls)
     if (!tls)
         return;
     m_session.m_tlsContexts.insert(tls);
-    set(CURLOPT_SSL_CTX_FUNCTION, &onTlsContext);
     set(CURLOPT_SSL_CTX_DATA, tls.get());
     set(CURLOPT_SSL_VERIFYHOST, tls->config().verifiesHostName ? 2L : 0L);
     if (tls->config().checksRevocation()) // A resumed session would skip the check.
@@ -94,8 +96,12 @@ void CurlTransfer::setTls(const SharedTls &tls)
 
 CURLcode CurlTransfer::onTlsContext(CURL *, void *native, void *tls)
 {
+    // Many servers end a response that has no length by closing without close_notify. Java and
+    // libcurl 7 accept that, but libcurl 8 would fail the transfer.
+    auto *target = static_cast<ssl_ctx_st *>(native);
+    SSL_CTX_set_options(target, SSL_OP_IGNORE_UNEXPECTED_EOF);
     const auto *context = static_cast<const TlsContext *>(tls);
-    return context->applyTo(static_cast<ssl_ctx_st *>(native)) ? CURLE_OK : CURLE_SSL_CERTPROBLEM;
+    return !context || context->applyTo(target) ? CURLE_OK : CURLE_SSL_CERTPROBLEM;
 }
 
 int CurlTransfer::onConnected(void *self, char *, char *, int, int)
