@@ -264,9 +264,8 @@ private Q_SLOTS:
         QMenu *menu = right->findChild<QToolButton *>(u"channelState"_s)->menu();
         menu->popup({});
         menu->setFocus();
-        QTest::mouseClick(
-            menu, Qt::LeftButton, {},
-            menu->actionGeometry(window->registry()->find(u"channel.stop"_s)).center());
+        menu->setActiveAction(window->registry()->find(u"channel.stop"_s));
+        QTest::keyClick(menu, Qt::Key_Return);
         QVERIFY(waitForIdle());
         QCOMPARE(window.snapshot(other).state, ChannelState::Stopped);
         QCOMPARE(window.snapshot().state, ChannelState::Started);
