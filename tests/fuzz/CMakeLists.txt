@@ -29,7 +29,7 @@ add_fuzzer(template millrace_template)
 add_fuzzer(association)
 target_sources(fuzz_association PRIVATE
     "${PROJECT_SOURCE_DIR}/engine/connectors/dicom/associate_pdu.cpp")
-add_fuzzer(mllp)
+add_fuzzer(mllp millrace_model)
 target_sources(fuzz_mllp PRIVATE "${PROJECT_SOURCE_DIR}/engine/connectors/tcp/frame_codec.cpp")
 add_fuzzer(oie millrace_channel_xml)
 target_sources(fuzz_oie PRIVATE "${PROJECT_SOURCE_DIR}/engine/oie/versions.cpp")
