@@ -605,8 +605,8 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
 {
     const bool isPress = event->type() == QEvent::MouseButtonPress
         || event->type() == QEvent::MouseButtonDblClick;
-    if (const auto *mouse = static_cast<QMouseEvent *>(event);
-        isPress && watched == m_tree->viewport() && mouse->button() == Qt::LeftButton) {
+    if (const auto *mouse = isPress ? static_cast<QMouseEvent *>(event) : nullptr;
+        mouse && watched == m_tree->viewport() && mouse->button() == Qt::LeftButton) {
         // Each half of the text "‹ 1 of 3 ›" is an arrow.
         const QModelIndex row = m_tree->indexAt(mouse->pos());
         const int width = QFontMetrics(secondaryFont(m_tree->font()))
