@@ -62,6 +62,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <functional>
 
 namespace millrace::ui {
 
@@ -404,7 +405,8 @@ void MainWindow::makeChannelCommands()
     // These are also in a channel's own pages and menus. Here the locator finds them from anywhere.
     const auto popUp = [this](void (WorkspacePane::*addSubmenu)(QMenu *)) {
         auto *holder = new QMenu(this);
-        (m_workspace->*addSubmenu)(holder);
+        // With the operator ->*, the UBSan of GCC 12 reports a misaligned `this` by mistake.
+        std::invoke(addSubmenu, m_workspace, holder);
         QMenu *menu = holder->actions().front()->menu();
         connect(menu, &QMenu::aboutToHide, holder, &QObject::deleteLater);
         menu->popup(m_locator->mapToGlobal(QPoint(0, m_locator->height())));
