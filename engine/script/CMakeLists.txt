@@ -46,7 +46,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         e4x/xml_writer.cpp
         host/access.cpp
         host/attachment_natives.cpp
-        host/bytecode_compiler.cpp
         host/checked_calls.cpp
         host/codec_natives.cpp
         host/database_natives.cpp
@@ -80,7 +79,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         java/decimal_natives.cpp
         java/file_natives.cpp
         java/http_natives.cpp
-        java/java_box.cpp
         java/process_natives.cpp
         java/regex_natives.cpp
         java/run_resources.cpp
@@ -89,6 +87,9 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         java/xml_natives.cpp
         java/zip_natives.cpp
         java/zone_natives.cpp
+        js/bytecode_compiler.cpp
+        js/java_box.cpp
+        js/native_function.cpp
         jvm/jvm_bridge.cpp
         member_path.cpp
         near_miss.cpp

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/script/e4x/rewriter.h"
-#include "engine/script/host/bytecode_compiler.h"
+#include "engine/script/js/bytecode_compiler.h"
 #include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
 

@@ -3,7 +3,7 @@
 
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/e4x/rewriter.h"
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 #include "tests/fuzz/fuzz_main.h"
 
 using namespace millrace;

@@ -165,24 +165,23 @@ const QStringList lowestScriptHeaders = {
     "script_context.h",   "script_heap.h",     "script_lookups.h", "script_pool.h",
     "script_reference.h", "script_services.h", "shared_map.h",     "step_generator.h",
     "tether.h",           "text_reader.h"};
-const QStringList scriptLayers = {"e4x/",  "analysis/", "portability/", "sharing/",
-                                  "java/", "host/",     "jvm/",         "trace/"};
+const QStringList scriptLayers = {"js/",   "e4x/",  "analysis/", "portability/", "sharing/",
+                                  "java/", "host/", "jvm/",      "trace/"};
 
 // The cycles that remain: the headers that each folder includes from a higher layer. Add none. Move
 // what is needed down instead.
 const std::map<QString, QStringList> scriptCycles = {
-    {"e4x/", {"java/java_box.h"}},
     {"analysis/", {"script_failure.h"}},
-    {"sharing/",
-     {"java/java_box.h", "host/host.h", "host/java_errors.h", "host/js.h", "host/map_object.h",
-      "host/response_object.h", "host/values.h", "script_realm.h"}},
-    {"java/",
-     {"host/access.h", "host/host.h", "host/java_errors.h", "host/js.h", "host/natives.h",
-      "host/unsupported_calls.h", "host/values.h", "host/xslt.h"}},
     {"host/",
-     {"jvm/jvm_bridge.h", "trace/tracing.h", "script_failure.h", "script_program.h",
-      "script_realm.h"}},
+     {"jvm/jvm_bridge.h", "script_failure.h", "script_program.h", "script_realm.h",
+      "trace/tracing.h"}},
+    {"java/",
+     {"host/access.h", "host/host.h", "host/java_errors.h", "host/unsupported_calls.h",
+      "host/values.h", "host/xslt.h"}},
     {"jvm/", {"script_realm.h"}},
+    {"sharing/",
+     {"host/host.h", "host/java_errors.h", "host/map_object.h", "host/response_object.h",
+      "host/values.h", "script_realm.h"}},
     {"trace/", {"script_failure.h"}},
 };
 

@@ -84,7 +84,7 @@ void IncludesTest::sourcesKeepTheRule()
 
 void IncludesTest::listedCyclesStillExist()
 {
-    QVERIFY(resolvedScriptCycles({}).contains("e4x/ no longer includes java/java_box.h"));
+    QVERIFY(resolvedScriptCycles({}).contains("java/ no longer includes host/host.h"));
     const QStringList found = resolvedScriptCycles(readTree(MILLRACE_SOURCE_DIR));
     QVERIFY2(found.isEmpty(), qPrintable("Remove from scriptCycles:\n" + found.join('\n')));
 }
@@ -156,7 +156,7 @@ void IncludesTest::checkerReportsViolations_data()
     };
     scriptRow("script layer below", "host/a.cpp", "e4x/lexer.h", "");
     scriptRow("script layer above", "e4x/a.cpp", "host/host.h", "higher layer");
-    scriptRow("listed script cycle", "java/a.cpp", "host/js.h", "");
+    scriptRow("listed script cycle", "java/a.cpp", "host/host.h", "");
     scriptRow("script cycle by a new header", "java/a.cpp", "host/map_object.h", "higher layer");
     scriptRow("script helper", "e4x/a.cpp", "native_guard.h", "");
     scriptRow("script pool from a folder", "trace/a.cpp", "quickjs_pool.h", "higher layer");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/e4x_operators.h"
-#include "engine/script/java/java_box.h"
+#include "engine/script/js/java_box.h"
 
 #include "engine/script/e4x/function_text.h"
 #include "engine/script/e4x/qname_object.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/model/outside_call.h"
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 #include "engine/script/script_access.h"
 
 #include <functional>

@@ -7,7 +7,7 @@
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/values.h"
-#include "engine/script/java/java_box.h"
+#include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/text/base64.h"
 

@@ -3,7 +3,7 @@
 
 #include "engine/model/message.h"
 
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 namespace millrace {
 

@@ -6,7 +6,8 @@
 // registered through native_guard.h.
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/natives.h"
-#include "engine/script/java/java_box.h"
+#include "engine/script/js/java_box.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"
 
 #include <QScopeGuard>

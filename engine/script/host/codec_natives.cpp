@@ -5,6 +5,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/rtf_text.h"
 #include "engine/script/host/values.h"
+#include "engine/script/js/native_function.h"
 #include "engine/text/base64.h"
 
 namespace millrace {

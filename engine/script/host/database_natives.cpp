@@ -11,6 +11,7 @@
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/sharing/run_control.h"
 #include "engine/script/trace/tracing.h"
 

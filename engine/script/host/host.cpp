@@ -9,8 +9,8 @@
 #include "engine/script/host/reader_object.h"
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/runtime_code.h"
-#include "engine/script/java/java_box.h"
 #include "engine/script/java/run_resources.h"
+#include "engine/script/js/java_box.h"
 #include "engine/script/sharing/run_control.h"
 
 #include <algorithm>

@@ -6,6 +6,7 @@
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/sharing/run_control.h"
 #include "engine/text/charset.h"
 

@@ -8,7 +8,7 @@
 #include "engine/script/host/map_object.h"
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/values.h"
-#include "engine/script/java/java_box.h"
+#include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 
 namespace millrace {

@@ -6,7 +6,7 @@
 /// to a message that must outlive the current run, and throws if a script uses it after that run.
 /// Use only on the thread that holds the runtime. The caller owns returned values.
 
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 namespace millrace {
 

@@ -14,8 +14,9 @@
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/unsupported_calls.h"
 #include "engine/script/host/values.h"
-#include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
+#include "engine/script/js/java_box.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/jvm/jvm_bridge.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
@@ -467,15 +468,6 @@ const std::vector<NativeFunction> functions = {
 };
 
 } // namespace
-
-void addNatives(JSContext *context, JSValueConst native,
-                const std::vector<NativeFunction> &functions)
-{
-    for (const NativeFunction &f : functions)
-        JS_DefinePropertyValueStr(context, native, f.name,
-                                  js::newFunction(context, f.function, f.name, f.length),
-                                  JS_PROP_C_W_E);
-}
 
 void addNativeFunctions(JSContext *context, JSValueConst native)
 {

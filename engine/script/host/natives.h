@@ -6,23 +6,12 @@
 /// `native`. Those functions report failures as script exceptions. Use only on the thread that
 /// holds the runtime.
 
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 #include "engine/script/script_services.h"
 
-#include <vector>
+#include <optional>
 
 namespace millrace {
-
-/// A function to register. `length` is its number of declared arguments.
-struct NativeFunction
-{
-    const char *name;
-    JSCFunction *function;
-    int length;
-};
-/// Defines each of `functions` as a property of `native`.
-void addNatives(JSContext *context, JSValueConst native,
-                const std::vector<NativeFunction> &functions);
 
 /// Adds the core functions, such as logging and routing, and all groups below.
 void addNativeFunctions(JSContext *context, JSValueConst native);

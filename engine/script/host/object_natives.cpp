@@ -2,6 +2,7 @@
 // Steps that the built-in Java classes take for every object or item, and that are slow in
 // JavaScript.
 #include "engine/script/host/natives.h"
+#include "engine/script/js/native_function.h"
 
 #include <QScopeGuard>
 

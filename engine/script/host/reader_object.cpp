@@ -4,9 +4,9 @@
 #include "engine/base/literals.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
-#include "engine/script/host/natives.h"
 #include "engine/script/host/unsupported_calls.h"
-#include "engine/script/java/java_box.h"
+#include "engine/script/js/java_box.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"
 
 namespace millrace {

@@ -5,7 +5,7 @@
 /// The `reader` object of batch scripts: a TextReader with the methods of java.io.BufferedReader.
 /// Read errors throw in the script. Use only on the thread that holds the runtime.
 
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 #include "engine/script/text_reader.h"
 
 namespace millrace {

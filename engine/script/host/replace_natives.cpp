@@ -3,6 +3,7 @@
 // array with properties for every match. Most such patterns, as in /&/g or /\r\n/g, are plain text
 // and need neither.
 #include "engine/script/host/natives.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"
 
 #include <QScopeGuard>

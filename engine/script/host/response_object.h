@@ -6,7 +6,7 @@
 /// `new` functions return an owned value, or JS_EXCEPTION if memory runs out.
 
 #include "engine/model/response.h"
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 #include <functional>
 #include <optional>

@@ -2,8 +2,8 @@
 #include "engine/script/host/runtime_code.h"
 
 #include "engine/base/literals.h"
-#include "engine/script/host/bytecode_compiler.h"
 #include "engine/script/host/runtime_js.h"
+#include "engine/script/js/bytecode_compiler.h"
 
 #include <QRegularExpression>
 #include <QSet>

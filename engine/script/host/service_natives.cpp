@@ -11,6 +11,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/unsupported_calls.h"
 #include "engine/script/host/values.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/script_lookups.h"
 #include "engine/script/sharing/map_values.h"
 #include "engine/script/sharing/run_control.h"

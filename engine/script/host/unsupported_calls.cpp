@@ -3,7 +3,7 @@
 
 #include "engine/jvm/java_members.h"
 #include "engine/script/host/host.h"
-#include "engine/script/host/natives.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/sharing/run_control.h"

@@ -6,7 +6,7 @@
 /// the error. Its handlers still run, so that they can clean up. Use only on the thread that holds
 /// the runtime.
 
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 namespace millrace {
 

@@ -13,7 +13,7 @@
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/response_object.h"
-#include "engine/script/java/java_box.h"
+#include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_realm.h"
 

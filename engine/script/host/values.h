@@ -6,7 +6,7 @@
 /// returned JSValue is owned by the caller and is JS_EXCEPTION on failure.
 
 #include "engine/model/value.h"
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 #include <optional>
 

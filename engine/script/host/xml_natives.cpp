@@ -5,6 +5,7 @@
 #include "engine/script/host/xslt.h"
 #include "engine/script/host/xslt_check.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/xml/libxml.h"
 #include "engine/xml/xml_json_util.h"
 

@@ -3,6 +3,7 @@
 #include "engine/model/script_array.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/text/charset.h"
 
 namespace millrace {

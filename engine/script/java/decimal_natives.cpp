@@ -2,6 +2,7 @@
 // The texts of BigDecimal, for math.js.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/text/java_decimal.h"
 
 namespace millrace {

@@ -5,6 +5,7 @@
 #include "engine/net/http_client.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/sharing/run_control.h"
 
 #include <algorithm>

@@ -9,7 +9,7 @@
 /// negated errno. They poll Host::shouldStop() during long operations and call checkAccess() before
 /// using files, the network or processes.
 
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 namespace millrace {
 

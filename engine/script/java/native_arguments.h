@@ -5,7 +5,6 @@
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
-#include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 
 #include <algorithm>

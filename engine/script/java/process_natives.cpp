@@ -5,6 +5,7 @@
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/script/java/run_resources.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/sharing/run_control.h"
 
 #include <array>

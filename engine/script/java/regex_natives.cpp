@@ -2,6 +2,7 @@
 // Exposes JavaRegex to java.lang.String.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/text/java_regex_cache.h"
 
 namespace millrace {

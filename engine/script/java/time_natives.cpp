@@ -4,6 +4,7 @@
 #include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/text/java_time_format.h"
 
 namespace millrace::java_time {

@@ -6,6 +6,7 @@
 #include "engine/script/host/xslt.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/xml/libxml.h"
 

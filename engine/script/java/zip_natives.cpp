@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/text/deflate.h"
 
 #include <zlib.h>

@@ -3,6 +3,7 @@
 #include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/js/native_function.h"
 #include "engine/text/java_calendar.h"
 #include "engine/text/java_time_zone.h"
 

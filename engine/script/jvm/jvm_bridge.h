@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/jvm/class_path.h"
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 #include <chrono>
 #include <memory>

@@ -3,8 +3,8 @@
 
 #include "engine/model/response.h"
 #include "engine/model/value.h"
-#include "engine/script/host/js.h"
-#include "engine/script/java/java_box.h"
+#include "engine/script/js/java_box.h"
+#include "engine/script/js/js.h"
 
 #include <mutex>
 #include <optional>

@@ -2,7 +2,7 @@
 #include "engine/script/trace/debugging.h"
 
 #include "engine/script/e4x/e4x_runtime.h"
-#include "engine/script/host/natives.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/sharing/run_control.h"
 #include "engine/script/trace/tracing.h"

@@ -3,6 +3,7 @@
 
 #include "engine/script/java/native_arguments.h"
 #include "engine/script/java/run_resources.h"
+#include "engine/script/js/native_function.h"
 #include "engine/script/trace/tracing.h"
 
 #include <QDateTime>

@@ -15,7 +15,7 @@
 #include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/e4x/rewriter.h"
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 #include "tests/engine/script/compact_script.h"
 
 #include <QDir>

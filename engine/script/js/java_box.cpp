@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/script/java/java_box.h"
+#include "engine/script/js/java_box.h"
 
 #include "engine/script/native_guard.h"
 

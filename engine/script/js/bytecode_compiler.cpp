@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/script/host/bytecode_compiler.h"
+#include "engine/script/js/bytecode_compiler.h"
 
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 namespace millrace {
 

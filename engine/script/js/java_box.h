@@ -7,7 +7,7 @@
 /// the thread that holds the runtime.
 
 #include "engine/model/value.h"
-#include "engine/script/host/js.h"
+#include "engine/script/js/js.h"
 
 #include <QHash>
 
