@@ -100,6 +100,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         portability/syntax_check.cpp
         portability/value_types.cpp
         quickjs_pool.cpp
+        realm_setup.cpp
         rhino_messages.cpp
         script_access.cpp
         script_compiler.cpp

@@ -12,6 +12,7 @@
 #include "engine/script/host/values.h"
 #include "engine/script/java/run_resources.h"
 #include "engine/script/native_guard.h"
+#include "engine/script/realm_setup.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/step_generator.h"
 #include "engine/script/trace/tracing.h"
@@ -84,7 +85,7 @@ std::shared_ptr<ScriptRealm> QuickJsPool::acquireRealm()
     }
     for (std::shared_ptr<ScriptRealm> &other : busy)
         addIdleRealm(std::move(other));
-    return realm ? realm : ScriptRealm::create(m_limits, m_jvm, m_options);
+    return realm ? realm : newRealm(m_limits, m_jvm, m_options);
 }
 
 std::shared_ptr<ScriptRealm> QuickJsPool::takeIdleRealm()

@@ -5,7 +5,6 @@
 #include "engine/base/literals.h"
 #include "engine/script/host/long_arrays.h"
 #include "engine/script/script_failure.h"
-#include "engine/script/trace/tracing.h"
 
 namespace millrace {
 
@@ -30,9 +29,9 @@ QString ScriptRealm::interruptionText(ScriptFailure::Kind kind)
 
 std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
                                                  const std::optional<ClassPath> &jvm,
-                                                 const ScriptPoolOptions &options)
+                                                 std::shared_ptr<RuntimeCode> code)
 {
-    std::shared_ptr<ScriptRealm> realm(new ScriptRealm(limits, jvm, options.runtimeCode));
+    std::shared_ptr<ScriptRealm> realm(new ScriptRealm(limits, jvm, std::move(code)));
     realm->m_runtime = realm->m_heap.newRuntime();
     if (!realm->m_runtime)
         return nullptr;
@@ -45,17 +44,14 @@ std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
     realm->m_xmlLimits.shouldStop = RunControl::shouldStop;
     e4x::installE4x(realm->m_context, realm->m_xmlLimits);
     realm->m_host = Host::install(realm->m_context, *realm->m_code);
-    if (!realm->m_host)
-        return nullptr;
-    realm->m_host->setEnvironment({realm->m_xmlLimits.shouldStop,
-                                   [] { return RunControl::current()->realm()->memoryLeft(); },
-                                   limits.memoryBytes, limits.access, jvm, options.trace});
-    if (!realm->m_jvm.prepare() || (options.trace && !installProbes(*realm->m_host)))
-        return nullptr;
-    realm->m_errorClass = realm->m_host->global("Error");
-    realm->m_initialBytes = qint64(realm->m_heap.used());
-    realm->tryEnter();
     return realm;
+}
+
+void ScriptRealm::finishSetup()
+{
+    m_errorClass = m_host->global("Error");
+    m_initialBytes = qint64(m_heap.used());
+    tryEnter();
 }
 
 ScriptRealm::~ScriptRealm()

@@ -28,11 +28,13 @@ namespace millrace {
 class ScriptRealm : public std::enable_shared_from_this<ScriptRealm>
 {
 public:
-    /// Creates a realm and enters it for the calling thread's RunControl. Returns null if the
-    /// memory limit is too small. The runtime code of `options` must be set.
+    /// Creates a realm with E4X and a Host, for newRealm() to complete. Returns null if the memory
+    /// limit is too small.
     static std::shared_ptr<ScriptRealm> create(const ScriptLimits &limits,
                                                const std::optional<ClassPath> &jvm,
-                                               const ScriptPoolOptions &options);
+                                               std::shared_ptr<RuntimeCode> code);
+    /// Notes the state of the complete realm, and enters it for the calling thread's RunControl.
+    void finishSetup();
     static QString noMemoryText() { return u"There is not enough memory to run a script"_s; }
     /// Explains a failure of the kind TimedOut, OutOfMemory or Stopped.
     static QString interruptionText(ScriptFailure::Kind kind);

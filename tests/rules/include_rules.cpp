@@ -172,9 +172,7 @@ const QStringList scriptLayers = {"js/",   "e4x/",  "analysis/", "portability/",
 // what is needed down instead.
 const std::map<QString, QStringList> scriptCycles = {
     {"analysis/", {"script_failure.h"}},
-    {"host/",
-     {"jvm/jvm_bridge.h", "script_failure.h", "script_program.h", "script_realm.h",
-      "trace/tracing.h"}},
+    {"host/", {"script_failure.h", "script_program.h", "script_realm.h", "trace/tracing.h"}},
     {"java/",
      {"host/access.h", "host/host.h", "host/java_errors.h", "host/unsupported_calls.h",
       "host/values.h", "host/xslt.h"}},

@@ -5,8 +5,6 @@
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/map_object.h"
 #include "engine/script/host/message_object.h"
-#include "engine/script/host/natives.h"
-#include "engine/script/host/reader_object.h"
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/runtime_code.h"
 #include "engine/script/java/run_resources.h"
@@ -122,15 +120,12 @@ std::unique_ptr<Host> Host::install(JSContext *context, RuntimeCode &code)
     installResponseObjects(context);
     installMapObjects(context);
     installMessageObjects(context);
-    installReaderObjects(context);
     host->makeBase();
     for (int i = 0; i < mapKindCount; ++i)
         host->m_maps[size_t(i)] = newMapObject(context, MapKind(i));
     for (size_t i = 0; i < allMessageStatuses.size(); ++i)
         host->m_statuses[i] = newStatusObject(context, allMessageStatuses[i]);
     installMapShortcuts(context, host->m_base);
-    if (!host->runRuntime(code.startup()))
-        return nullptr;
     return host;
 }
 
@@ -166,10 +161,8 @@ void Host::makeBase()
     JS_SetPrototype(m_context, m_global, m_base);
 }
 
-JSValue Host::makeNatives()
+void Host::addClasses(JSValueConst native)
 {
-    const JSValue native = JS_NewObject(m_context);
-    addNativeFunctions(m_context, native);
     const JSValue prototypes = JS_NewObject(m_context);
     constexpr std::array<const char *, javaKindCount> kinds{"String", "Double", "Integer", "Long",
                                                             "Boolean"};
@@ -187,7 +180,6 @@ JSValue Host::makeNatives()
     JS_DefinePropertyValueStr(m_context, native, "Status", statuses, JS_PROP_C_W_E);
     JS_DefinePropertyValueStr(m_context, native, "Response", newResponseConstructor(m_context),
                               JS_PROP_C_W_E);
-    return native;
 }
 
 namespace {
@@ -209,12 +201,12 @@ JSValue Host::loadPart(const QByteArray &name)
     return evaluate(m_context, m_code.part(name));
 }
 
-bool Host::runRuntime(const QByteArray &bytecode)
+bool Host::runRuntime(JSValueConst native)
 {
-    const js::Owned parts(m_context, evaluate(m_context, bytecode)); // the files by name
-    const js::Owned native(m_context, makeNatives());
-    if (parts.isException() || native.isException())
+    const js::Owned parts(m_context, evaluate(m_context, m_code.startup())); // the files by name
+    if (parts.isException())
         return false;
+    addClasses(native);
     const js::Owned function(m_context, JS_GetPropertyStr(m_context, parts, "runtime"));
     JSValueConst arguments[] = {native, m_base, parts};
     const js::Owned helpers(m_context, JS_Call(m_context, function, JS_UNDEFINED, 3, arguments));

@@ -140,10 +140,14 @@ public:
         RunResources *resources = nullptr; ///< Null for the host's own.
     };
 
-    /// Installs the API in `context`, which must already have the built-ins and E4X. `code` must
-    /// outlive the host. Returns null if memory runs out; the context is then unusable.
+    /// Installs the classes of the maps, the message and responses in `context`, which must already
+    /// have the built-ins and E4X. `code` must outlive the host. Call runRuntime() next.
     static std::unique_ptr<Host> install(JSContext *context, RuntimeCode &code);
     ~Host();
+
+    /// Runs runtime.js, which builds the rest of the API on the C++ functions in `native`. Returns
+    /// false if memory runs out; the context is then unusable.
+    bool runRuntime(JSValueConst native);
 
     /// Returns the host that was installed in `context`.
     static Host &of(JSContext *context)
@@ -206,8 +210,7 @@ private:
     Host(JSContext *context, RuntimeCode &code);
 
     void makeBase();
-    JSValue makeNatives();
-    bool runRuntime(const QByteArray &bytecode);
+    void addClasses(JSValueConst native);
     void defineGlobals(const HostRun &run);
     void moveProperties(JSValueConst from, JSValueConst to);
     bool sweep();

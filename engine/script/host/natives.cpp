@@ -14,10 +14,8 @@
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/unsupported_calls.h"
 #include "engine/script/host/values.h"
-#include "engine/script/java/java_natives.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/js/native_function.h"
-#include "engine/script/jvm/jvm_bridge.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/script_program.h"
@@ -486,8 +484,6 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
     addServiceFunctions(context, native);
     addDatabaseFunctions(context, native);
     addUnsupportedCallFunctions(context, native);
-    addJavaFunctions(context, native);
-    JvmBridge::addFunctions(context, native);
 }
 
 } // namespace millrace

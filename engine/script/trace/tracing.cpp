@@ -11,7 +11,6 @@
 #include "engine/script/js/native_function.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/trace/debugging.h"
-#include "engine/script/trace/preview_files.h"
 
 #include <QSet>
 
@@ -101,7 +100,7 @@ JSValue isSkippedResponse(JSContext *context, JSValueConst, int, JSValueConst *a
 
 } // namespace
 
-bool installProbes(Host &host)
+bool installProbes(Host &host, JSValueConst files)
 {
     JSContext *context = host.context();
     const js::Owned natives(context, JS_NewObject(context));
@@ -112,9 +111,7 @@ bool installProbes(Host &host)
                 {"isXmlList", isXmlList, 1},
                 {"isSkippedResponse", isSkippedResponse, 1}});
     addDebuggerFunctions(context, natives);
-    const JSValue files = JS_NewObject(context);
-    addPreviewFileFunctions(context, files);
-    JS_SetPropertyStr(context, natives, "files", files);
+    JS_SetPropertyStr(context, natives, "files", JS_DupValue(context, files));
     e4x::setPlacementObserver(
         context, [&host, reported = QSet<QString>()](const QString &name) mutable {
             ScriptTrace *trace = traceOf(host);

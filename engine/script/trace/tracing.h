@@ -13,8 +13,9 @@ namespace millrace {
 
 struct ScriptFailure;
 
-/// Defines `__probe`; see e4x/probes.h. Returns false if memory runs out.
-bool installProbes(Host &host);
+/// Defines `__probe`; see e4x/probes.h. `files` has the functions of preview_files.h. Returns
+/// false if memory runs out.
+bool installProbes(Host &host, JSValueConst files);
 
 /// Returns the trace of the running script, or null.
 inline ScriptTrace *traceOf(const Host &host)

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/realm_setup.h"
+
+#include "engine/script/host/host.h"
+#include "engine/script/host/natives.h"
+#include "engine/script/host/reader_object.h"
+#include "engine/script/java/java_natives.h"
+#include "engine/script/js/js.h"
+#include "engine/script/jvm/jvm_bridge.h"
+#include "engine/script/script_realm.h"
+#include "engine/script/sharing/run_control.h"
+#include "engine/script/trace/preview_files.h"
+#include "engine/script/trace/tracing.h"
+
+namespace millrace {
+
+namespace {
+
+bool installApi(Host &host)
+{
+    JSContext *context = host.context();
+    installReaderObjects(context);
+    const js::Owned native(context, JS_NewObject(context));
+    if (native.isException())
+        return false;
+    addNativeFunctions(context, native);
+    addJavaFunctions(context, native);
+    JvmBridge::addFunctions(context, native);
+    return host.runRuntime(native);
+}
+
+bool installPreview(Host &host)
+{
+    const js::Owned files(host.context(), JS_NewObject(host.context()));
+    addPreviewFileFunctions(host.context(), files);
+    return installProbes(host, files);
+}
+
+} // namespace
+
+std::shared_ptr<ScriptRealm> newRealm(const ScriptLimits &limits,
+                                      const std::optional<ClassPath> &jvm,
+                                      const ScriptPoolOptions &options)
+{
+    std::shared_ptr<ScriptRealm> realm = ScriptRealm::create(limits, jvm, options.runtimeCode);
+    if (!realm || !installApi(realm->host()))
+        return nullptr;
+    realm->host().setEnvironment({RunControl::shouldStop,
+                                  [] { return RunControl::current()->realm()->memoryLeft(); },
+                                  limits.memoryBytes, limits.access, jvm, options.trace});
+    if (!realm->jvm().prepare() || (options.trace && !installPreview(realm->host())))
+        return nullptr;
+    realm->finishSetup();
+    return realm;
+}
+
+} // namespace millrace
