@@ -3,7 +3,7 @@
 
 #include "engine/script/analysis/name_uses.h"
 #include "engine/script/analysis/script_check.h"
-#include "engine/script/host/runtime_code.h"
+#include "engine/script/realm/runtime_code.h"
 #include "engine/script/script_reference.h"
 #include "engine/script/step_generator.h"
 

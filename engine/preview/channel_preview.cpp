@@ -8,7 +8,7 @@
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/model/script_text.h"
-#include "engine/script/sharing/unshared_data.h"
+#include "engine/script/host/unshared_data.h"
 #include "engine/script/step_generator.h"
 
 namespace millrace {

@@ -4,7 +4,7 @@
 #include "engine/model/live_object.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
-#include "engine/script/sharing/unshared_data.h"
+#include "engine/script/host/unshared_data.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"

@@ -49,39 +49,32 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         host/checked_calls.cpp
         host/codec_natives.cpp
         host/database_natives.cpp
-        host/host.cpp
-        host/long_arrays.cpp
         host/mail_natives.cpp
-        host/map_object.cpp
-        host/message_object.cpp
         host/natives.cpp
         host/object_natives.cpp
         host/raw_messages.cpp
         host/reader_object.cpp
         host/replace_natives.cpp
-        host/response_object.cpp
         host/result_rows.cpp
         host/rtf_text.cpp
-        host/runtime_code.cpp
         host/service_natives.cpp
+        host/unshared_data.cpp
         host/unsupported_calls.cpp
-        host/values.cpp
         host/xml_natives.cpp
         host/xml_output.cpp
         host/xslt.cpp
         host/xslt_check.cpp
         host/xslt_values.cpp
         java/calendar_natives.cpp
-        java/changed_files.cpp
         java/charset_natives.cpp
         java/crypto_natives.cpp
         java/date_natives.cpp
         java/decimal_natives.cpp
         java/file_natives.cpp
         java/http_natives.cpp
+        java/preview_files.cpp
         java/process_natives.cpp
         java/regex_natives.cpp
-        java/run_resources.cpp
         java/system_natives.cpp
         java/time_natives.cpp
         java/xml_natives.cpp
@@ -90,7 +83,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         js/bytecode_compiler.cpp
         js/java_box.cpp
         js/native_function.cpp
-        jvm/jvm_bridge.cpp
         member_path.cpp
         near_miss.cpp
         portability/library_check.cpp
@@ -100,31 +92,40 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         portability/syntax_check.cpp
         portability/value_types.cpp
         quickjs_pool.cpp
+        realm/changed_files.cpp
+        realm/effects.cpp
+        realm/host.cpp
+        realm/jvm_bridge.cpp
+        realm/long_arrays.cpp
+        realm/map_object.cpp
+        realm/map_values.cpp
+        realm/message_object.cpp
+        realm/method_call.cpp
+        realm/object_exchange.cpp
+        realm/realm_lock.cpp
+        realm/realm_visit.cpp
+        realm/response_object.cpp
+        realm/rhino_messages.cpp
+        realm/run_control.cpp
+        realm/run_resources.cpp
+        realm/runtime_code.cpp
+        realm/script_failure.cpp
+        realm/script_program.cpp
+        realm/script_realm.cpp
+        realm/values.cpp
         realm_setup.cpp
-        rhino_messages.cpp
         script_access.cpp
         script_compiler.cpp
-        script_failure.cpp
         script_heap.cpp
         script_members.cpp
-        script_program.cpp
-        script_realm.cpp
         script_reference.cpp
         script_thread.cpp
         shared_map.cpp
-        sharing/map_values.cpp
-        sharing/method_call.cpp
-        sharing/object_exchange.cpp
-        sharing/realm_lock.cpp
-        sharing/realm_visit.cpp
-        sharing/run_control.cpp
-        sharing/unshared_data.cpp
         step_generator.cpp
         text_reader.cpp
         trace/call_credentials.cpp
         trace/call_session.cpp
         trace/debugging.cpp
-        trace/preview_files.cpp
         trace/script_trace.cpp
         trace/site_table.cpp
         trace/tracing.cpp
@@ -162,7 +163,7 @@ set(runtime_parts
 # The Java classes, loaded by the packages that a script touches.
 set(java_parts
     rhinoText=host/rhino_text.js
-    sharing=sharing/sharing.js
+    sharing=realm/sharing.js
     jvm=jvm/jvm.js
     jdbc=jvm/jdbc.js
     probes=trace/probes.js
@@ -197,17 +198,17 @@ set(java_parts
     javaCommonsLang=java/commons_lang.js
     javaSql=java/sql.js)
 
-set(embedded "${PROJECT_BINARY_DIR}/generated/engine/script/host/runtime_js.h")
+set(embedded "${PROJECT_BINARY_DIR}/generated/engine/script/realm/runtime_js.h")
 list(TRANSFORM runtime_parts REPLACE "^.*=" "" OUTPUT_VARIABLE runtime_files)
 list(TRANSFORM java_parts REPLACE "^.*=" "" OUTPUT_VARIABLE java_files)
 add_custom_command(OUTPUT "${embedded}"
     COMMAND "${CMAKE_COMMAND}" "-Dstartup_parts=${runtime_parts}" "-Dlazy_parts=${java_parts}"
         "-Doutput=${embedded}" -P embed_scripts.cmake
-    DEPENDS embed_scripts.cmake host/runtime_js.h.in ${runtime_files} ${java_files}
+    DEPENDS embed_scripts.cmake realm/runtime_js.h.in ${runtime_files} ${java_files}
     WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
     COMMENT "Embedding the JavaScript runtime"
     VERBATIM)
 target_sources(millrace_script PRIVATE "${embedded}")
 target_include_directories(millrace_script PRIVATE "${PROJECT_BINARY_DIR}/generated")
 # A change to a script then recompiles only this file.
-set_source_files_properties(host/runtime_code.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(realm/runtime_code.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

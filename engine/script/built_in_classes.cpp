@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/jvm/java_members.h"
-#include "engine/script/host/runtime_code.h"
+#include "engine/script/realm/runtime_code.h"
 #include "engine/script/script_pool.h"
 #include "engine/script/script_reference.h"
 

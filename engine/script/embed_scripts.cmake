@@ -18,4 +18,4 @@ foreach(part IN LISTS lazy_parts)
     string(APPEND rows "    {\"${name}\", ${name}Source, sizeof ${name}Source - 1},\n")
 endforeach()
 
-configure_file(host/runtime_js.h.in "${output}" @ONLY)
+configure_file(realm/runtime_js.h.in "${output}" @ONLY)

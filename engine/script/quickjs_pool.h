@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/script/realm/script_program.h"
+#include "engine/script/realm/script_realm.h"
 #include "engine/script/script_compiler.h"
 #include "engine/script/script_pool.h"
-#include "engine/script/script_program.h"
-#include "engine/script/script_realm.h"
 #include "engine/script/script_thread.h"
 
 #include <deque>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/realm_setup.h"
 
-#include "engine/script/host/host.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/reader_object.h"
 #include "engine/script/java/java_natives.h"
+#include "engine/script/java/preview_files.h"
 #include "engine/script/js/js.h"
-#include "engine/script/jvm/jvm_bridge.h"
-#include "engine/script/script_realm.h"
-#include "engine/script/sharing/run_control.h"
-#include "engine/script/trace/preview_files.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/jvm_bridge.h"
+#include "engine/script/realm/run_control.h"
+#include "engine/script/realm/script_realm.h"
 #include "engine/script/trace/tracing.h"
 
 namespace millrace {

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/script/analysis/element_check.h"
-#include "engine/script/script_failure.h"
+#include "engine/script/realm/script_failure.h"
 #include "engine/script/step_generator.h"
 #include "engine/script/trace/script_trace.h"
 

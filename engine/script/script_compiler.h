@@ -3,8 +3,8 @@
 
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/js/bytecode_compiler.h"
+#include "engine/script/realm/script_program.h"
 #include "engine/script/script_pool.h"
-#include "engine/script/script_program.h"
 
 namespace millrace {
 

@@ -42,7 +42,7 @@
 #include "engine/runtime/pending_changes.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/runtime/script_channels.h"
-#include "engine/script/host/runtime_code.h"
+#include "engine/script/realm/runtime_code.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "engine/services/change_notifier.h"
 #include "engine/services/damaged_items.h"

@@ -4,7 +4,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <map>
 
 namespace millrace::rules {
 
@@ -158,30 +157,15 @@ const std::vector<Module> modules = {
 
 // The layers within engine/script/, lowest first. The top folder has two of them: the headers
 // below, which are the module's interface and its helpers, and at the very top the classes that put
-// the folders together, such as QuickJsPool and ScriptRealm.
+// the folders together, such as QuickJsPool and ScriptCompiler.
 const QString scriptModule = "engine/script/";
 const QStringList lowestScriptHeaders = {
-    "callable_object.h",  "java_classes.h",    "native_guard.h",   "script_access.h",
-    "script_context.h",   "script_heap.h",     "script_lookups.h", "script_pool.h",
-    "script_reference.h", "script_services.h", "shared_map.h",     "step_generator.h",
-    "tether.h",           "text_reader.h"};
-const QStringList scriptLayers = {"js/",   "e4x/",  "analysis/", "portability/", "sharing/",
-                                  "java/", "host/", "jvm/",      "trace/"};
-
-// The cycles that remain: the headers that each folder includes from a higher layer. Add none. Move
-// what is needed down instead.
-const std::map<QString, QStringList> scriptCycles = {
-    {"analysis/", {"script_failure.h"}},
-    {"host/", {"script_failure.h", "script_program.h", "script_realm.h", "trace/tracing.h"}},
-    {"java/",
-     {"host/access.h", "host/host.h", "host/java_errors.h", "host/unsupported_calls.h",
-      "host/values.h", "host/xslt.h"}},
-    {"jvm/", {"script_realm.h"}},
-    {"sharing/",
-     {"host/host.h", "host/java_errors.h", "host/map_object.h", "host/response_object.h",
-      "host/values.h", "script_realm.h"}},
-    {"trace/", {"script_failure.h"}},
-};
+    "callable_object.h", "java_classes.h",     "native_guard.h",    "near_miss.h",
+    "script_access.h",   "script_context.h",   "script_heap.h",     "script_lookups.h",
+    "script_pool.h",     "script_reference.h", "script_services.h", "shared_map.h",
+    "step_generator.h",  "tether.h",           "text_reader.h"};
+const QStringList scriptLayers = {"js/",          "e4x/",   "realm/", "analysis/",
+                                  "portability/", "trace/", "host/",  "java/"};
 
 // Headers that only one module may see: each has one owner in the design.
 struct Owned
@@ -243,7 +227,7 @@ QString connectorFolder(const QString &path)
     return folder.match(path).captured();
 }
 
-// Returns "host/" for "host/js.h", and an empty string for a file in the top folder.
+// Returns "host/" for "host/access.h", and an empty string for a file in the top folder.
 QString firstFolder(const QString &path)
 {
     return path.left(path.indexOf('/') + 1);
@@ -261,9 +245,7 @@ QString scriptLayerBreach(const QString &from, const QString &header)
         if (!folder.isEmpty() && !scriptLayers.contains(folder))
             return scriptModule + folder + " is missing from scriptLayers";
     }
-    const auto known = scriptCycles.find(firstFolder(from));
-    if (layerOf(header) <= layerOf(from)
-        || (known != scriptCycles.end() && known->second.contains(header)))
+    if (layerOf(header) <= layerOf(from))
         return {};
     return "it is in a higher layer of " + scriptModule;
 }
@@ -374,22 +356,6 @@ QStringList moduleFolders()
     for (const Module &module : modules)
         folders << module.path;
     return folders;
-}
-
-QStringList resolvedScriptCycles(const std::vector<SourceFile> &files)
-{
-    QStringList resolved;
-    for (const auto &cycles : scriptCycles) {
-        for (const QString &header : cycles.second) {
-            const auto includesIt = [&](const SourceFile &file) {
-                return file.path.startsWith(scriptModule + cycles.first)
-                    && file.text.contains("#include \"" + scriptModule + header + '"');
-            };
-            if (std::ranges::none_of(files, includesIt))
-                resolved << cycles.first + " no longer includes " + header;
-        }
-    }
-    return resolved;
 }
 
 } // namespace millrace::rules

@@ -29,9 +29,6 @@ QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtM
 /// Returns the folders that have a rule, such as "engine/store/", lowest layer first.
 QStringList moduleFolders();
 
-/// Returns the permitted cycles within engine/script/ that `files` no longer have.
-QStringList resolvedScriptCycles(const std::vector<SourceFile> &files);
-
 /// Blanks out comments, preserving line numbers and string literals.
 QString withoutComments(const QString &text);
 

@@ -64,7 +64,6 @@ class IncludesTest : public QObject
 
 private Q_SLOTS:
     void sourcesKeepTheRule();
-    void listedCyclesStillExist();
     void typesAreDefinedOnce();
     void findsDuplicateTypes();
     void installedQtIsUnderstood();
@@ -80,13 +79,6 @@ void IncludesTest::sourcesKeepTheRule()
     QVERIFY2(files.size() > 30, "the sources were not found");
     const QStringList found = breaches(files, installedQtModule);
     QVERIFY2(found.isEmpty(), qPrintable('\n' + found.join('\n')));
-}
-
-void IncludesTest::listedCyclesStillExist()
-{
-    QVERIFY(resolvedScriptCycles({}).contains("java/ no longer includes host/host.h"));
-    const QStringList found = resolvedScriptCycles(readTree(MILLRACE_SOURCE_DIR));
-    QVERIFY2(found.isEmpty(), qPrintable("Remove from scriptCycles:\n" + found.join('\n')));
 }
 
 void IncludesTest::typesAreDefinedOnce()
@@ -155,9 +147,7 @@ void IncludesTest::checkerReportsViolations_data()
         row(name, "engine/script/" + from, "#include \"engine/script/" + header + '"', breach);
     };
     scriptRow("script layer below", "host/a.cpp", "e4x/lexer.h", "");
-    scriptRow("script layer above", "e4x/a.cpp", "host/host.h", "higher layer");
-    scriptRow("listed script cycle", "java/a.cpp", "host/host.h", "");
-    scriptRow("script cycle by a new header", "java/a.cpp", "host/map_object.h", "higher layer");
+    scriptRow("script layer above", "realm/a.cpp", "host/access.h", "higher layer");
     scriptRow("script helper", "e4x/a.cpp", "native_guard.h", "");
     scriptRow("script pool from a folder", "trace/a.cpp", "quickjs_pool.h", "higher layer");
     scriptRow("script interface and a folder", "script_pool.h", "e4x/lexer.h", "higher layer");

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/script/e4x/rewriter.h"
-#include "engine/script/script_failure.h"
+#include "engine/script/realm/script_failure.h"
 #include "engine/script/script_heap.h"
 
 #include <QRegularExpression>

@@ -3,30 +3,15 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/script/host/host.h"
-#include "engine/script/host/java_errors.h"
 #include "engine/script/host/unsupported_calls.h"
+#include "engine/script/realm/effects.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/java_errors.h"
 #include "engine/script/trace/tracing.h"
 
 namespace millrace {
 
 namespace {
-
-bool awaitEarlierWork(JSContext *context)
-{
-    const HostRun *run = Host::of(context).run();
-    if (!run || !run->context->beforeEffect || run->context->beforeEffect())
-        return true;
-    (void)Host::of(context).shouldStop(); // Records the reason.
-    throwInterrupted(context);
-    return false;
-}
-
-void noteEffect(JSContext *context)
-{
-    if (const HostRun *run = Host::of(context).run(); run && run->context->noteEffect)
-        run->context->noteEffect();
-}
 
 bool checkReadAccess(JSContext *context, AccessKind kind, const QString &what)
 {
@@ -71,12 +56,6 @@ BlockedCall reportUnrecorded(Host &host, SideEffect effect, const OutsideCall &a
 }
 
 } // namespace
-
-bool prepareEffect(JSContext *context)
-{
-    noteEffect(context);
-    return awaitEarlierWork(context);
-}
 
 bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
 {

@@ -12,10 +12,6 @@ namespace millrace {
 
 enum class SideEffect;
 
-/// Must precede anything that may have an effect outside the engine; checkAccess() includes it.
-/// Returns false with a pending exception if the script has to end instead.
-bool prepareEffect(JSContext *context);
-
 /// Checks whether the running script may use files, the network or processes. Every native function
 /// that does so must call this first, on the script's thread.
 ///

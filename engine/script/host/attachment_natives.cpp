@@ -4,11 +4,11 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/script/host/host.h"
-#include "engine/script/host/java_errors.h"
-#include "engine/script/host/values.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/java_errors.h"
+#include "engine/script/realm/values.h"
 #include "engine/text/base64.h"
 
 #include <algorithm>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/script/host/host.h"
-#include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/rtf_text.h"
-#include "engine/script/host/values.h"
 #include "engine/script/js/native_function.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/java_errors.h"
+#include "engine/script/realm/values.h"
 #include "engine/text/base64.h"
 
 namespace millrace {

@@ -7,12 +7,12 @@
 #include "engine/model/jdbc_secrets.h"
 #include "engine/model/sql_date_value.h"
 #include "engine/script/host/access.h"
-#include "engine/script/host/host.h"
-#include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
-#include "engine/script/host/values.h"
 #include "engine/script/js/native_function.h"
-#include "engine/script/sharing/run_control.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/java_errors.h"
+#include "engine/script/realm/run_control.h"
+#include "engine/script/realm/values.h"
 #include "engine/script/trace/tracing.h"
 
 #include <QDeadlineTimer>

@@ -3,11 +3,11 @@
 #include "engine/model/preview.h"
 #include "engine/net/smtp.h"
 #include "engine/script/host/access.h"
-#include "engine/script/host/host.h"
-#include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/js/native_function.h"
-#include "engine/script/sharing/run_control.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/java_errors.h"
+#include "engine/script/realm/run_control.h"
 #include "engine/text/charset.h"
 
 namespace millrace {

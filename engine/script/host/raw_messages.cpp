@@ -2,8 +2,8 @@
 #include "engine/script/host/raw_messages.h"
 
 #include "engine/model/script_array.h"
-#include "engine/script/host/values.h"
-#include "engine/script/sharing/map_values.h"
+#include "engine/script/realm/map_values.h"
+#include "engine/script/realm/values.h"
 
 namespace millrace {
 

@@ -6,7 +6,7 @@
 /// exception on failure. Use only on the thread that holds the runtime.
 
 #include "engine/model/message.h"
-#include "engine/script/host/host.h"
+#include "engine/script/realm/host.h"
 
 #include <optional>
 #include <vector>

@@ -2,12 +2,12 @@
 #include "engine/script/host/reader_object.h"
 
 #include "engine/base/literals.h"
-#include "engine/script/host/host.h"
-#include "engine/script/host/java_errors.h"
 #include "engine/script/host/unsupported_calls.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/java_errors.h"
 
 namespace millrace {
 

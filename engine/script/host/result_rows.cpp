@@ -2,7 +2,7 @@
 #include "engine/script/host/result_rows.h"
 
 #include "engine/base/budget.h"
-#include "engine/script/host/values.h"
+#include "engine/script/realm/values.h"
 
 namespace millrace {
 

@@ -4,7 +4,7 @@
 /// \file
 /// Converts the rows of a Database Reader's scripts. Use only on the thread that holds the runtime.
 
-#include "engine/script/host/host.h"
+#include "engine/script/realm/host.h"
 
 namespace millrace {
 

@@ -2,11 +2,11 @@
 #include "engine/script/host/unsupported_calls.h"
 
 #include "engine/jvm/java_members.h"
-#include "engine/script/host/host.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"
-#include "engine/script/script_failure.h"
-#include "engine/script/sharing/run_control.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/run_control.h"
+#include "engine/script/realm/script_failure.h"
 
 namespace millrace {
 

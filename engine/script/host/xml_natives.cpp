@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/script/host/host.h"
-#include "engine/script/host/java_errors.h"
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/xslt.h"
 #include "engine/script/host/xslt_check.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/java_errors.h"
 #include "engine/xml/libxml.h"
 #include "engine/xml/xml_json_util.h"
 

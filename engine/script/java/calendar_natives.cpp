@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The objects of GregorianCalendar and SimpleDateFormat, for calendar.js and text.js. Except for
 // newCalendar(), each function takes such an object as its first argument.
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
 #include "engine/text/gregorian_calendar.h"
 #include "engine/text/java_time_zone.h"

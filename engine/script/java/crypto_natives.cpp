@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Digests, message authentication codes and ciphers by OpenSSL, and Base64.
 #include "engine/base/literals.h"
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
 
 #include <memory>

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/script/host/host.h"
-#include "engine/script/host/java_errors.h"
 #include "engine/script/host/unsupported_calls.h"
+#include "engine/script/realm/host.h"
+#include "engine/script/realm/java_errors.h"
 
 namespace millrace {
 

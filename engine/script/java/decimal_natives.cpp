@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The texts of BigDecimal, for math.js.
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
 #include "engine/text/java_decimal.h"
 

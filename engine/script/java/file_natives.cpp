@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // File system access. Failures return -errno, which io.js and nio.js turn into exceptions.
 #include "engine/base/literals.h"
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/host/unsupported_calls.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
-#include "engine/script/java/run_resources.h"
 #include "engine/script/js/native_function.h"
-#include "engine/script/sharing/run_control.h"
+#include "engine/script/realm/effects.h"
+#include "engine/script/realm/run_control.h"
+#include "engine/script/realm/run_resources.h"
 
 #include <QFile>
 

@@ -3,10 +3,10 @@
 #include "engine/base/literals.h"
 #include "engine/model/preview.h"
 #include "engine/net/http_client.h"
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
-#include "engine/script/sharing/run_control.h"
+#include "engine/script/realm/run_control.h"
 
 #include <algorithm>
 

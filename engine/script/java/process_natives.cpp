@@ -2,11 +2,11 @@
 // Runtime.exec(). An intermediate process starts each program and reports its
 // exit status, so the engine has no children to reap and a program can outlive the run.
 #include "engine/base/literals.h"
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
-#include "engine/script/java/run_resources.h"
 #include "engine/script/js/native_function.h"
-#include "engine/script/sharing/run_control.h"
+#include "engine/script/realm/run_control.h"
+#include "engine/script/realm/run_resources.h"
 
 #include <array>
 #include <csignal>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Native functions for java.lang.System, Runtime and Thread.
 #include "engine/base/thread_name.h"
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
 
 #include <QDir>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The arithmetic and formats of java.time, for time.js and time_format.js. A field is given by its
 // index in chronoFields(). A format is a pattern, or an index in standardTimeFormats().
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
 #include "engine/text/java_time_format.h"
 

@@ -3,9 +3,9 @@
 // script's memory limit. External entities and network access are disabled.
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/host/xslt.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/xml/libxml.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Time zones, by their names in the zone database.
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/native_arguments.h"
 #include "engine/script/js/native_function.h"
 #include "engine/text/java_calendar.h"
 #include "engine/text/java_time_zone.h"

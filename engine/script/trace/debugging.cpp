@@ -3,8 +3,8 @@
 
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/js/native_function.h"
-#include "engine/script/script_failure.h"
-#include "engine/script/sharing/run_control.h"
+#include "engine/script/realm/run_control.h"
+#include "engine/script/realm/script_failure.h"
 #include "engine/script/trace/tracing.h"
 
 #include <QJsonArray>

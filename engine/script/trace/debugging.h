@@ -5,7 +5,7 @@
 /// Connects the statement probes of a running script to the ScriptDebugger of its preview. Use only
 /// on the thread that holds the runtime.
 
-#include "engine/script/host/host.h"
+#include "engine/script/realm/host.h"
 #include "engine/script/trace/site_table.h"
 
 namespace millrace {

@@ -5,11 +5,11 @@
 #include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/e4x/xml_object.h"
-#include "engine/script/host/map_object.h"
-#include "engine/script/host/response_object.h"
-#include "engine/script/host/values.h"
 #include "engine/script/js/native_function.h"
-#include "engine/script/script_failure.h"
+#include "engine/script/realm/map_object.h"
+#include "engine/script/realm/response_object.h"
+#include "engine/script/realm/script_failure.h"
+#include "engine/script/realm/values.h"
 #include "engine/script/trace/debugging.h"
 
 #include <QSet>

@@ -6,7 +6,7 @@
 /// functions do nothing. Use them only on the thread that holds the runtime, with no exception
 /// pending.
 
-#include "engine/script/host/host.h"
+#include "engine/script/realm/host.h"
 #include "engine/script/trace/script_trace.h"
 
 namespace millrace {

@@ -2,7 +2,7 @@
 // Runs scripts that were written from users' questions, with the Java that Automatic chooses. The
 // results are those of Rhino 1.7.14 with OIE's XML settings, unless a row's note says otherwise.
 #include "engine/channel/java/java_plan.h"
-#include "engine/script/host/runtime_code.h"
+#include "engine/script/realm/runtime_code.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"
 

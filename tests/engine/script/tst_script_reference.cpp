@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks the script API table against the runtime and the generated reference page.
 #include "engine/base/literals.h"
-#include "engine/script/host/runtime_code.h"
 #include "engine/script/js/js.h"
+#include "engine/script/realm/runtime_code.h"
 #include "engine/script/script_reference.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/batch_sources.h"
