@@ -204,6 +204,12 @@ void ScriptParser::statement(Placement placement)
         probeExpressionStatement(expression());
         semicolon();
     }
+    // Unlike Rhino, QuickJS needs braces around a function that is the body of a loop.
+    if (placement == Placement::Body && first.is("function")
+        && m_lastFunction == std::pair(first.start, m_lastEnd)) {
+        m_edits.open(first.start, "{");
+        m_edits.close(m_lastEnd, "}");
+    }
     probeStatement(first, placement);
     if (m_statementObserver)
         m_statementObserver(first.start, m_lastEnd);
@@ -225,7 +231,7 @@ bool ScriptParser::keywordStatement()
     if (after.is(":")) { // a label
         advance();
         advance();
-        statement(Placement::AfterLabel);
+        branch(Placement::AfterLabel);
     } else if (word.is("var") || word.is("const")
                || (word.is("let")
                    && (after.kind == TokenKind::Name || after.is("[") || after.is("{")))) {
@@ -370,7 +376,7 @@ void ScriptParser::withStatement()
     const bool inPredicate = std::exchange(m_inPredicate, false);
     ++m_predicates;
     m_scopes.open(Scopes::Kind::With, m_token.start);
-    statement(Placement::Body);
+    branch();
     m_scopes.close(m_lastEnd);
     --m_predicates;
     m_inPredicate = inPredicate;
@@ -425,14 +431,14 @@ void ScriptParser::ifStatement()
         branch();
 }
 
-// Rhino takes `if (a) const b = 1;`; the constant then belongs to the function.
-void ScriptParser::branch()
+// Rhino takes `if (a) const b = 1;`; the constant then belongs to the function. With `let`, the
+// variable belongs to the enclosing block.
+void ScriptParser::branch(Placement placement)
 {
-    if (!at("const"))
-        return statement(Placement::Body);
-    const qsizetype start = m_token.start;
-    m_scopes.open(Scopes::Kind::Unbraced, start);
-    statement(Placement::Body);
+    if (!at("const") && !at("let"))
+        return statement(placement);
+    m_scopes.open(Scopes::Kind::Unbraced, m_token.start);
+    statement(placement);
     m_scopes.close(m_lastEnd);
 }
 
@@ -447,7 +453,7 @@ void ScriptParser::forStatement()
         take("await");
     }
     expect("(");
-    m_scopes.open(Scopes::Kind::Block, m_token.start);
+    m_scopes.open(Scopes::Kind::Loop, m_token.start);
     forHead(each, LoopVariable::Assigned);
     expect(")");
     statement(Placement::Body);

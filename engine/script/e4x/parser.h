@@ -119,7 +119,7 @@ private:
     void block();
     void braces(); ///< Parses a block without opening a scope.
     void variables(In in, Scopes::Binding binding); ///< Starts at the keyword.
-    void branch();
+    void branch(Placement placement = Placement::Body);
     void withStatement();
     void letBindings(const QByteArray &prefix);
     void ifStatement();

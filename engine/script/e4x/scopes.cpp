@@ -36,12 +36,18 @@ void Scopes::assign(size_t mark)
 void Scopes::declare(size_t mark, Binding binding, qsizetype keyword, qsizetype end)
 {
     const size_t function = m_scopes[m_current].function;
+    const bool isUnbraced = m_scopes[m_current].kind == Kind::Unbraced;
+    size_t home = binding == Binding::Var ? function : m_current;
+    const auto lacksBraces = [](Kind kind) {
+        return kind == Kind::Unbraced || kind == Kind::With || kind == Kind::Loop;
+    };
+    while (isUnbraced && binding == Binding::Let && lacksBraces(m_scopes[home].kind))
+        home = m_scopes[home].parent;
     for (size_t i = mark; i < m_targets.size(); ++i) {
         Use &use = m_uses[m_targets[i]];
         use.role = Role::Declared;
         ++m_scopes[function].declarations[use.name];
-        m_variables.push_back(
-            {use.name, binding, binding == Binding::Var ? function : m_current, keyword, end});
+        m_variables.push_back({use.name, binding, home, keyword, end, isUnbraced});
     }
     forget(mark);
 }
@@ -136,6 +142,8 @@ private:
                 home = function;
             else
                 statement.canLeaveBlock = false;
+            // Such a `let` may be skipped, so its variable must exist beforehand.
+            statement.isUsedEarly |= variable.isUnbraced && variable.binding == Binding::Let;
             statement.isUsedOutside |= scope(variable.scope).kind == Kind::Unbraced
                 || (home == 0 && m_shared.free.contains(name));
         }

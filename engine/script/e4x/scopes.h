@@ -23,8 +23,8 @@ struct ScopeChanges
 class Scopes
 {
 public:
-    /// Unbraced is the branch of an if statement that consists of a declaration.
-    enum class Kind { Block, Unbraced, Switch, With, Function, FunctionDeclaration };
+    /// Unbraced is a declaration that is the body of an `if`, a `with` or a label.
+    enum class Kind { Block, Loop, Unbraced, Switch, With, Function, FunctionDeclaration };
     /// Local is scoped like Let but never changed, as for the variable of a loop or catch clause.
     enum class Binding { Var, Let, Const, Local };
     enum class Spelling { Name, ShorthandProperty };
@@ -68,6 +68,7 @@ private:
         size_t scope;
         qsizetype keyword;
         qsizetype end;
+        bool isUnbraced;
     };
     struct Scope
     {

@@ -137,6 +137,14 @@ private Q_SLOTS:
         row("const a; a = 2; return typeof a", "undefined");
         row("if (true) { const a = 1; } return a", "1");
         row("if (true) const a = 1; return a", "1");
+        row("if (true) let a = 1; return a", "1");
+        row("if (false) ; else let a = 1, [b] = [2]; return a + b", "3");
+        row("var a = 1; { if (false) let a = 2; var r = typeof a } return r + a", "undefined1");
+        row("for (var i = 0; i < 1; i++) { if (true) let a = 2; return a }", "2");
+        row("b: let a = 1; with ({}) let c = 2; return a + c", "3");
+        row("for (var i = 0; i < 1; i++) function f() { return 1 } return f()", "1");
+        row("do function f() { return 1 } while (false); return f()", "1");
+        row("while (false) function f() { } return typeof f", "undefined");
         row("if (false) { const a = 1 } a = 2; return typeof a", "undefined");
         row("try { const a = 1 } finally { } return (() => a)()", "1");
         row("var r = typeof a; const a = 1; return r", "undefined");
