@@ -474,8 +474,7 @@ void ScriptParser::forHead(const Token &each, LoopVariable variable)
         if (variable == LoopVariable::Declared) {
             m_scopes.declare(names, Binding::Local);
         } else if (at("in") || at("of")) {
-            m_builtIns.assigned(target.path);
-            m_scopes.assign(names);
+            assignTo(target, names);
         }
     }
     if (at("in")) {
@@ -853,8 +852,7 @@ ScriptParser::Expression ScriptParser::assignment(In in)
         return left;
     }
     const Token operatorToken = m_token;
-    m_builtIns.assigned(left.path);
-    m_scopes.assign(targets);
+    assignTo(left, targets);
     advance();
     const size_t value = m_scopes.mark();
     const Expression right = assignment(in);
@@ -867,6 +865,18 @@ ScriptParser::Expression ScriptParser::assignment(In in)
     result.mayBeXml = right.mayBeXml;
     result.targetEnd = left.end;
     return result;
+}
+
+// `names` is the mark of the scopes in front of the target.
+void ScriptParser::assignTo(const Expression &target, size_t names)
+{
+    m_builtIns.assigned(target.path);
+    m_scopes.assign(names);
+    // Rhino refuses `f() = 1` only when it gets there, and does not make the call.
+    if (target.callEnd == target.end) {
+        m_edits.open(target.start, "__rhino.assignToCall(0 && ");
+        m_edits.close(target.end, ").value");
+    }
 }
 
 ScriptParser::Expression ScriptParser::arrowBody(qsizetype start, size_t parameters)
@@ -944,10 +954,10 @@ ScriptParser::Expression ScriptParser::unary()
         advance();
         const Expression operand = unary();
         result.end = operand.end;
-        if (isUpdate || op.is("delete"))
-            m_builtIns.assigned(operand.path);
         if (isUpdate)
-            m_scopes.assign(targets);
+            assignTo(operand, targets);
+        else if (op.is("delete"))
+            m_builtIns.assigned(operand.path);
         if (op.is("await"))
             result.mayBeXml = true;
         if (op.is("delete") && operand.form == Form::Descendants) {
@@ -970,8 +980,7 @@ ScriptParser::Expression ScriptParser::unary()
     }
     result = postfix();
     if ((at("++") || at("--")) && !m_token.newlineBefore) {
-        m_builtIns.assigned(result.path);
-        m_scopes.assign(targets);
+        assignTo(result, targets);
         result.end = m_token.end;
         result.form = Form::Other;
         result.name = {};
@@ -1022,6 +1031,7 @@ void ScriptParser::suffixes(Expression &left)
                 methodOfScope(left);
             call(left);
             left.end = m_lastEnd;
+            left.callEnd = m_lastEnd;
             left.form = Form::Other;
             left.name = {};
             left.path = {};
@@ -1323,6 +1333,8 @@ ScriptParser::Expression ScriptParser::parenthesized()
         result.mayBeXml = inner.mayBeXml;
         result.isTextLiteral = inner.isTextLiteral;
         result.name = inner.name;
+        if (inner.callEnd == inner.end)
+            result.callEnd = result.end;
     } else {
         result.mayBeXml = inner.mayBeXml;
     }

@@ -88,6 +88,7 @@ private:
         size_t memberEdit = 0; ///< The edit that rewrote it.
         int openEdit = -1; ///< For Form::Descendants: the edit that opens the call.
         BuiltInPath path;
+        qsizetype callEnd = -1; ///< Equals `end` if the expression is a call.
         qsizetype targetEnd = 0; ///< For an assignment, the end of its left side.
     };
     /// Whether `in` is an operator. It is not in the head of a for statement.
@@ -144,6 +145,7 @@ private:
     // Expressions
     Expression expression(In in = In::Allowed);
     Expression assignment(In in = In::Allowed);
+    void assignTo(const Expression &target, size_t names);
     Expression conditional(In in);
     Expression binary(int minimum, In in);
     Expression unary();

@@ -5,8 +5,21 @@
 'use strict';
 
 const {native, base, define, isXml, javaTag, JavaArray} = kit;
-const {Array, Boolean, Date, Error, JSON, Math, Number, Object, RegExp, String, Symbol, TypeError} =
-    kit.builtIns;
+const {
+    Array,
+    Boolean,
+    Date,
+    Error,
+    JSON,
+    Math,
+    Number,
+    Object,
+    ReferenceError,
+    RegExp,
+    String,
+    Symbol,
+    TypeError
+} = kit.builtIns;
 
 const StopIteration = Object.freeze({
     [Symbol.toStringTag]: 'StopIteration',
@@ -168,6 +181,9 @@ function* keysOf(object) {
 }
 const __rhino = {
     addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value)),
+    assignToCall() { // __rhino.assignToCall(0 && f()).value = 1
+        throw new ReferenceError('a function call cannot be assigned to');
+    },
     explain: native.explainError, // catch (e) {__rhino.explain(e); …
     keys: (object) => (object instanceof ItemIterator ? object : keysOf(object)), // for…in
     noteThrow: native.noteThrow, // throw __rhino.noteThrow((value))

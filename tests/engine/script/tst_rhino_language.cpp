@@ -356,6 +356,12 @@ private Q_SLOTS:
         row("function f() { function g() { yield 1 } return g().next().value } return f()", "1");
         row("var x = 5; let (x = x + 1, y = x, z) { return [x, y, typeof z] }", "6,5,undefined");
         row("var x = 5; return (let (x = x + 1) x * 2) + x", "17");
+        row("if (false) { f() = 1; a.b().c() += 1; f()++; --f(); (f()) = 1; for (f() in {}) ; }"
+            " return 1",
+            "1");
+        row("var n = 0; function f() { n++ } try { f() = n++ } catch (e) { return e.name + n }",
+            "ReferenceError0");
+        row("var o = {a: 1}; function f() { return o } f().a = 2; f().a++; return o.a", "3");
         row("var a = [1, 2, 3], r = []; for each (var v in a) { r.push(v); a[2] = 9 } return r",
             "1,2,9");
     }
