@@ -32,6 +32,29 @@ std::optional<QByteArray> withoutMalformedEscapes(QByteArrayView literal)
     return repaired.size() < literal.size() ? std::optional(repaired) : std::nullopt;
 }
 
+// Rhino reads a count that has nothing to repeat, as in /{0}/ or the second in /x{2}{3}/, as text.
+// Returns nothing if the regular expression literal has no such count.
+std::optional<QByteArray> withStrayCountsEscaped(QByteArrayView literal)
+{
+    // Group 1 is what cannot be repeated, and group 2 is a count.
+    static const QRegularExpression part(
+        uR"((\\[bB]|\(\?(?:<?[=!]|:)|[(|^$*+?])|(\{\d+(?:,\d*)?\})|\\.|\[(?:\\.|[^\]])*+\]|.)"_s,
+        QRegularExpression::DotMatchesEverythingOption);
+    const QByteArrayView flags = literal.sliced(literal.lastIndexOf('/'));
+    if (!literal.contains('{') || flags.contains('u') || flags.contains('v')) // Not in Rhino.
+        return std::nullopt;
+    QByteArray repaired = literal.toByteArray();
+    bool hasOperand = false;
+    for (auto parts = part.globalMatch(QString::fromLatin1(literal), 1); parts.hasNext();) {
+        const QRegularExpressionMatch match = parts.next();
+        const bool isCount = match.capturedLength(2) > 0;
+        if (isCount && !hasOperand)
+            repaired.insert(match.capturedStart() + repaired.size() - literal.size(), '\\');
+        hasOperand = isCount ? !hasOperand : match.capturedLength(1) == 0;
+    }
+    return repaired.size() > literal.size() ? std::optional(repaired) : std::nullopt;
+}
+
 bool isUseStrict(const Token &token)
 {
     return token.text == "'use strict'" || token.text == "\"use strict\"";
@@ -1496,6 +1519,9 @@ void ScriptParser::templateLiteral()
 void ScriptParser::regularExpression()
 {
     m_token.end = m_lexer.regularExpressionEnd(m_token.start);
+    const QByteArrayView literal = m_source.sliced(m_token.start, m_token.end - m_token.start);
+    if (const auto repaired = withStrayCountsEscaped(literal))
+        m_edits.replace(m_token.start, m_token.end, *repaired);
     advance();
 }
 

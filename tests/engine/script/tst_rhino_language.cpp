@@ -356,6 +356,10 @@ private Q_SLOTS:
         row("function f() { function g() { yield 1 } return g().next().value } return f()", "1");
         row("var x = 5; let (x = x + 1, y = x, z) { return [x, y, typeof z] }", "6,5,undefined");
         row("var x = 5; return (let (x = x + 1) x * 2) + x", "17");
+        row("return ['xx{3}', 'xxxxxx'].map(s => /^x{2}{3}$/.test(s))", "true,false");
+        row("return 'a{0}'.replace(/{0}/g, 'b')", "ab");
+        row(R"(return /^(?:{3}|{4,})x+?{1,2}y\b{5}{2}$/.test('{4,}x{1,2}y{5}}'))", "true");
+        row(R"(return /^[(]{2}\*{2}(a){2}[{1}\]]{2}$/.test('((**aa{]'))", "true");
         row("if (false) { f() = 1; a.b().c() += 1; f()++; --f(); (f()) = 1; for (f() in {}) ; }"
             " return 1",
             "1");
