@@ -1698,7 +1698,10 @@ private:
             if (here() == '>' || starts("/>"))
                 return;
             name();
+            const bool isComputed = m_source[m_position - 1] == '}';
             skipBlanks();
+            if (isComputed && here() != '=') // <a {attributes}/>
+                continue;
             if (here() != '=')
                 fail("expected '=' in the XML literal");
             ++m_position;

@@ -395,6 +395,10 @@ private Q_SLOTS:
     void xml_data()
     {
         columns();
+        row(R"(var s = 'b="1" c="2"'; return <a {s}/>.toXMLString())", R"(<a b="1" c="2"/>)");
+        row(R"(var s = 'b="1"'; return <a {s} d='2'>x</a>.toXMLString())",
+            R"(<a b="1" d="2">x</a>)");
+        row("return <a {''}/>.toXMLString()", "<a/>");
         row("var x = <r><a>1</a></r>; x.a[0] = x.b; return x.toXMLString()", "<r><a>1</a></r>");
         row("var x = <r><a k='1'>1</a></r>; x.a[1] = 'z'; return x",
             "<r><a k=\"1\">1</a><a k=\"1\">z</a></r>");
