@@ -12,12 +12,14 @@ namespace millrace {
 
 namespace {
 
-// A file URL has a slash before the drive.
+// A file URL has a slash before the drive. "a:b" is an ordinary name, but "C:b" is taken for a file
+// in the current folder of drive C.
 bool startsWithDrive(QStringView path)
 {
     if (path.startsWith(u'/'))
         path = path.mid(1);
-    return path.size() >= 2 && path[0].unicode() < 128 && path[0].isLetter() && path[1] == u':';
+    return path.size() >= 2 && path[0].unicode() < 128 && path[0].isLetter() && path[1] == u':'
+        && (path[0].isUpper() || path.size() == 2 || path[2] == u'/' || path.contains(u'\\'));
 }
 
 // Returns a foreign path with a single forward slash after each name.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "engine/base/path_map.h"
 #include "tests/engine/script/java_rows.h"
 #include "tests/support/test_main.h"
 
@@ -292,6 +293,14 @@ private Q_SLOTS:
               "return new java.util.zip.GZIPInputStream(H).readAllBytes().length;");
         QCOMPARE(result, u"<JavaException: java.lang.OutOfMemoryError: Java heap space>"_s);
         QCOMPARE(f.returned("return 'next';"), u"next"_s);
+    }
+
+    void aColonAloneMakesNoWindowsPath()
+    {
+        for (const QString &name : {u"a:b"_s, u"/a:b"_s, u"a:b/c"_s})
+            QVERIFY2(PathMap().toLocal(name).ok(), qPrintable(name));
+        for (const QString &path : {u"C:a"_s, u"c:/a"_s, u"/C:/a"_s, u"C:\\a"_s, u"C:a\\b"_s})
+            QVERIFY2(!PathMap().toLocal(path).ok(), qPrintable(path));
     }
 };
 
