@@ -203,9 +203,19 @@ bool hasPasswordField(const QByteArray &body)
 {
     static const QRegularExpression type(uR"([\s"'/]type\s*+=\s*+["']?password\b)"_s,
                                          QRegularExpression::CaseInsensitiveOption);
-    const QString page = QString::fromLatin1(body);
-    const qsizetype firstInput = page.indexOf(u"<input", 0, Qt::CaseInsensitive);
-    return firstInput >= 0 && type.match(page, firstInput).hasMatch();
+    // Skips raw text and tags, where "<!--" begins no comment. Conditional, empty and unclosed
+    // comments do not match either.
+    static const QRegularExpression comment(
+        uR"((?:<(script|style|textarea|title)\b.*?(?:</\1|\z))"
+        uR"(|<[a-z](?:[^>"']++|"[^"]*+"|'[^']*+')*+)(*SKIP)(*FAIL))"
+        uR"(|<!--(?!-?>|\[).*?(?:--!?>|\z(*COMMIT)(*FAIL)))"_s,
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::DotMatchesEverythingOption);
+    const auto hasField = [](const QString &page) {
+        const qsizetype firstInput = page.indexOf(u"<input", 0, Qt::CaseInsensitive);
+        return firstInput >= 0 && type.match(page, firstInput).hasMatch();
+    };
+    QString page = QString::fromLatin1(body);
+    return hasField(page) && hasField(page.remove(comment));
 }
 
 Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes,

@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/credential_mask.h"
 #include "engine/model/multi_map.h"
+#include "engine/net/http_content.h"
 #include "engine/net/http_parser.h"
 #include "engine/net/http_server.h"
 #include "tests/support/free_port.h"
@@ -56,6 +57,21 @@ class tst_HttpServer : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aPasswordFieldInACommentDoesNotCount()
+    {
+        const auto counts = [](const char *before, const char *after) {
+            return hasPasswordField(before + QByteArray("<input type=password>") + after);
+        };
+        QVERIFY(!counts("<p a='b'><!--\n", "-->"));
+        QVERIFY(!counts("<script></script><input name=a><!-- ", " -->"));
+        QVERIFY(counts("<!-- a -->", "<!-- b -->"));
+        QVERIFY(counts("<!-->", "<!-- b -->"));
+        QVERIFY(counts("<!--", ""));
+        QVERIFY(counts("<!--[if IE]>", "<![endif]-->"));
+        QVERIFY(counts("<SCRIPT>a = '<!--'</script>", "<!-- b -->"));
+        QVERIFY(counts("<p title='> <!--'>", "<!-- b -->"));
+    }
+
     void parsesAnyDivisionIntoPackets()
     {
         const QByteArray request = "PUT http://lab:1/a?b HTTP/1.1\r\nhost: x\r\n"
