@@ -4,6 +4,7 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/store/spool/spool.h"
+#include "engine/store/spool/spool_copy.h"
 
 #include <filesystem>
 
@@ -98,6 +99,7 @@ SecretKey recoveryKeyOf(const SecretKey &workspaceKey)
 Result<void> stageReencryptedFiles(const QDir &workspace, const SecretKey &from,
                                    const SecretKey &to)
 {
+    RETURN_IF_ERROR(checkSpoolFolders(workspace));
     QFileInfoList copies;
     for (const QString &folder : recoveryFolders(workspace))
         copies += QDir(folder).entryInfoList(QDir::Files);

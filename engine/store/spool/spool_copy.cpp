@@ -76,6 +76,31 @@ Result<std::shared_ptr<void>> lockSpool(const QDir &workspace, const Cancellatio
     return lock;
 }
 
+Result<void> checkSpoolFolders(const QDir &folder)
+{
+    // A running engine may remove a folder meanwhile.
+    const auto checkReadable = [](const QString &path) -> Result<void> {
+        if (::access(QFile::encodeName(path).constData(), R_OK | X_OK) == 0 || errno == ENOENT)
+            return {};
+        return Error{ErrorCode::Io, u"cannot read the folder %1"_s.arg(path)};
+    };
+    const QString root = folder.filePath(QLatin1String(Spool::folderName));
+    RETURN_IF_ERROR(checkReadable(root));
+    for (QDirIterator entries(root, QDir::Dirs | QDir::System | QDir::NoDotAndDotDot,
+                              QDirIterator::Subdirectories);
+         entries.hasNext();) {
+        const QString path = entries.next();
+        const QFileInfo entry = entries.fileInfo();
+        // The spool may have its own disk, and temporary files are neither copied nor converted.
+        if (entry.isFile() || entry.fileName() == u"lost+found" || path == root + u"/temporary"_s)
+            continue;
+        if (entry.isSymLink())
+            return Error{ErrorCode::Io, u"%1 is a link; replace it with its folder"_s.arg(path)};
+        RETURN_IF_ERROR(checkReadable(path));
+    }
+    return {};
+}
+
 QStringList spoolFiles(const QDir &folder)
 {
     const QString name = QLatin1String(Spool::folderName);
@@ -106,6 +131,7 @@ QByteArray fileIdentity(const QString &path)
 
 Result<void> copySpool(const QDir &from, const QDir &to, const CancellationCheck &proceed)
 {
+    RETURN_IF_ERROR(checkSpoolFolders(from));
     QHash<QByteArray, QString> copies; // By the identity of the original.
     std::map<QString, QString> linkByFolder;
     for (const QString &name : spoolFiles(from)) {

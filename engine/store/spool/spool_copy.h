@@ -17,6 +17,10 @@ namespace millrace {
 /// Waits for other backups.
 Result<std::shared_ptr<void>> lockSpool(const QDir &workspace, const CancellationCheck &proceed);
 
+/// Fails if spoolFiles() would miss files, because a folder in the spool is a link or cannot be
+/// read. The spool itself may be a link.
+Result<void> checkSpoolFolders(const QDir &folder);
+
 /// Returns the sorted paths, relative to `folder`, of the spool's files except the temporary ones.
 QStringList spoolFiles(const QDir &folder);
 

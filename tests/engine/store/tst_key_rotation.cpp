@@ -130,6 +130,21 @@ private Q_SLOTS:
         QCOMPARE(need(need(workspace.open()->spool().open(u"in/b"_s)).read(content.size())),
                  content);
     }
+
+    void aLinkedFolderInTheSpoolIsNotLeftBehind()
+    {
+        Workspace workspace;
+        const QDir top(workspace.folder.path());
+        QVERIFY_OK(workspace.open()->spool().keep(u"in/a"_s, Blob(QByteArray("content"))));
+        QVERIFY(top.exists(u"spool/in/a"_s));
+        QVERIFY(QDir().rename(top.filePath(u"spool/in"_s), top.filePath(u"elsewhere"_s)));
+        QVERIFY(QFile::link(top.filePath(u"elsewhere"_s), top.filePath(u"spool/in"_s)));
+
+        const Result<RotatedKey> rotated = workspace.rotate();
+        QVERIFY(!rotated && rotated.error().message.contains(u"spool/in is a link"));
+        QVERIFY_OK(workspace.open()->spool().open(u"in/a"_s));
+        QVERIFY(!copySpool(top, QDir(top.filePath(u"backup"_s)), [] { return Result<void>(); }));
+    }
 };
 
 MILLRACE_TEST(TestKeyRotation)
