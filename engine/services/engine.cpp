@@ -66,6 +66,7 @@
 #include "engine/services/workspace_damage.h"
 #include "engine/store/backup/backup.h"
 #include "engine/store/backup/compaction.h"
+#include "engine/store/backup/database_check.h"
 #include "engine/store/keys/archive_keys.h"
 #include "engine/store/keys/file_reencryption.h"
 #include "engine/store/keys/key_location.h"
@@ -521,6 +522,14 @@ Result<QStringList> findDamagedItems(EngineOptions options)
     ASSIGN_OR_RETURN(const auto store, openWorkspaceStore(options, database));
     ASSIGN_OR_RETURN(const DamagedItems items, DamagedItems::find(*store));
     return items.names();
+}
+
+Result<CheckReport> checkDamagedWorkspace(EngineOptions options)
+{
+    ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
+    options.access = EngineOptions::Access::ReadOnly;
+    ASSIGN_OR_RETURN(const auto store, openWorkspaceStore(options, database));
+    return checkDatabase(database, store->key(), store->spool(), [] { return Result<void>(); });
 }
 
 Result<QStringList> setAsideDamagedItems(EngineOptions options)

@@ -11,6 +11,8 @@ namespace millrace {
 
 /// Returns the names of the damaged items.
 Result<QStringList> findDamagedItems(EngineOptions options);
+/// Like StorageService::check(), for a workspace that cannot be opened because of such items.
+Result<CheckReport> checkDamagedWorkspace(EngineOptions options);
 /// Moves the damaged items to a file in the workspace folder, and returns their names. If there
 /// are any, no channel is deployed at the next start.
 Result<QStringList> setAsideDamagedItems(EngineOptions options);

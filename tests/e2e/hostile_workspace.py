@@ -141,6 +141,8 @@ def damaged_settings_are_set_aside_on_request(box):
     names = {f"setting {category}/{name}" for category, name in items}
     said = box.run("serve", code=1).stderr.decode()
     assert "set-aside-damaged" in said and all(name in said for name in names), said
+    report = json.loads(box.run("check", code=1).stdout)
+    expect((report["messages"], report["problemCount"]), (1, len(items)))
     expect(set(box.json("set-aside-damaged")[0]["setAside"]), names)
     (copy,) = box.data.glob("millrace.damaged-*")
     assert "setting Global/Preprocessor\tAAAA" in copy.read_text()

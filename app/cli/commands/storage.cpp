@@ -82,10 +82,25 @@ ExitCode setAsideDamaged(const CommandLine &line)
     return ExitCode::Done;
 }
 
-Result<ExitCode> check(const CommandLine &, EngineAccess &engine)
+bool hasDamagedItems(const CommandLine &line)
 {
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
-    const Result<CheckReport> report = resultWithProgress("Checking", services.storage.check());
+    const Result<QStringList> names = findDamagedItems(workspaceOptions(line));
+    return names && !names->isEmpty();
+}
+
+Result<ExitCode> check(const CommandLine &line, EngineAccess &engine)
+{
+    const Result<EngineServices> services = engine.open(Need::Read);
+    if (!services
+        && (services.error().code != ErrorCode::Corrupt || line.has(u"--ssh"_s)
+            || !hasDamagedItems(line)))
+        return services.error();
+    const Result<CheckReport> report = [&] {
+        if (services)
+            return resultWithProgress("Checking", services->storage.check());
+        const ProgressLine progress("Checking");
+        return checkDamagedWorkspace(workspaceOptions(line));
+    }();
     if (!report)
         return failed(report.error());
     printJsonLine({{u"messages"_s, report->messages},
