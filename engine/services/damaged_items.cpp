@@ -7,6 +7,7 @@
 #include "engine/db/writer_pool.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/store/sql_message_store.h"
+#include "engine/workspace/event_log.h"
 #include "engine/workspace_files/folder_sync.h"
 
 #include <QDateTime>
@@ -87,8 +88,8 @@ Result<void> DamagedItems::setAside(const QString &folder) const
     for (const Item &item : m_items)
         copy += item.name.toUtf8() + '\t' + item.base64 + '\n';
     const QString time = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd-hhmmss"_s);
-    RETURN_IF_ERROR(writeFileAtomically(QDir(folder).filePath(u"millrace.damaged-"_s + time), copy,
-                                        FileAccess::OwnerOnly));
+    const QString file = QDir(folder).filePath(u"millrace.damaged-"_s + time);
+    RETURN_IF_ERROR(writeFileAtomically(file, copy, FileAccess::OwnerOnly));
     RETURN_IF_ERROR(protectLinkedFolder());
 
     ConfigurationStore &configuration = m_store->configuration();
@@ -106,7 +107,14 @@ Result<void> DamagedItems::setAside(const QString &folder) const
         if (item.category.isEmpty())
             RETURN_IF_ERROR(configuration.removeStoredChannel(item.key));
     }
-    return {};
+    const auto recorded = m_store->eventStore().appendEvents(
+        {auditEvent(u"Set aside damaged items"_s, {},
+                    {{u"items"_s, names().join(u", "_s)}, {u"file"_s, file}})});
+    if (recorded)
+        return {};
+    return Error{recorded.error().code,
+                 u"The items were moved to %1, but no event records that: %2"_s.arg(
+                     file, recorded.error().message)};
 }
 
 } // namespace millrace

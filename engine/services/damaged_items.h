@@ -23,8 +23,9 @@ public:
 
     /// Returns a name for each item, such as `channel "ADT"` or `setting Global/Deploy`.
     QStringList names() const;
-    /// Copies the stored bytes of the items to a new file in `folder`, and removes them from the
-    /// database. No channel counts as deployed afterwards, since it may need one of them.
+    /// Copies the stored bytes of the items to a new file in `folder`, removes them from the
+    /// database, and lists them in an event. No channel counts as deployed afterwards, since it may
+    /// need one of them.
     Result<void> setAside(const QString &folder) const;
     /// Keeps a linked folder from taking the items for deleted, and so deleting its intact copies.
     Result<void> protectLinkedFolder() const;

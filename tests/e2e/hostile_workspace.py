@@ -148,6 +148,8 @@ def damaged_settings_are_set_aside_on_request(box):
     assert "setting Global/Preprocessor\tAAAA" in copy.read_text()
     box.run("check")
     box.serve()
+    events = box.output("events")
+    assert all(text in events for text in [*names, copy.name]), events
     box.run("send", "--channel", "plain", *box.files(["m"]), code=1)
     box.run("deploy", "--channel", "plain")
     box.send("plain", b"m")
