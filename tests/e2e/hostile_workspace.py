@@ -157,6 +157,19 @@ def damaged_settings_are_set_aside_on_request(box):
 
 
 @check
+def deleting_without_an_engine_counts_what_it_spares(box):
+    with box.running(box.channel("plain")):
+        for _ in range(3):
+            box.send("plain", b"m")
+        box.wait_for("plain", sent=3)
+    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
+        database.execute("UPDATE d_m1 SET processed = FALSE WHERE id < 3")
+    done = box.run("delete-messages", "--channel", "plain", "--since", 2)
+    expect(json.loads(done.stdout), {"done": 1})
+    assert b"1 unfinished messages" in done.stderr, done.stderr
+
+
+@check
 def a_linked_folder_keeps_its_copy_of_a_damaged_channel(box):
     box.run("import", box.channel("plain"))
     folder = box.data.parent / "linked"

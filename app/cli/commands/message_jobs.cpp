@@ -243,6 +243,25 @@ void warnOfUndelivered(const DeleteRequest &request, const ConnectorCounts &unde
     }
 }
 
+// Says how many matches of `query` a deletion spares because they are unfinished.
+Result<void> warnOfUnfinished(MessageService &messages, MessageQuery query)
+{
+    query.isProcessed = false;
+    query.limit = 2000;
+    size_t count = 0;
+    while (true) {
+        ASSIGN_OR_RETURN(const MessagePage page, awaitResult(messages.findMessages(query)));
+        count += page.messages.size();
+        if (!page.more)
+            break;
+        query.before = page.messages.back().messageId;
+    }
+    if (count > 0)
+        printError(u"warning: %1 unfinished messages match, but are not deleted"_s.arg(count),
+                   LogLevel::Warning);
+    return {};
+}
+
 // Applies the options that choose among the selected messages.
 Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &request)
 {
@@ -465,8 +484,14 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
     const ChannelId channel = request.messages.query.channelId;
     // A running channel keeps its unfinished messages, and so must one whose engine is down.
-    if (!engine.isAttached() && !all && !request.messages.query.isProcessed)
+    if (!engine.isAttached() && !all && !request.messages.ids
+        && !request.messages.query.isProcessed) {
+        // Like the count below, this must not keep a full disk from being freed.
+        if (const auto warned = warnOfUnfinished(services.messages, request.messages.query);
+            !warned)
+            printError(u"warning: "_s + warned.error().message, LogLevel::Warning);
         request.messages.query.isProcessed = true;
+    }
     if (line.has(u"--dry-run"_s)) {
         ASSIGN_OR_RETURN(const ConnectorCounts counts, countUndelivered(line, services, request));
         printJson(dryRunJson(request, counts));
