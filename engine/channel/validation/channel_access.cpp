@@ -18,11 +18,14 @@ namespace {
 class AccessFinder
 {
 public:
+    explicit AccessFinder(const PathMap &paths) : m_paths(paths) {}
+
     void addResource(const ConnectorResource &resource)
     {
         if (resource.use.kind == ExternalResource::Kind::Subscribes) // The connection is listed.
             return;
-        m_found.push_back({kindOf(resource.use.kind), targetOf(resource),
+        m_found.push_back({kindOf(resource.use.kind),
+                           targetOf(resource) + mappingOf(resource.use.target),
                            describeConnector(*resource.connector)});
     }
 
@@ -52,8 +55,10 @@ public:
         if (tree.name == "name" || tree.name == "inboundTemplate"
             || tree.name == "outboundTemplate")
             return;
-        if (tree.name == "scriptPath")
-            m_found.push_back({Kind::HiddenCode, QString::fromUtf8(tree.text), where});
+        if (tree.name == "scriptPath") {
+            const QString path = QString::fromUtf8(tree.text);
+            m_found.push_back({Kind::HiddenCode, path + mappingOf(path.trimmed()), where});
+        }
         addScript(QString::fromUtf8(tree.text), where);
         for (const PropertyTree &child : tree.children)
             addTree(child, where);
@@ -123,6 +128,13 @@ private:
             : setting;
     }
 
+    // Returns the text to append to a Windows path that is mapped, and nothing for anything else.
+    QString mappingOf(const QString &path) const
+    {
+        const Result<QString> local = m_paths.toLocal(path);
+        return local && *local != path ? u" → %1"_s.arg(*local) : QString();
+    }
+
     void addElements(const std::vector<ScriptElement> &elements, const QString &where)
     {
         for (const ScriptElement &element : elements) {
@@ -156,6 +168,7 @@ private:
          QRegularExpression(uR"(\brouteMessage|)"
                             uR"(\b(start|stop|pause|resume|halt|(un)?deploy)Channel\b)"_s)},
     };
+    const PathMap &m_paths;
     std::vector<ChannelAccess> m_found;
 };
 
@@ -164,7 +177,7 @@ private:
 std::vector<ChannelAccess> findChannelAccesses(const ChannelConfig &config,
                                                const ChannelServices &services)
 {
-    AccessFinder finder;
+    AccessFinder finder(services.scriptLimits.access.pathMap());
     for (const ConnectorResource &resource : connectorResources(config, services.connectors))
         finder.addResource(resource);
     for (const ConnectorConfig *connector : runningConnectors(config))

@@ -420,6 +420,11 @@ void tst_MainWindow::reviewCoversFoldersAndLibraries()
     document.set("sourceConnector/transportName", "File Reader");
     document.set("sourceConnector/properties/host", "${inbox}");
     document.set("sourceConnector/properties/errorReadingAction", "DELETE");
+    document.set("sourceConnector/properties/afterProcessingAction", "MOVE");
+    document.set("sourceConnector/properties/moveToDirectory", "C:\\done");
+    WorkspaceSettings settings = engine.configuration().workspaceSettings();
+    settings.pathMappings = u"C:=/srv/c"_s;
+    QVERIFY(await(engine.configuration().saveWorkspaceSettings(settings)).ok());
     QVERIFY(await(engine.channels().importUntrusted(writeProperties(document), {})).ok());
     const CodeTemplate code{u"urls"_s,
                             "a = 'jdbc:postgresql:lab';\nnew java.net.URL(b);",
@@ -435,6 +440,7 @@ void tst_MainWindow::reviewCoversFoldersAndLibraries()
     for (const ChannelAccess &use : reviews->imports.front().accesses)
         targets[use.kind] += use.target;
     QVERIFY(targets[ChannelAccess::Kind::DeletesFiles].contains(u"${inbox}"_s));
+    QCOMPARE(targets[ChannelAccess::Kind::MovesFiles], u"C:\\done → /srv/c/done"_s);
     QVERIFY(targets[ChannelAccess::Kind::UsesDatabase].contains(u"postgresql:lab"_s));
     QVERIFY(targets[ChannelAccess::Kind::Connects].contains(u"URL(b)"_s));
     QVERIFY(!targets.contains(ChannelAccess::Kind::RunsPrograms));
