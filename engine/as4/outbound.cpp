@@ -272,7 +272,11 @@ void Outbound::applyRefusal(Change &change, const Agreement &agreement, const QS
                             const ErrorReport *error) const
 {
     const Record &record = change.record;
-    if (error && error->is(EbmsCode::ReceiveIntervalExceeded) && record.group)
+    // A partner that has taken all fragments has accepted their size, so space may become free.
+    const bool lackedSpaceToJoin = error && error->is(EbmsCode::OutOfStorageSpace)
+        && record.state == TransferState::WaitingForReceipt;
+    if (record.group
+        && (lackedSpaceToJoin || (error && error->is(EbmsCode::ReceiveIntervalExceeded))))
         return repeatOrFail(change, agreement, problem);
     // ebMS has no code for a duplicate, so products that refuse one use Other. The attempt that
     // arrived is not counted if a crash or a resubmission has followed it.

@@ -44,8 +44,9 @@ public:
     static void beginTransmission(Change &change, const Agreement &agreement, qint64 count);
     /// Marks a fragment as sent, and the transfer if that was the last one.
     void markSent(Change &change, const Agreement &agreement, qint64 number) const;
-    /// Splits the message again if the partner's join has timed out, and otherwise fails the
-    /// transfer. `error` is null if the partner has refused without an ebMS error.
+    /// Splits the message again if the partner's join has timed out or lacked space, and
+    /// otherwise fails the transfer. `error` is null if the partner has refused without an ebMS
+    /// error.
     void applyRefusal(Change &change, const Agreement &agreement, const QString &problem,
                       const ErrorReport *error) const;
     /// Acknowledges the transfer, or fails it if the authenticated receipt is invalid.

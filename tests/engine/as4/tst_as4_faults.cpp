@@ -359,6 +359,21 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.delivered, (QByteArrayList{large, "next"}));
     }
 
+    void splitsAgainIfThePartnerHadNoSpaceToJoin()
+    {
+        Partners p;
+        p.sender.policy().receipts.timeoutSeconds *= 2;
+        p.receiver.spool().setQuota(6000);
+        const TransferId id = p.submit(large);
+        p.settle();
+        p.settle(7200);
+        QVERIFY2(p.sender.events(id).contains(u"ERROR_RECEIVED RESPLIT"),
+                 qPrintable(p.sender.events(id)));
+        p.receiver.spool().setQuota(0);
+        p.settle(300);
+        QCOMPARE(p.receiver.delivered, QByteArrayList{large});
+    }
+
     void onlyAPartnerCanUseMostOfTheSpool()
     {
         Partners p;
