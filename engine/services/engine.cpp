@@ -468,6 +468,8 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                     "the command set-aside-damaged"_s.arg(damaged.join(u", "_s))};
     }
     if (runs) {
+        if (options.restoring == EngineOptions::Restoring::Always)
+            components->deploymentService.alwaysRestore();
         RETURN_IF_ERROR(components->attempts.open(options.dataDir + u"/millrace.attempts"_s));
         PartialWriteRecord::undoAll(components->connectors.limits().recoveryFolder);
         components->eventLog.emplace(components->events, components->store->eventStore());

@@ -24,6 +24,8 @@ struct EngineOptions
     enum class Lifetime { Session, OneCommand, Maintenance };
     /// After a Takeover, the previous run was in another folder, so this one says nothing about it.
     enum class Start { Normal, Takeover };
+    /// Always makes DeploymentService::deployAtStartup() ignore the setting deployAtStart.
+    enum class Restoring { AsConfigured, Always };
 
     QString dataDir;
     Access access = Access::Run;
@@ -47,6 +49,7 @@ struct EngineOptions
     std::function<Result<void>(const ServerEvent &)> forwardEvent = {};
     Lifetime lifetime = Lifetime::Session;
     Start start = Start::Normal;
+    Restoring restoring = Restoring::AsConfigured;
     /// On PostgreSQL, called once on a background thread when another engine has taken over the
     /// database or is about to. It should end the process. If it is unset, the error is logged.
     std::function<void(const Error &)> onFenced = {};

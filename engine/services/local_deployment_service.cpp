@@ -81,8 +81,8 @@ QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAtStartup(
 {
     const SharedPromise<std::vector<ChannelFailure>> promise;
     using enum ChannelOperations::Previous;
-    m_operations.deployAtStartup(groups, m_workspace.settings().deployAtStart ? Restore : Forget,
-                                 promise);
+    const bool restores = m_alwaysRestores || m_workspace.settings().deployAtStart;
+    m_operations.deployAtStartup(groups, restores ? Restore : Forget, promise);
     return promise.future();
 }
 

@@ -3,6 +3,8 @@
 
 #include "engine/api/deployment_service.h"
 
+#include <atomic>
+
 namespace millrace {
 
 class ChannelCompiler;
@@ -39,6 +41,9 @@ public:
     QFuture<Result<void>> undeployAll() override;
     void interruptAll() override;
 
+    /// Makes deployAtStartup() ignore the setting deployAtStart. Call it before that.
+    void alwaysRestore() { m_alwaysRestores = true; }
+
 private:
     ChannelDeployer &m_deployer;
     ChannelOperations &m_operations;
@@ -47,6 +52,7 @@ private:
     const PendingChanges &m_changes;
     LocalFolderService &m_folder;
     RequestRunner &m_runner;
+    std::atomic<bool> m_alwaysRestores = false;
 };
 
 } // namespace millrace

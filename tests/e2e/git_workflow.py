@@ -85,6 +85,17 @@ def half_of_a_commit_is_not_deployed(w):
 
 
 @check
+def deploying_all_without_the_folder_restores_what_ran(w):
+    dosing(w)
+    w.serve(options=["--deploy-all"])
+    w.run("settings", "--set", "deployAtStart=false")
+    w.engine.stop()
+    w.repo.rename(w.repo.with_name("lost"))
+    w.serve(options=["--deploy-all"])
+    expect(w.states(), {"lab": "STARTED"})
+
+
+@check
 def a_pull_is_read_before_deploying(w):
     dosing(w)
     w.serve(options=["--deploy-all"])

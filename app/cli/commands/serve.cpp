@@ -157,6 +157,8 @@ ExitCode serve(const CommandLine &line)
     const EngineProcess process{std::chrono::seconds(*stopSeconds)};
     options.haltTimeout = EngineProcess::haltTimeout;
     options.onFenced = exitAsFenced;
+    if (line.has(u"--deploy-all"_s)) // What ran before is the fallback; see deployChannels().
+        options.restoring = EngineOptions::Restoring::Always;
     auto opened = line.has(u"--standby"_s) ? openAsStandby(options, process, notifier)
                                            : Engine::open(options);
     if (!opened) {
