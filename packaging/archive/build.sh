@@ -65,6 +65,9 @@ add_plugins_and_data() {
     bundle plugins/imageformats $qt/imageformats/libq{gif,ico,jpeg,svg}.so
     bundle plugins/platforms $qt/platforms/libq{offscreen,wayland-generic,xcb}.so
     bundle plugins/sqldrivers $qt/sqldrivers/libqsql{ite,psql}.so
+    # Without this one, Qt draws no title bar where the compositor has none, as on GNOME.
+    bundle plugins/wayland-graphics-integration-client \
+        $qt/wayland-graphics-integration-client/libqt-plugin-wayland-egl.so
     bundle plugins/wayland-shell-integration $qt/wayland-shell-integration/libxdg-shell.so
     bundle modules $system/ossl-modules/legacy.so $system/libmariadb3/plugin/*.so
     bundle lib $system/{libsecret-1.so.0,libsmbclient.so.0}

@@ -127,6 +127,8 @@ def bare_window_opens_on_wayland(box):
         return ".attach(" in requests.partition('.set_app_id("millrace')[2]
 
     until(has_painted, "the window's first frame", 30)
+    said = (box.folder / "window.log").read_text(errors="replace")
+    assert "Failed to load client buffer integration" not in said, said
 
 
 @check
