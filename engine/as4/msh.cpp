@@ -424,7 +424,13 @@ Result<Package> Msh::sourceMessage(TransferId id) const
 bool Msh::hasUnfinishedTransfers(const QString &profile) const
 {
     const TransferTable::Lock lock = d->table.lock();
-    return d->table.lanes(Direction::Outbound).contains(profile)
+    // The partner has a receipt for these, so they are the only copies.
+    const auto undelivered = d->table.store().transfers({.direction = Direction::Inbound,
+                                                         .state = TransferState::Failed,
+                                                         .profile = profile,
+                                                         .limit = 1});
+    return !undelivered || !undelivered->empty()
+        || d->table.lanes(Direction::Outbound).contains(profile)
         || d->table.lanes(Direction::Inbound).contains(profile)
         || d->table.outbox().contains({OutboxItem::Kind::Receipt, profile});
 }

@@ -50,6 +50,7 @@ public:
     void retryNow();
     /// Fails with NotFound unless Settings::writesSourceMessage was on when the message was split.
     Result<Package> sourceMessage(TransferId id) const;
+    /// Failed inbound transfers count too. Returns true if the store cannot be read.
     bool hasUnfinishedTransfers(const QString &profile) const;
 
 private:

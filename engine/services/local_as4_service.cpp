@@ -203,7 +203,8 @@ Result<void> LocalAs4Service::checkIdle(const QString &profile) const
 {
     if (!m_as4.msh().hasUnfinishedTransfers(profile))
         return {};
-    return Error{ErrorCode::Busy, u"The profile \"%1\" has unfinished transfers"_s.arg(profile)};
+    return Error{ErrorCode::Busy,
+                 u"The profile \"%1\" has unfinished or undelivered transfers"_s.arg(profile)};
 }
 
 } // namespace millrace

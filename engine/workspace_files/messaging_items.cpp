@@ -146,8 +146,9 @@ Result<void> MessagingItems::replaceAs4(const PropertyTree &document) const
         const bool mustBeIdle = !next || next->direction != old.direction
             || next->binding != old.binding;
         if (mustBeIdle && m_msh.hasUnfinishedTransfers(old.name)) {
-            return Error{ErrorCode::Busy,
-                         u"The profile \"%1\" has unfinished transfers"_s.arg(old.name)};
+            return Error{
+                ErrorCode::Busy,
+                u"The profile \"%1\" has unfinished or undelivered transfers"_s.arg(old.name)};
         }
     }
     for (as4::Profile &profile : wanted.profiles) {

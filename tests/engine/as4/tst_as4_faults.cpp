@@ -459,8 +459,10 @@ private Q_SLOTS:
         p.receiver.restart();
         p.submit("next");
         p.settle(3600);
+        QVERIFY(p.receiver.msh->hasUnfinishedTransfers(u"orders"_s));
         QCOMPARE(required(p.receiver.msh->resubmitFailed(u"orders"_s)), 2);
         p.settle();
+        QVERIFY(!p.receiver.msh->hasUnfinishedTransfers(u"orders"_s));
         QCOMPARE(p.receiver.delivered, (QByteArrayList{"next", "small", large}));
         QCOMPARE(p.receiver.notifications.count(u"RECEIPT_SENT"_s), 3);
         QCOMPARE(p.receiver.files(), QStringList());
