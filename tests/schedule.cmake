@@ -33,7 +33,7 @@ set(MILLRACE_LONG_TESTS
     destination_faults doubtful_deliveries durability durability_on_postgres failover
     interop_broker_proton interop_document interop_ftp interop_postgresql interop_sftp
     interop_tcp_tls interop_webdav key_rotation key_rotation_on_postgres large_backlog lifecycle
-    queue_order stalled_file_servers stored_data tst_conformance tst_contact_sheet tst_disk_trouble
+    queue_order stalled_file_servers stored_data tst_conformance tst_disk_trouble
     tst_generated_filters
     tst_message_store tst_monkey tst_random_walk tst_search_index tst_crashes tst_shared_objects
     tst_hostile_scripts format halting tst_every_page_fits)

@@ -2,12 +2,12 @@
 millrace_add_module_tests(stories_tests
     DEPENDS
         millrace_attachable
+        millrace_layout_flaws
         millrace_ui_shell
         millrace_services
         Qt6::Network
         Qt6::Sql
     SOURCES
-        layout_flaws.cpp
         monkey.cpp
         simulated_user.cpp
 )

@@ -2,7 +2,7 @@
 // Uses the preview, completion and the reference in each kind of editor, with the real engine.
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
-#include "tests/ui/cut_texts.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/targets.h"
 #include "ui/code/completion_popup.h"
 #include "ui/core/command_registry.h"
@@ -92,7 +92,7 @@ private Q_SLOTS:
         QCOMPARE(m_person->note(3), u"Log: Admitted Sampleson"_s);
         QCOMPARE(outcome(0), u"PID-5.1 = SAMPLESON, short = Sampl"_s);
         QCOMPARE(m_person->changedFields(), QStringList{u"SAMPLESON"_s});
-        QCOMPARE(cutTexts(*m_person->window()), QStringList());
+        QCOMPARE(layoutFlaws(*m_person->window(), LayoutCheck::Labels), QStringList());
         m_person->keepScreen("preview-values");
         QVERIFY(m_person->clickTab("previewTabs", u"Changes"_s));
         VERIFY_CONTAINS(m_person->rows("previewChanges"),
@@ -304,7 +304,7 @@ private Q_SLOTS:
         Page *templates = m_person->page();
         m_person->replaceLine(u"return month + '/' + year;"_s);
         VERIFY_CONTAINS(m_person->note(4), u"02/1944"_s);
-        QCOMPARE(cutTexts(*m_person->window()), QStringList());
+        QCOMPARE(layoutFlaws(*m_person->window(), LayoutCheck::Labels), QStringList());
         m_person->keepScreen("preview-code-template");
         go(u"globalScripts"_s, u"deploy/1"_s);
         m_person->press(Qt::Key_A, Qt::ControlModifier);

@@ -5,7 +5,7 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
-#include "tests/ui/cut_texts.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/alerts/alerts_page.h"
@@ -18,6 +18,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemModelTester>
+#include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
@@ -395,7 +396,7 @@ private:
     {
         QVERIFY(waitForIdle());
         QCOMPARE(m_user->window()->size(), QSize(1280, 720));
-        QCOMPARE(cutTexts(*m_user->window()), QStringList());
+        QCOMPARE(layoutFlaws(*m_user->window(), LayoutCheck::Labels), QStringList());
         for (const QSize size : {QSize(1920, 1080), QSize(1440, 900), QSize(1280, 720)}) {
             if (!keepsScreens())
                 return;

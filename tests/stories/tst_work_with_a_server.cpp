@@ -3,9 +3,9 @@
 // message that has failed there, and on to its delivery by the server.
 #include "engine/authoring/documents.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "tests/stories/layout_flaws.h"
 #include "tests/support/need.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
 
@@ -81,7 +81,7 @@ class tst_WorkWithAServer : public QObject
 
     void inspect(QWidget &widget, const char *name)
     {
-        m_flaws += layoutFlaws(widget, {});
+        m_flaws += layoutFlaws(widget, LayoutCheck::Everything);
         keepScreen(
             widget,
             u"servers-%1-%2"_s.arg(QLatin1String(QTest::currentDataTag()), QLatin1String(name)));

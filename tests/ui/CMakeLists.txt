@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_layout_flaws DEPENDS millrace_ui_widgets SOURCES layout_flaws.cpp)
+
 millrace_add_module_tests(ui_tests
     FOLDERS
         channel
@@ -19,6 +21,7 @@ millrace_add_module_tests(ui_tests
         steps
         theme
     DEPENDS
+        millrace_layout_flaws
         millrace_ui_shell
         millrace_services
         Qt6::Network

@@ -4,7 +4,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/admin_page_driver.h"
 #include "tests/ui/as4/fake_as4_service.h"
-#include "tests/ui/cut_texts.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/as4/as4_page.h"
 #include "ui/as4/as4_text.h"
@@ -19,6 +19,7 @@
 #include <QComboBox>
 #include <QDoubleSpinBox>
 #include <QFileDialog>
+#include <QLabel>
 #include <QLineEdit>
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -244,7 +245,7 @@ private Q_SLOTS:
         QVERIFY(problem("fileSize.splitJoin").contains(u"synchronous receipts, because"_s));
         m_page->findChild<QTabWidget *>()->setCurrentIndex(4);
         settle();
-        QCOMPARE(cutTexts(*dialog()).join(u'\n'), QString());
+        QCOMPARE(layoutFlaws(*dialog(), LayoutCheck::Labels).join(u'\n'), QString());
         find<QLineEdit>("name")->setText(u"plain"_s);
         submit();
         QVERIFY(problem("name").contains(u"already in use"_s));
@@ -354,7 +355,7 @@ private Q_SLOTS:
         for (const QString &tab : {u"transfers"_s, u"policies"_s, u"profiles"_s}) {
             show(tab);
             QCOMPARE(m_page->size(), QSize(720, 480));
-            QCOMPARE(cutTexts(*m_page), QStringList());
+            QCOMPARE(layoutFlaws(*m_page, LayoutCheck::Labels), QStringList());
             QCOMPARE(unnamedControls(), QByteArrayList());
         }
     }

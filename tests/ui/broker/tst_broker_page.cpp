@@ -3,7 +3,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/admin_page_driver.h"
 #include "tests/ui/broker/fake_services.h"
-#include "tests/ui/cut_texts.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/targets.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/admin/row_table.h"
@@ -17,8 +17,11 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QDoubleSpinBox>
+#include <QLabel>
+#include <QLineEdit>
 #include <QSettings>
 #include <QTemporaryDir>
+#include <QTimer>
 #include <QTranslator>
 
 namespace tst_broker_page {
@@ -340,7 +343,7 @@ private Q_SLOTS:
         for (const QString &tab : tabs) {
             show(tab);
             QCOMPARE(m_page->size(), QSize(720, 480));
-            QCOMPARE(cutTexts(*m_page), QStringList());
+            QCOMPARE(layoutFlaws(*m_page, LayoutCheck::Labels), QStringList());
             QCOMPARE(unnamedControls(), QByteArrayList());
         }
     }

@@ -4,7 +4,7 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/settings/property_values.h"
 #include "tests/support/test_main.h"
-#include "tests/ui/cut_texts.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/preview_channel.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
@@ -15,7 +15,9 @@
 #include "ui/document/step_text.h"
 #include "ui/widgets/mask_switch.h"
 
+#include <QAbstractButton>
 #include <QHeaderView>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QScrollArea>
@@ -224,7 +226,7 @@ private Q_SLOTS:
                 flaws << type.transportName + u" has one column"_s;
             if (form->width() > form->parentWidget()->width())
                 flaws << type.transportName + u" scrolls sideways"_s;
-            flaws << cutTexts(*form);
+            flaws << layoutFlaws(*form, LayoutCheck::Labels);
         }
         QVERIFY2(flaws.isEmpty(), qPrintable(flaws.join(u"; "_s)));
     }

@@ -3,7 +3,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
-#include "tests/ui/cut_texts.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/message_path.h"
@@ -11,6 +11,7 @@
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/text.h"
 
@@ -473,7 +474,7 @@ void tst_MessagePanes::narrowPanesShortenTheirTexts()
     const auto *address = m_panes->pane(4)->findChild<ElidedLabel *>(u"contentType"_s);
     QVERIFY(address->isCut());
     QVERIFY(address->toolTip().contains(u"lab.test:7010 · HL7 v2"_s));
-    QCOMPARE(cutTexts(*m_panes->pane(4)), QStringList());
+    QCOMPARE(layoutFlaws(*m_panes->pane(4), LayoutCheck::Labels), QStringList());
 }
 
 void tst_MessagePanes::notStoredLeadsToTheMode()

@@ -4,13 +4,14 @@
 #include "engine/base/literals.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
-#include "tests/ui/cut_texts.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
 #include "ui/messages/browser/compare_page.h"
 #include "ui/messages/browser/message_browser.h"
+#include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/send/send_dialog.h"
@@ -153,7 +154,7 @@ void tst_MessageWorkflows::showsRowsAndStages()
     qInfo("%d rows; panes of %d by %d pixels", rows, panes->pane(1)->width(),
           panes->pane(1)->height());
     QVERIFY(rows >= leastRows);
-    QCOMPARE(cutTexts(*m_browser), QStringList());
+    QCOMPARE(layoutFlaws(*m_browser, LayoutCheck::Labels), QStringList());
 }
 
 void tst_MessageWorkflows::movingThroughMessagesMovesNoPane()

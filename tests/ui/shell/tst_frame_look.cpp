@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests scaling, languages and themes, and checks for clipped or untranslated text.
+// Tests scaling, menus and the tool panes, and checks for untranslated text.
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "tests/support/idle.h"
+#include "tests/support/nightly.h"
 #include "tests/support/pseudo_translator.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
@@ -15,7 +17,6 @@
 #include "ui/shell/locator.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
-#include "ui/shell/page_panes.h"
 #include "ui/shell/stall_watchdog.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/language.h"
@@ -67,10 +68,7 @@ private Q_SLOTS:
     void maskCoversTheToolPanes();
     void stateRowsStayWhereTheyAre();
     void stallsAreCounted();
-    void pseudoLocale_data();
     void pseudoLocale();
-    void screens_data();
-    void screens();
 
 private:
     void open();
@@ -244,9 +242,11 @@ void tst_FrameLook::locatorIsReachedAtEveryScale_data()
 {
     QTest::addColumn<QString>("theme");
     QTest::addColumn<int>("scale");
-    for (const char *theme : {"light", "dark"}) {
-        QTest::addRow("%s-100", theme) << QString::fromLatin1(theme) << 100;
-        QTest::addRow("%s-200", theme) << QString::fromLatin1(theme) << 200;
+    QTest::newRow("light-100") << u"light"_s << 100;
+    QTest::newRow("dark-200") << u"dark"_s << 200;
+    if (isNightly()) {
+        QTest::newRow("light-200") << u"light"_s << 200;
+        QTest::newRow("dark-100") << u"dark"_s << 100;
     }
 }
 
@@ -304,7 +304,7 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
 
 void tst_FrameLook::menusHoldTheirTexts_data()
 {
-    screens_data();
+    locatorIsReachedAtEveryScale_data();
 }
 
 // Each entry is wide enough for its text, shortcut and decorations.
@@ -515,7 +515,7 @@ void tst_FrameLook::stallsAreCounted()
 // Texts that are shown and were never translated, or do not fit.
 QStringList tst_FrameLook::flaws() const
 {
-    QStringList flaws;
+    QStringList flaws = layoutFlaws(*m_window, LayoutCheck::Labels);
     static const QRegularExpression word(u"\\p{L}{3}"_s);
     const auto look = [&flaws](const QString &where, const QString &text) {
         // Names of channels, keys and what the user typed are data.
@@ -526,24 +526,14 @@ QStringList tst_FrameLook::flaws() const
         if (text.contains(word) && !text.contains(QChar(0x27E6)) && !isData)
             flaws << u"untranslated: %1 “%2”"_s.arg(where, text);
     };
-    const auto cut = [&flaws](const QWidget *widget, const QString &text, int needed) {
-        if (needed > widget->width() + 1)
-            flaws << u"cut: %1 “%2” (%3 of %4)"_s.arg(widget->objectName(), text)
-                         .arg(widget->width())
-                         .arg(needed);
-    };
     for (QWidget *widget : m_window->findChildren<QWidget *>()) {
         if (!widget->isVisible())
             continue;
         if (const auto *label = qobject_cast<QLabel *>(widget); label && label->pixmap().isNull()) {
             look(label->objectName(), label->text());
-            if (!label->wordWrap()
-                && label->sizePolicy().horizontalPolicy() != QSizePolicy::Ignored)
-                cut(label, label->text(), label->sizeHint().width());
         } else if (const auto *button = qobject_cast<QAbstractButton *>(widget);
                    button && !button->text().isEmpty()) {
             look(button->objectName(), button->text());
-            cut(button, button->text(), button->minimumSizeHint().width());
         } else if (const auto *tabs = qobject_cast<QTabBar *>(widget)) {
             for (int tab = 0; tab < tabs->count(); ++tab)
                 look(tabs->objectName(), tabs->tabText(tab));
@@ -567,93 +557,40 @@ QStringList tst_FrameLook::flaws() const
     return flaws;
 }
 
-void tst_FrameLook::pseudoLocale_data()
-{
-    QTest::addColumn<QString>("screen");
-    for (const char *screen : {"start",         "dashboard",    "messages",      "keys",
-                               "globalScripts", "lookupTables", "codeTemplates", "configurationMap",
-                               "certificates",  "resources",    "alerts",        "events",
-                               "testPeer",      "broker",       "as4",           "history",
-                               "files",         "search",       "settings",      "queues",
-                               "globalMaps",    "log"})
-        QTest::newRow(screen) << QString::fromLatin1(screen);
-}
-
 void tst_FrameLook::pseudoLocale()
 {
-    QFETCH(QString, screen);
-    PseudoTranslator pseudo;
+    PseudoTranslator pseudo; // Uninstalls itself.
     QCoreApplication::installTranslator(&pseudo);
     open();
     // What the window installed for English lies over it.
     QCoreApplication::removeTranslator(&pseudo);
     QCoreApplication::installTranslator(&pseudo);
-    m_window.reset();
-    open();
-    const ChannelId id = screen == QLatin1String("start") ? ChannelId() : addQueue();
-    if (screen == QLatin1String("messages")) {
-        m_window->navigateTo(targetAt(screen, id));
+    QStringList found;
+    const auto inspect = [&](const QString &screen) {
         QVERIFY(waitForIdle());
-        QVERIFY(pathOf(m_window->pages()->current()->location()).contains(u"message"_s));
-    } else if (m_window->registry()->find(u"view.panel."_s + screen)) {
-        openPanel(screen);
-    } else {
-        m_window->navigateTo(targetAt(screen, {},
-                                      screen == QLatin1String("keys") ? QStringList{u"file.save"_s}
-                                                                      : QStringList()));
-    }
-    QCoreApplication::processEvents();
-    const bool isClean = waitForIdle() && flaws().isEmpty();
-    shoot(u"pseudo-"_s + screen);
-    const QStringList found = flaws();
-    m_window.reset();
-    QCoreApplication::removeTranslator(&pseudo);
-    QVERIFY2(isClean, qPrintable(QLatin1Char('\n') + found.join(QLatin1Char('\n'))));
-}
-
-void tst_FrameLook::screens_data()
-{
-    QTest::addColumn<QString>("theme");
-    QTest::addColumn<int>("scale");
-    for (const char *theme : {"light", "dark"}) {
-        for (const int scale : {100, 200})
-            QTest::addRow("%s-%d", theme, scale) << QString::fromLatin1(theme) << scale;
-    }
-}
-
-// Each screen of the frame can be drawn in each theme at each scale, and the window does not want
-// to be wider than it is.
-void tst_FrameLook::screens()
-{
-    QFETCH(QString, theme);
-    QFETCH(int, scale);
-    QSettings().setValue(u"theme"_s, theme);
-    QSettings().setValue(u"scale"_s, scale);
-    open();
-    const QString suffix = u"-%1-%2"_s.arg(theme).arg(scale);
-    shoot(u"start"_s + suffix);
+        for (const QString &flaw : flaws())
+            found << screen + u": "_s + flaw;
+        shoot(u"pseudo-"_s + screen);
+    };
+    m_window->navigateTo({PageId::Start});
+    inspect(u"start"_s);
     const ChannelId id = addQueue();
-    m_window->navigateTo(targetAt(u"dashboard"_s, {}, {id}));
-    m_window->navigateTo({PageId::Messages, id});
-    m_window->pages()->panes()->moveToOtherSide(m_window->pages()->current());
-    m_window->navigateTo(targetAt(u"dashboard"_s, {}, {id}));
-    openPanel(u"queues"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(table("queuesTable")->model()->rowCount(), 1, pollTimeoutMs);
-    shoot(u"split-queues"_s + suffix);
-    m_window->pages()->panes()->join();
-    openPanel(u"globalMaps"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(table("mapsTable")->model()->rowCount(), 3, pollTimeoutMs);
-    table("mapsTable")->setCurrentIndex(table("mapsTable")->model()->index(1, 0));
-    auto *locator = m_window->findChild<Locator *>(u"locator"_s);
-    locator->open();
-    locator->setText(u"wa"_s);
-    QVERIFY(locator->list()->model()->rowCount() > 2);
-    shoot(u"locator-maps"_s + suffix);
-    openPanel(u"threads"_s);
+    for (const char *page :
+         {"dashboard", "globalScripts", "lookupTables", "codeTemplates", "configurationMap",
+          "certificates", "resources", "alerts", "events", "testPeer", "broker", "as4", "history",
+          "files", "search", "settings", "queues", "globalMaps"}) {
+        m_window->navigateTo(targetAt(QLatin1String(page)));
+        inspect(QLatin1String(page));
+    }
+    openPanel(u"log"_s);
+    inspect(u"log"_s);
+    openPanel(u"log"_s); // Closes it.
     m_window->navigateTo(targetAt(u"keys"_s, {}, {u"file.save"_s}));
-    QTRY_VERIFY_WITH_TIMEOUT(table("threadsTable")->model()->rowCount() > 2, pollTimeoutMs);
-    shoot(u"keys-threads"_s + suffix);
-    QCOMPARE(m_window->size(), QSize(1440, 900) * scale / 100); // no page has made it grow
+    inspect(u"keys"_s);
+    m_window->navigateTo({PageId::Messages, id});
+    inspect(u"messages"_s);
+    QVERIFY(pathOf(m_window->pages()->current()->location()).contains(u"message"_s));
+    QVERIFY2(found.isEmpty(), qPrintable(QLatin1Char('\n') + found.join(QLatin1Char('\n'))));
 }
 
 MILLRACE_GUI_TEST(tst_FrameLook)

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests features that span the main window and its pages, and their layout in small windows.
 #include "engine/authoring/connector_types.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
-#include "tests/ui/cut_texts.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
@@ -16,9 +17,12 @@
 #include "ui/shell/workspace_pane.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QAbstractButton>
 #include <QClipboard>
 #include <QComboBox>
 #include <QInputDialog>
+#include <QLabel>
+#include <QLineEdit>
 #include <QListView>
 #include <QListWidget>
 #include <QMenu>
@@ -81,7 +85,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
         QTest::addColumn<bool>("isSplit");
-        for (const QString &language : {u"en"_s, u"de"_s}) {
+        QStringList languages{u"de"_s}; // It has the longest texts.
+        if (isNightly())
+            languages << u"en"_s;
+        for (const QString &language : std::as_const(languages)) {
             QTest::addRow("%s-small", qPrintable(language))
                 << language << QSize(1280, 720) << false;
             QTest::addRow("%s-split", qPrintable(language)) << language << QSize(1440, 900) << true;
@@ -132,7 +139,8 @@ private Q_SLOTS:
             if (place.count(u'/') > 2)
                 subpath << place.section(u'/', 3);
             QVERIFY(window.open(place.section(u'/', 0, 0), subpath));
-            for (const QString &flaw : tooWide(*window.page()) + cutTexts(*window.page()))
+            for (const QString &flaw :
+                 tooWide(*window.page()) + layoutFlaws(*window.page(), LayoutCheck::Labels))
                 flaws << place + u": "_s + flaw;
             keepScreen(*window,
                        QLatin1String(QTest::currentDataTag()) + u'-'

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/stories/layout_flaws.h"
+#include "tests/ui/layout_flaws.h"
 
-#include "tests/ui/cut_texts.h"
+#include "engine/base/literals.h"
+#include "ui/widgets/elided_label.h"
 
+#include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QComboBox>
 #include <QHeaderView>
+#include <QLabel>
 #include <QLineEdit>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -62,6 +65,7 @@ class LayoutInspector
 public:
     explicit LayoutInspector(const QStringList &names) : m_names(names) {}
 
+    void inspectLabel(const QWidget *widget);
     void inspectPlaces(const QWidgetList &widgets);
     void inspectScrolling(const QWidget *widget);
     void inspectTexts(const QWidget *widget);
@@ -75,6 +79,30 @@ private:
 
     const QStringList m_names;
 };
+
+void LayoutInspector::inspectLabel(const QWidget *widget)
+{
+    const auto check = [this, widget](const QString &text, QSize needed) {
+        if (needed.width() > widget->width() + 1 || needed.height() > widget->height() + 2)
+            flaws << u"cut: %1 “%2” (%3 × %4, needs %5 × %6)"_s.arg(widget->objectName(), text)
+                         .arg(widget->width())
+                         .arg(widget->height())
+                         .arg(needed.width())
+                         .arg(needed.height());
+    };
+    if (const auto *label = qobject_cast<const QLabel *>(widget);
+        label && label->pixmap().isNull() && !label->text().isEmpty()) {
+        const bool shortens = qobject_cast<const ElidedLabel *>(label)
+            || label->textInteractionFlags().testFlag(Qt::TextSelectableByMouse);
+        if (label->wordWrap())
+            check(label->text(), {0, label->heightForWidth(label->width())});
+        else if (!shortens)
+            check(label->text(), label->sizeHint());
+    } else if (const auto *button = qobject_cast<const QAbstractButton *>(widget); button
+               && !button->text().isEmpty() && !qobject_cast<const QLineEdit *>(button->parent())) {
+        check(button->text(), {button->minimumSizeHint().width(), 0});
+    }
+}
 
 void LayoutInspector::inspectPlaces(const QWidgetList &widgets)
 {
@@ -192,19 +220,21 @@ bool LayoutInspector::hasName(const QString &text) const
 
 } // namespace
 
-QStringList layoutFlaws(const QWidget &window, const QStringList &names)
+QStringList layoutFlaws(const QWidget &window, LayoutCheck check, const QStringList &names)
 {
     QWidgetList widgets = window.findChildren<QWidget *>();
-    widgets.removeIf([&window](const QWidget *widget) {
-        return !widget->isVisible() || widget->window() != &window;
-    });
+    widgets.removeIf([](const QWidget *widget) { return !widget->isVisible(); });
     LayoutInspector inspector(names);
-    inspector.inspectPlaces(widgets);
-    for (const QWidget *widget : std::as_const(widgets)) {
-        inspector.inspectScrolling(widget);
-        inspector.inspectTexts(widget);
+    for (const QWidget *widget : std::as_const(widgets))
+        inspector.inspectLabel(widget);
+    if (check == LayoutCheck::Everything) {
+        widgets.removeIf([&window](const QWidget *widget) { return widget->window() != &window; });
+        inspector.inspectPlaces(widgets);
+        for (const QWidget *widget : std::as_const(widgets)) {
+            inspector.inspectScrolling(widget);
+            inspector.inspectTexts(widget);
+        }
     }
-    inspector.flaws << cutTexts(window);
     inspector.flaws.removeDuplicates();
     return inspector.flaws;
 }

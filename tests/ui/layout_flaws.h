@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QStringList>
+
+class QWidget;
+
+namespace millrace::ui::test {
+
+/// What layoutFlaws() looks for.
+enum class LayoutCheck {
+    /// Labels and buttons whose text is cut. Single-line labels that elide or allow selection are
+    /// exempt, and so are the icons inside a line edit.
+    Labels,
+    /// Needs a top-level widget, and also finds:
+    /// - controls that overlap, or that their container clips;
+    /// - tabs, column titles and chosen entries that are cut;
+    /// - any of the given names that is shortened, wherever it appears;
+    /// - a page, form or list that scrolls sideways. Editors and viewers of text may.
+    Everything,
+};
+
+/// Returns one line for each flaw in the layout of the visible parts of `window`. UI thread only.
+QStringList layoutFlaws(const QWidget &window, LayoutCheck check, const QStringList &names = {});
+
+} // namespace millrace::ui::test
