@@ -2,15 +2,19 @@
 #include "tests/stories/monkey.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
+#include "tests/support/idle.h"
 #include "tests/ui/targets.h"
 #include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QAccessible>
+#include <QClipboard>
 #include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
@@ -18,9 +22,12 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
+#include <QScopedValueRollback>
 #include <QScreen>
 #include <QScrollBar>
 #include <QTabBar>
+#include <QThread>
 #include <QTimer>
 #include <QWindow>
 
@@ -95,10 +102,29 @@ Monkey::Monkey(Workspace &workspace, quint32 seed, const QString &logFile)
 {
     if (!logFile.isEmpty() && !m_log.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
         qWarning("no log: %s", qPrintable(m_log.errorString()));
+    // Nothing of an earlier walk may remain, and nothing may depend on how fast this one is.
+    QGuiApplication::clipboard()->clear();
+    setMasking(Masking::Off);
+    QSettings().setValue(u"reduceMotion"_s, true);
+    qApp->installEventFilter(this);
+    m_answerTimer.setInterval(answerEvery);
+    connect(&m_answerTimer, &QTimer::timeout, this, &Monkey::answer);
     openWindow();
 }
 
 Monkey::~Monkey() = default;
+
+// Holds back the timers that waitForIdle() does not fire, except for its own deadline.
+bool Monkey::eventFilter(QObject *receiver, QEvent *event)
+{
+    const auto *timer = event->type() == QEvent::Timer ? qobject_cast<QTimer *>(receiver) : nullptr;
+    if (!timer || timer == &m_answerTimer)
+        return false;
+    const std::chrono::milliseconds interval(timer->interval());
+    return timer->isSingleShot()
+        ? interval > millrace::test::longestDebounce && interval < millrace::test::waitTimeout
+        : interval.count() > 0;
+}
 
 void Monkey::openWindow()
 {
@@ -118,16 +144,16 @@ void Monkey::step()
     QElapsedTimer timer;
     timer.start();
     ++m_steps;
-    // How many numbers a step draws depends on timing, which must not change all later steps.
+    // With numbers of its own for each step, a change to one page alters less of the walk.
     const quint32 seeds[] = {m_seed, quint32(m_steps)};
     m_random = QRandomGenerator(seeds);
     m_answers = 0;
-    m_acts = true;
-    armAnswer();
+    m_loopLevel = QThread::currentThread()->loopLevel();
+    m_answerTimer.start();
     act();
-    m_acts = false;
     m_dragSteps = 0;
     settle();
+    m_answerTimer.stop();
     if (!m_window->isVisible() || m_wantsNewWindow) {
         note(u"  a new window"_s);
         openWindow();
@@ -199,14 +225,12 @@ void Monkey::clickIn(QWidget *window)
     if (!widget)
         return;
     const int kind = random(100);
-    const QPoint point = anyPoint(widget);
-    note(u"%1 %2 at %3,%4"_s
-             .arg(kind < 70       ? u"click"_s
-                      : kind < 85 ? u"double click"_s
-                                  : u"right click"_s,
-                  describe(widget))
-             .arg(point.x())
-             .arg(point.y()));
+    QString place;
+    const QPoint point = anyPoint(widget, &place);
+    note(u"%1 %2 at %3"_s.arg(kind < 70       ? u"click"_s
+                                  : kind < 85 ? u"double click"_s
+                                              : u"right click"_s,
+                              describe(widget), place));
     clickAt(widget, point, kind < 85 ? Qt::LeftButton : Qt::RightButton, kind >= 70 && kind < 85);
 }
 
@@ -291,11 +315,13 @@ void Monkey::goSomewhere()
         targetAt(u"steps"_s, {}, {u"1"_s, u"response"_s})};
     const auto channels = m_workspace.engine().channels().snapshots();
     NavigationTarget place = targetAt(anyOf(ofAll));
+    ChannelSnapshot channel;
     if (!channels.empty() && chance(80)) {
         place = anyOf(ofChannels);
-        place.subject = anyOf(channels).id;
+        channel = anyOf(channels);
     }
-    note(u"go to %1"_s.arg(place.toString()));
+    note(u"go to %1 %2"_s.arg(place.toString(), channel.name));
+    place.subject = channel.id;
     m_window->navigateTo(place);
 }
 
@@ -336,24 +362,26 @@ void Monkey::sendMessage()
         return;
     const ChannelSnapshot &channel = channels[size_t(random(int(channels.size())))];
     note(u"send to %1"_s.arg(channel.name));
-    for (int left = 1 + random(5); left > 0; --left)
-        m_workspace.engine().messages().send(channel.id, someMessage());
+    for (int left = 1 + random(5); left > 0; --left) {
+        whenReady(this, m_workspace.engine().messages().send(channel.id, someMessage()),
+                  [](const auto &) {});
+        settle();
+    }
 }
 
 // --- what waits for an answer
 // ------------------------------------------------------------------------------------------
 
-// A timer of its own each time: one that is being handled does not come again in a loop within.
-void Monkey::armAnswer()
-{
-    QTimer::singleShot(answerEvery, this, &Monkey::answer);
-}
-
 void Monkey::answer()
 {
-    if (!m_acts)
+    // Whether the timer expires while an action processes events is a matter of chance. Only a
+    // nested event loop needs an answer now; everything else is left to the next step.
+    const int loopLevel = QThread::currentThread()->loopLevel();
+    if (loopLevel <= m_loopLevel)
         return;
-    armAnswer();
+    const QScopedValueRollback level(m_loopLevel, loopLevel);
+    const QScopedValueRollback isAnswering(m_isAnswering, true);
+    m_answerTimer.start(); // Without a restart, it would not expire in a loop within this call.
     if (++m_answers > 20 * patientAnswers)
         qFatal("a loop of events never ends: %s", qPrintable(m_trail.join(QLatin1Char('\n'))));
     QWidget *modal = QApplication::activeModalWidget();
@@ -366,6 +394,7 @@ void Monkey::answer()
         answerModal(modal);
     else if (m_dragSteps > 0 && m_dragWindow)
         continueDrag();
+    m_answerTimer.start(); // Lets the loop end before the next answer.
 }
 
 void Monkey::answerPopup(QWidget *popup)
@@ -383,7 +412,8 @@ void Monkey::answerPopup(QWidget *popup)
         }
         if (!actions.isEmpty()) {
             QAction *chosen = anyOf(actions);
-            note(u"  choose \"%1\""_s.arg(chosen->text()));
+            static const QRegularExpression number(u"\\d+"_s); // Such as a time or a port.
+            note(u"  choose \"%1\""_s.arg(chosen->text().replace(number, u"#"_s)));
             clickAt(menu, menu->actionGeometry(chosen).center(), Qt::LeftButton);
             return;
         }
@@ -435,10 +465,13 @@ void Monkey::clickAt(QWidget *widget, const QPoint &position, Qt::MouseButton bu
         QTest::mousePress(window, button, {}, point);
     if (isThere())
         QTest::mouseRelease(window, button, {}, point);
+    if (isDouble)
+        settle();
     if (isDouble && isThere())
         QTest::mousePress(window, button, {}, point, 1);
     if (isDouble && isThere())
         QTest::mouseRelease(window, button, {}, point);
+    settle();
 }
 
 void Monkey::pressKey(int key, Qt::KeyboardModifiers modifiers)
@@ -449,23 +482,27 @@ void Monkey::pressKey(int key, Qt::KeyboardModifiers modifiers)
         QTest::keyPress(window, Qt::Key(key), modifiers);
     if (window)
         QTest::keyRelease(window, Qt::Key(key), modifiers);
+    settle();
 }
 
+// Unlike the functions of QTest, this processes no events between the letters. Otherwise a list of
+// completions would open after a different letter each time.
 void Monkey::typeKeys(const QString &text)
 {
     for (const QChar letter : text) {
         const QPointer<QWindow> window = QGuiApplication::focusWindow();
         if (!window)
-            return;
+            break;
         const int key = letter == QLatin1Char('\n') ? int(Qt::Key_Return)
             : letter == QLatin1Char('\t')           ? int(Qt::Key_Tab)
             : letter.unicode() < 128                ? int(letter.toUpper().unicode())
                                                     : int(Qt::Key_unknown);
         const QString typed = letter == QLatin1Char('\n') ? u"\r"_s : QString(letter);
-        QTest::sendKeyEvent(QTest::Press, window, Qt::Key(key), typed, Qt::NoModifier);
+        qt_handleKeyEvent(window, QEvent::KeyPress, key, Qt::NoModifier, typed);
         if (window)
-            QTest::sendKeyEvent(QTest::Release, window, Qt::Key(key), typed, Qt::NoModifier);
+            qt_handleKeyEvent(window, QEvent::KeyRelease, key, Qt::NoModifier, typed);
     }
+    settle();
 }
 
 QList<QWidget *> Monkey::windows() const
@@ -475,6 +512,10 @@ QList<QWidget *> Monkey::windows() const
         if (each->isVisible() && each->windowType() != Qt::ToolTip)
             found << each;
     }
+    // Qt lists them in an order that depends on their addresses.
+    std::ranges::sort(found, {}, [](const QWidget *each) {
+        return std::tuple(describe(each), each->windowTitle(), each->x(), each->y());
+    });
     return found;
 }
 
@@ -489,14 +530,17 @@ QWidget *Monkey::anyWidget(QWidget *window, const std::function<bool(const QWidg
     return found.isEmpty() ? nullptr : anyOf(found);
 }
 
-QPoint Monkey::anyPoint(const QWidget *widget)
+// The description is in percent, because sizes vary a little with ports, paths and times.
+QPoint Monkey::anyPoint(const QWidget *widget, QString *description)
 {
     const QRect seen = widget->visibleRegion().boundingRect();
     // Most lists are short, so their rows are near the top.
     const bool isList = qobject_cast<const QAbstractItemView *>(widget->parentWidget());
-    const int height = isList && chance(60) ? std::max(1, seen.height() / 5) : seen.height();
-    return {seen.left() + random(std::max(1, seen.width())),
-            seen.top() + random(std::max(1, height))};
+    const int x = random(100);
+    const int y = random(isList && chance(60) ? 20 : 100);
+    if (description)
+        *description = u"%1%, %2%"_s.arg(x).arg(y);
+    return seen.topLeft() + QPoint(seen.width() * x / 100, seen.height() * y / 100);
 }
 
 // --- looking around
@@ -504,15 +548,25 @@ QPoint Monkey::anyPoint(const QWidget *widget)
 
 void Monkey::settle()
 {
-    for (int round = 0; round < 2; ++round) {
+    // A nested loop may have been started by the very call that waitForIdle() would wait for.
+    if (m_isAnswering)
+        return;
+    const auto deliverEvents = [this] {
+        if (!m_staysBusy && !millrace::test::waitForIdle()) {
+            m_staysBusy = true; // The monkey has started a long job, which is allowed.
+            qWarning("From step %d on, this walk cannot be repeated", m_steps);
+        }
         QCoreApplication::processEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    }
+    };
+    deliverEvents();
     // Offscreen there is no window manager that gives the keyboard back when a popup or dialog has
     // closed.
     if (!QGuiApplication::focusWindow() && m_window->isVisible()
-        && !QApplication::activeModalWidget())
+        && !QApplication::activeModalWidget()) {
         m_window->activateWindow();
+        deliverEvents();
+    }
 }
 
 void Monkey::look()
@@ -561,7 +615,8 @@ void Monkey::leave()
 
 void Monkey::note(const QString &what)
 {
-    m_trail << u"%1 %2"_s.arg(m_steps).arg(what);
+    static const QRegularExpression uuid(u"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"_s);
+    m_trail << u"%1 %2"_s.arg(m_steps).arg(QString(what).replace(uuid, u"ID"_s));
     if (m_trail.size() > trailLength)
         m_trail.removeFirst();
     if (m_log.isOpen())

@@ -8,7 +8,7 @@
 #include <QFile>
 #include <QPointer>
 #include <QRandomGenerator>
-#include <QSet>
+#include <QTimer>
 
 #include <functional>
 
@@ -17,6 +17,9 @@ namespace millrace::ui::test {
 /// Runs commands, clicks, drags and types at random from a seed, and checks after each step that
 /// the UI is still usable. It sends window system events so that popups, modal dialogs and focus
 /// behave normally. UI thread only.
+///
+/// The same seed gives the same walk. For that, the monkey acts only on an idle UI, and holds back
+/// the timers with which the UI polls or hides notices.
 class Monkey : public QObject
 {
     Q_OBJECT
@@ -37,6 +40,9 @@ public:
     qint64 slowestMillis() const { return m_slowest; }
     QString slowestStep() const { return m_slowestStep; }
 
+protected:
+    bool eventFilter(QObject *receiver, QEvent *event) override;
+
 private:
     struct Act
     {
@@ -53,7 +59,6 @@ private:
     void sendMessage();
 
     // These handle popups and dialogs that run a nested event loop.
-    void armAnswer();
     void answer();
     void answerPopup(QWidget *popup);
     void answerModal(QWidget *modal);
@@ -70,7 +75,7 @@ private:
     void lookForNames(const QWidget *window);
     QList<QWidget *> windows() const;
     QWidget *anyWidget(QWidget *window, const std::function<bool(const QWidget *)> &filter);
-    QPoint anyPoint(const QWidget *widget);
+    QPoint anyPoint(const QWidget *widget, QString *description = nullptr);
 
     int random(int bound) { return int(m_random.bounded(bound)); }
     bool chance(int percent) { return random(100) < percent; }
@@ -88,7 +93,10 @@ private:
     QFile m_log;
     std::unique_ptr<MainWindow> m_window;
     bool m_wantsNewWindow = false;
-    bool m_acts = false;
+    QTimer m_answerTimer;
+    int m_loopLevel = 0; ///< Of the event loop in which the monkey is acting.
+    bool m_isAnswering = false;
+    bool m_staysBusy = false; ///< The UI once failed to become idle.
     int m_answers = 0; // in this step
     int m_dragSteps = 0; // still to come
     QPointer<QWindow> m_dragWindow;

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Sends random commands, clicks and keys to the UI, then reopens the workspace.
 // MILLRACE_MONKEY_STEPS sets the step count (default 300), MILLRACE_MONKEY_SEED the seed and
-// MILLRACE_MONKEY_LOG the log file.
+// MILLRACE_MONKEY_LOG the log file. MILLRACE_NIGHTLY=1 adds four seeds.
 #include "engine/api/broker_service.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/stories/monkey.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 #include "ui/commands/channel_template.h"
 
 #include <QDesktopServices>
+#include <QProcess>
 
 namespace tst_monkey {
 
@@ -28,7 +30,9 @@ public Q_SLOTS:
 
 private Q_SLOTS:
     void initTestCase();
+    void walks_data();
     void walks();
+    void repeatsItsWalk();
 
 private:
     void fill(Workspace &workspace);
@@ -49,6 +53,15 @@ QByteArray channelOfCase(const char *name)
     return isOpen ? file.readAll() : QByteArray();
 }
 
+// Returns a channel from a template, with an ID that is the same in every run.
+QByteArray channelOfTemplate(size_t index, const TemplateValues &values)
+{
+    QByteArray xml = fillTemplate(channelTemplates()[index], values);
+    const QByteArray id =
+        QUuid::createUuidV5(QUuid(), values.name).toByteArray(QUuid::WithoutBraces);
+    return xml.replace(xml.indexOf("<id>") + 4, id.size(), id);
+}
+
 // Typical channels, some that can't be deployed, and some messages.
 void tst_Monkey::fill(Workspace &workspace)
 {
@@ -58,22 +71,23 @@ void tst_Monkey::fill(Workspace &workspace)
     const QString folder = QDir::currentPath();
     std::vector<QByteArray> files{
         exampleChannel(port),
-        fillTemplate(channelTemplates()[0], {u"MLLP to File"_s, port, folder}), // the port clashes
-        fillTemplate(channelTemplates()[2], {u"Reader to File"_s, 0, folder}),
-        fillTemplate(channelTemplates()[3], {u"Blank"_s, 0, folder}),
+        channelOfTemplate(0, {u"MLLP to File"_s, port, folder}), // the port clashes
+        channelOfTemplate(2, {u"Reader to File"_s, 0, folder}),
+        channelOfTemplate(3, {u"Blank"_s, 0, folder}),
         channelOfCase("step_iterator"),
         channelOfCase("chains"),
         channelOfCase("script_errors_props")};
-    QByteArray broken = fillTemplate(channelTemplates()[2],
-                                     {u"Broken <&> \"Ümläut\""_s, 0, folder});
+    QByteArray broken = channelOfTemplate(2, {u"Broken <&> \"Ümläut\""_s, 0, folder});
     broken.replace("File Writer", "Telepathy Writer");
     files.push_back(broken);
     for (const QByteArray &file : files) {
         const Result<ImportOutcome> outcome = await(workspace.engine().channels().importXml(file));
         QVERIFY2(outcome.ok(), outcome ? "" : qPrintable(outcome.error().message));
     }
-    auto deployed = workspace.engine().deployment().deployAll();
-    QVERIFY(waitForFinished(deployed));
+    // One at a time, so that the same channel gets the port in every run.
+    for (const ChannelSnapshot &channel : workspace.engine().channels().snapshots())
+        QVERIFY(waitForFinished(
+            workspace.engine().deployment().apply(ChannelAction::Deploy, channel.id)));
     for (const ChannelSnapshot &channel : workspace.engine().channels().snapshots()) {
         for (int message = 0; message < 30 && channel.state == ChannelState::Started; ++message) {
             const auto sent = await(workspace.engine().messages().send(channel.id, someMessage()));
@@ -82,19 +96,30 @@ void tst_Monkey::fill(Workspace &workspace)
     }
 }
 
+void tst_Monkey::walks_data()
+{
+    QTest::addColumn<quint32>("seed");
+    bool isGiven = false;
+    const int given = qEnvironmentVariableIntValue("MILLRACE_MONKEY_SEED", &isGiven);
+    const quint32 first = isGiven ? quint32(given) : 2026;
+    const quint32 count = isNightly() && !isGiven ? 5 : 1;
+    for (quint32 seed = first; seed != first + count; ++seed)
+        QTest::addRow("%u", seed) << seed;
+}
+
 void tst_Monkey::walks()
 {
+    QFETCH(quint32, seed);
     bool isNumber = false;
     const int given = qEnvironmentVariableIntValue("MILLRACE_MONKEY_STEPS", &isNumber);
     const int steps = isNumber ? given : 300;
-    const int seedGiven = qEnvironmentVariableIntValue("MILLRACE_MONKEY_SEED", &isNumber);
-    const quint32 seed = isNumber ? quint32(seedGiven) : 2026;
     qInfo("MILLRACE_MONKEY_SEED=%u MILLRACE_MONKEY_STEPS=%d", seed, steps);
 
     Workspace workspace;
     QTemporaryDir folder; // for what is written to relative paths
     const QString before = QDir::currentPath();
     QVERIFY(QDir::setCurrent(folder.path()));
+    const auto goBack = qScopeGuard([&before] { QDir::setCurrent(before); });
     fill(workspace);
     {
         Monkey monkey(workspace, seed, qEnvironmentVariable("MILLRACE_MONKEY_LOG"));
@@ -118,13 +143,41 @@ void tst_Monkey::walks()
         QVERIFY2(read.ok(), qPrintable(channel.name));
         QCOMPARE(read->id, channel.id);
     }
-    QDir::setCurrent(before);
+}
+
+// Each walk has a process of its own, and thus other addresses, ports and folders.
+void tst_Monkey::repeatsItsWalk()
+{
+    const QTemporaryDir folder;
+    QList<QByteArray> logs[2];
+    for (QList<QByteArray> &lines : logs) {
+        QFile log(folder.filePath(u"log"_s));
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"MILLRACE_MONKEY_SEED"_s, u"2026"_s);
+        environment.insert(u"MILLRACE_MONKEY_STEPS"_s, isNightly() ? u"300"_s : u"40"_s);
+        environment.insert(u"MILLRACE_MONKEY_LOG"_s, log.fileName());
+        QProcess walk;
+        walk.setProcessEnvironment(environment);
+        walk.setProcessChannelMode(QProcess::MergedChannels);
+        walk.start(QCoreApplication::applicationFilePath(), {u"tst_monkey"_s, u"walks"_s});
+        QVERIFY(walk.waitForFinished(-1)); // CTest watches.
+        QVERIFY2(walk.exitStatus() == QProcess::NormalExit && walk.exitCode() == 0,
+                 walk.readAll().right(2000).constData());
+        QVERIFY(log.open(QIODevice::ReadOnly));
+        lines = log.readAll().split('\n');
+        QVERIFY(lines.size() > 20 && log.remove());
+    }
+    for (qsizetype line = 0; line < std::max(logs[0].size(), logs[1].size()); ++line)
+        QCOMPARE(QString::fromUtf8(logs[1].value(line)), QString::fromUtf8(logs[0].value(line)));
 }
 
 int runTest(int argc, char **argv)
 {
     qputenv("QTEST_FUNCTION_TIMEOUT", "36000000"); // a long walk takes its time; CTest watches
+    QHashSeed::setDeterministicGlobalSeed();
     QApplication application(argc, argv);
+    // Otherwise the time between two letters decides what they select in a list.
+    QApplication::setKeyboardInputInterval(std::numeric_limits<int>::max());
     tst_Monkey test;
     return QTest::qExec(&test, argc, argv);
 }

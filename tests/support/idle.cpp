@@ -99,12 +99,12 @@ private:
 
     bool fireNextDebounceTimer()
     {
-        constexpr int longestDebounceMs = 1000;
         m_possibleTimers.removeIf([](QObject *object) { return !qobject_cast<QTimer *>(object); });
         QTimer *next = nullptr;
         for (QObject *object : std::as_const(m_possibleTimers)) {
             auto *timer = static_cast<QTimer *>(object);
-            if (timer->isActive() && timer->isSingleShot() && timer->interval() <= longestDebounceMs
+            if (timer->isActive() && timer->isSingleShot()
+                && timer->intervalAsDuration() <= longestDebounce
                 && (!next || timer->remainingTime() < next->remainingTime())) {
                 next = timer;
             }

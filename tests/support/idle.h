@@ -12,6 +12,9 @@ class Engine;
 
 namespace millrace::test {
 
+/// The longest interval of what waitForIdle() takes for a debounce timer.
+inline constexpr std::chrono::seconds longestDebounce{1};
+
 /// Makes waitForIdle() flush the notifications of `engine` for as long as it exists.
 void trackEngine(Engine &engine);
 
