@@ -69,13 +69,6 @@ const QSet<QString> &englishTexts()
 class LookupWitness : public QTranslator
 {
 public:
-    LookupWitness()
-    {
-        for (const Translation &one :
-             readTranslations(QStringLiteral(MILLRACE_SOURCE_DIR "/translations/millrace_de.ts")))
-            m_known.insert({one.context, one.source});
-    }
-
     bool isEmpty() const override { return false; }
 
     QString translate(const char *context, const char *source, const char *, int) const override
@@ -86,7 +79,7 @@ public:
             && room != QLatin1String("MAC_APPLICATION_MENU");
         // Settings of the window's own forms have their texts translated already.
         if (isOurs && room != QLatin1String("PropertySpec")
-            && !m_known.contains({room, QString::fromUtf8(source)}))
+            && !known().contains({room, QString::fromUtf8(source)}))
             m_unknown.insert(u"%1 “%2”"_s.arg(room, QString::fromUtf8(source)));
         return {};
     }
@@ -94,7 +87,18 @@ public:
     QStringList unknown() const { return m_unknown.values(); }
 
 private:
-    QSet<std::pair<QString, QString>> m_known;
+    static const QSet<std::pair<QString, QString>> &known()
+    {
+        static const auto known = [] {
+            QSet<std::pair<QString, QString>> all;
+            for (const Translation &one : readTranslations(
+                     QStringLiteral(MILLRACE_SOURCE_DIR "/translations/millrace_de.ts")))
+                all.insert({one.context, one.source});
+            return all;
+        }();
+        return known;
+    }
+
     mutable QSet<QString> m_unknown;
 };
 
