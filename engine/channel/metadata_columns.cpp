@@ -5,7 +5,7 @@
 #include "engine/model/live_object.h"
 #include "engine/model/script_array.h"
 #include "engine/model/script_date.h"
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 
 #include <QDateTime>
 #include <QLocale>

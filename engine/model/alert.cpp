@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 
 namespace millrace {
 

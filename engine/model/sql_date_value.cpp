@@ -2,7 +2,7 @@
 #include "engine/model/sql_date_value.h"
 
 #include "engine/base/literals.h"
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 
 #include <QRegularExpression>
 #include <QTimeZone>

@@ -9,7 +9,7 @@
 #include "engine/model/script_array.h"
 #include "engine/model/sql_date_value.h"
 #include "engine/model/stored_object.h"
-#include "engine/text/java_double.h"
+#include "engine/text/java/java_double.h"
 #include "engine/text/json_text.h"
 #include "engine/text/json_tokenizer.h"
 

@@ -6,7 +6,7 @@
 
 #include "engine/net/http_client.h"
 #include "engine/text/charset.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 
 #include <QByteArray>
 #include <QHash>

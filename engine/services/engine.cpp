@@ -72,7 +72,7 @@
 #include "engine/store/keys/key_location.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
-#include "engine/text/java_time_zone.h"
+#include "engine/text/java/java_time_zone.h"
 #include "engine/workspace/certificate_store.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"

@@ -7,7 +7,7 @@
 #include "engine/template/template_methods.h"
 #include "engine/template/template_parser.h"
 #include "engine/template/template_tools.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 
 namespace millrace {
 

@@ -4,7 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/charset.h"
-#include "engine/text/java_regex_cache.h"
+#include "engine/text/java/java_regex_cache.h"
 
 #include <QString>
 

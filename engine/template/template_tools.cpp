@@ -4,8 +4,8 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/wall_clock.h"
-#include "engine/text/java_date_format.h"
-#include "engine/text/java_time_zone.h"
+#include "engine/text/java/java_date_format.h"
+#include "engine/text/java/java_time_zone.h"
 #include "engine/xml/xml_json_util.h"
 
 #include <QDateTime>

@@ -4,7 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/model/value.h"
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 
 #include <algorithm>
 #include <cmath>

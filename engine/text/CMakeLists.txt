@@ -9,27 +9,27 @@ millrace_add_module(millrace_text
         base64.cpp
         byte_order_mark.cpp
         charset.cpp
-        collation.cpp
         deflate.cpp
-        gregorian_calendar.cpp
-        java_calendar.cpp
-        java_date_format.cpp
-        java_decimal.cpp
-        java_double.cpp
-        java_locale.cpp
-        java_regex.cpp
-        java_regex_cache.cpp
-        java_time_fields.cpp
-        java_time_parser.cpp
-        java_time_pattern.cpp
-        java_time_printer.cpp
-        java_time_zone.cpp
+        java/collation.cpp
+        java/gregorian_calendar.cpp
+        java/java_calendar.cpp
+        java/java_date_format.cpp
+        java/java_decimal.cpp
+        java/java_double.cpp
+        java/java_locale.cpp
+        java/java_regex.cpp
+        java/java_regex_cache.cpp
+        java/java_time_fields.cpp
+        java/java_time_parser.cpp
+        java/java_time_pattern.cpp
+        java/java_time_printer.cpp
+        java/java_time_zone.cpp
+        java/regex_boundaries.cpp
+        java/regex_classes.cpp
+        java/regex_matcher.cpp
+        java/regex_parser.cpp
+        java/regex_program.cpp
         json_text.cpp
         json_tokenizer.cpp
         json_tree.cpp
-        regex_boundaries.cpp
-        regex_classes.cpp
-        regex_matcher.cpp
-        regex_parser.cpp
-        regex_program.cpp
 )

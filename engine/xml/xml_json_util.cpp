@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/text/java_double.h"
+#include "engine/text/java/java_double.h"
 #include "engine/text/json_tree.h"
 #include "engine/xml/xml_escaping.h"
 #include "engine/xml/xml_json.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Fuzzes the date patterns of SimpleDateFormat and DateTimeFormatter. The first byte selects the
 // class, the second its settings, and the rest is a pattern and a text, separated by a form feed.
-#include "engine/text/java_date_format.h"
-#include "engine/text/java_time_format.h"
-#include "engine/text/java_time_zone.h"
+#include "engine/text/java/java_date_format.h"
+#include "engine/text/java/java_time_format.h"
+#include "engine/text/java/java_time_zone.h"
 #include "tests/fuzz/fuzz_main.h"
 
 #include <QStringList>

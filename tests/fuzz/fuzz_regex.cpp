@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Fuzzes Java's regular expressions. The input is a pattern, a text and a replacement, separated by
 // form feeds.
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 #include "tests/fuzz/fuzz_main.h"
 
 using namespace millrace;

@@ -8,7 +8,7 @@
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_streaming.h"
 #include "engine/text/base64.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 
 #include <QRegularExpression>
 

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/script/analysis/java_uses.h"
 #include "engine/script/host/xslt_check.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 
 namespace millrace {
 

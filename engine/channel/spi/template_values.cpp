@@ -14,7 +14,7 @@
 #include "engine/script/callable_object.h"
 #include "engine/template/template_methods.h"
 #include "engine/template/template_tools.h"
-#include "engine/text/java_hash_order.h"
+#include "engine/text/java/java_hash_order.h"
 
 #include <algorithm>
 #include <variant>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/net/files/file_system.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 
 #include <limits>
 #include <vector>

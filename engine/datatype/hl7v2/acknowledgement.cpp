@@ -5,7 +5,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/xml_text_writer.h"
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 
 #include <QList>
 

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/property_specs.h"
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 
 namespace millrace {
 

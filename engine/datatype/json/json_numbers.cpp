@@ -2,7 +2,7 @@
 #include "engine/datatype/json/json_numbers.h"
 
 #include "engine/base/budget.h"
-#include "engine/text/java_double.h"
+#include "engine/text/java/java_double.h"
 #include "engine/text/json_tokenizer.h"
 
 #include <QLocale>

@@ -10,7 +10,7 @@
 #include "engine/runtime/message_router.h"
 #include "engine/runtime/monitoring/workspace_mailer.h"
 #include "engine/store/separate_settings.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 #include "engine/workspace/event_log.h"
 
 #include <QDateTime>

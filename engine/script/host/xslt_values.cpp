@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/xslt_values.h"
 
-#include "engine/text/collation.h"
+#include "engine/text/java/collation.h"
 
 #include <QLocale>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dates, calendars, time zones and locales of java.util. The arithmetic is in
-// engine/text/gregorian_calendar.cpp. See classes.js.
+// engine/text/java/gregorian_calendar.cpp. See classes.js.
 (function(kit) {
 'use strict';
 
@@ -91,7 +91,7 @@ class Locale {
                      : refuse('the tag is not a language with an optional country');
     }
     id_() { return this.#id; }
-    // The names, symbols and patterns; see engine/text/java_locale.h.
+    // The names, symbols and patterns; see engine/text/java/java_locale.h.
     data_() {
         if (this.#data)
             return this.#data;

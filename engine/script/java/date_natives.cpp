@@ -4,8 +4,8 @@
 #include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
-#include "engine/text/gregorian_calendar.h"
-#include "engine/text/java_time_zone.h"
+#include "engine/text/java/gregorian_calendar.h"
+#include "engine/text/java/java_time_zone.h"
 
 namespace millrace {
 

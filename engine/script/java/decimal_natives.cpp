@@ -3,7 +3,7 @@
 #include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
-#include "engine/text/java_decimal.h"
+#include "engine/text/java/java_decimal.h"
 
 namespace millrace {
 

@@ -3,7 +3,7 @@
 #include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
-#include "engine/text/java_regex_cache.h"
+#include "engine/text/java/java_regex_cache.h"
 
 namespace millrace {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.text. Date patterns are implemented in engine/text/java_date_format.cpp, and number formats
-// in number_format.js. See classes.js.
+// java.text. Date patterns are implemented in engine/text/java/java_date_format.cpp, and number
+// formats in number_format.js. See classes.js.
 (function(kit) {
 'use strict';
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // java.time.format.DateTimeFormatter, loaded by time.js. Printing and parsing are in
-// engine/text/java_time_format.h.
+// engine/text/java/java_time_format.h.
 (function(kit) {
 'use strict';
 

@@ -5,7 +5,7 @@
 #include "engine/script/java/date_errors.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
-#include "engine/text/java_time_format.h"
+#include "engine/text/java/java_time_format.h"
 
 namespace millrace::java_time {
 

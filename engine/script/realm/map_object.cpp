@@ -10,7 +10,7 @@
 #include "engine/script/realm/map_values.h"
 #include "engine/script/realm/run_control.h"
 #include "engine/script/realm/values.h"
-#include "engine/text/java_hash_order.h"
+#include "engine/text/java/java_hash_order.h"
 
 #include <algorithm>
 #include <bit>

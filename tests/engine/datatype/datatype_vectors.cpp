@@ -12,7 +12,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 
 #include <QFile>
 #include <QJsonArray>

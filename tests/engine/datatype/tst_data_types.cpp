@@ -3,7 +3,7 @@
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/xml/xml_data_type.h"
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

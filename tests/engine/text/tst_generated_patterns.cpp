@@ -2,7 +2,7 @@
 // Compares JavaRegex with the installed JDK on the patterns of data/GeneratedPatterns.java. The
 // environment variables MILLRACE_PATTERNS and MILLRACE_SEED choose how many, and which.
 #include "engine/base/literals.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 #include "tests/support/test_main.h"
 
 #include <QJsonArray>

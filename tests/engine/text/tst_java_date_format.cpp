@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/text/java_date_format.h"
-#include "engine/text/java_time_zone.h"
+#include "engine/text/java/java_date_format.h"
+#include "engine/text/java/java_time_zone.h"
 #include "tests/support/test_main.h"
 
 #include <QDateTime>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 #include "tests/support/test_main.h"
 
 namespace tst_java_date_parsing {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 #include "tests/support/test_main.h"
 
 namespace tst_java_regex {

@@ -6,7 +6,7 @@
 /// Positions are from 0 to the size of the text. Half of a surrogate pair counts as a character if
 /// a position splits the pair. Reentrant.
 
-#include "engine/text/regex_parser.h"
+#include "engine/text/java/regex_parser.h"
 
 namespace millrace::regex {
 

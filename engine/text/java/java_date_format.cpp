@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 
 #include "engine/base/literals.h"
-#include "engine/text/calendar_days.h"
-#include "engine/text/java_time_zone.h"
-#include "engine/text/padded_number.h"
+#include "engine/text/java/calendar_days.h"
+#include "engine/text/java/java_time_zone.h"
+#include "engine/text/java/padded_number.h"
 
 #include <QCache>
 #include <QDateTime>

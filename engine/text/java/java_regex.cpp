@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/text/regex_boundaries.h"
-#include "engine/text/regex_matcher.h"
-#include "engine/text/regex_program.h"
+#include "engine/text/java/regex_boundaries.h"
+#include "engine/text/java/regex_matcher.h"
+#include "engine/text/java/regex_program.h"
 
 namespace millrace {
 

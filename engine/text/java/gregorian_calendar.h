@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/text/java_calendar.h"
+#include "engine/text/java/java_calendar.h"
 
 namespace millrace {
 

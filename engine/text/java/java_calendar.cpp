@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_calendar.h"
+#include "engine/text/java/java_calendar.h"
 
 #include "engine/base/literals.h"
-#include "engine/text/calendar_days.h"
+#include "engine/text/java/calendar_days.h"
 
 #include <QDateTime>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_time_format.h"
+#include "engine/text/java/java_time_format.h"
 
 #include "engine/base/budget.h"
-#include "engine/text/calendar_days.h"
-#include "engine/text/java_time_zone.h"
+#include "engine/text/java/calendar_days.h"
+#include "engine/text/java/java_time_zone.h"
 
 namespace millrace::java_time {
 

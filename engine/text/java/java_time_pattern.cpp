@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_time_pattern.h"
+#include "engine/text/java/java_time_pattern.h"
 
 #include "engine/base/budget.h"
-#include "engine/text/java_date_format.h"
+#include "engine/text/java/java_date_format.h"
 
 #include <QCache>
 

@@ -6,7 +6,7 @@
 /// tree has none.
 
 #include "engine/base/result.h"
-#include "engine/text/regex_classes.h"
+#include "engine/text/java/regex_classes.h"
 
 #include <QHash>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_locale.h"
+#include "engine/text/java/java_locale.h"
 
 #include "engine/base/literals.h"
 

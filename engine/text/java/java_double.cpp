@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_double.h"
+#include "engine/text/java/java_double.h"
 
 #include "engine/base/literals.h"
 

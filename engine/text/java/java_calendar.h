@@ -5,8 +5,8 @@
 /// The arithmetic of java.util.GregorianCalendar, which is Julian before October 15, 1582, and the
 /// date formats that are built on it. Thread-safe.
 
-#include "engine/text/java_date_format.h"
-#include "engine/text/java_locale.h"
+#include "engine/text/java/java_date_format.h"
+#include "engine/text/java/java_locale.h"
 
 #include <array>
 #include <optional>

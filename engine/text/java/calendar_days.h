@@ -6,7 +6,7 @@
 /// months from 0 and weekdays from 1 for Sunday. QDate is not used because lenient fields can have
 /// any value.
 
-#include "engine/text/java_calendar.h"
+#include "engine/text/java/java_calendar.h"
 
 namespace millrace::days {
 

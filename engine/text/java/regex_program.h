@@ -4,7 +4,7 @@
 /// \file
 /// Turns the tree of a pattern into a list of instructions, which regex_matcher.h runs.
 
-#include "engine/text/regex_parser.h"
+#include "engine/text/java/regex_parser.h"
 
 namespace millrace::regex {
 

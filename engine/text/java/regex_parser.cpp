@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/regex_parser.h"
+#include "engine/text/java/regex_parser.h"
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_decimal.h"
+#include "engine/text/java/java_decimal.h"
 
 #include "engine/base/budget.h"
 

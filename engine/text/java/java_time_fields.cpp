@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/java_time_fields.h"
+#include "engine/text/java/java_time_fields.h"
 
 #include "engine/base/literals.h"
-#include "engine/text/calendar_days.h"
-#include "engine/text/padded_number.h"
+#include "engine/text/java/calendar_days.h"
+#include "engine/text/java/padded_number.h"
 
 #include <limits>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/collation.h"
+#include "engine/text/java/collation.h"
 
 #include <unicode/ucol.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/gregorian_calendar.h"
+#include "engine/text/java/gregorian_calendar.h"
 
 #include "engine/base/literals.h"
-#include "engine/text/calendar_days.h"
+#include "engine/text/java/calendar_days.h"
 
 #include <algorithm>
 #include <climits>

@@ -7,7 +7,7 @@
 /// Java could do something that is not supported here, and ErrorCode::Io that the data of a time
 /// zone is not installed. Thread-safe.
 
-#include "engine/text/java_time_pattern.h"
+#include "engine/text/java/java_time_pattern.h"
 
 #include <array>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/regex_matcher.h"
+#include "engine/text/java/regex_matcher.h"
 
 #include "engine/base/budget.h"
-#include "engine/text/regex_boundaries.h"
-#include "engine/text/regex_program.h"
+#include "engine/text/java/regex_boundaries.h"
+#include "engine/text/java/regex_program.h"
 
 #include <unordered_set>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/text/java_regex.h"
+#include "engine/text/java/java_regex.h"
 
 namespace millrace {
 

@@ -5,7 +5,7 @@
 /// Compiles the formats of java.time.format.DateTimeFormatter. They share the pattern syntax of
 /// SimpleDateFormat, but many letters mean something else. Thread-safe.
 
-#include "engine/text/java_time_fields.h"
+#include "engine/text/java/java_time_fields.h"
 
 #include <memory>
 #include <vector>

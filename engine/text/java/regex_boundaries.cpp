@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/text/regex_boundaries.h"
+#include "engine/text/java/regex_boundaries.h"
 
 #include "engine/base/budget.h"
 
