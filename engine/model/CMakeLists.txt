@@ -7,14 +7,12 @@ millrace_add_module(millrace_model
     SOURCES
         alert.cpp
         attention.cpp
-        attention_rules.cpp
         call_recording.cpp
         channel_config.cpp
         channel_dependencies.cpp
         channel_state.cpp
         channel_test.cpp
         code_template.cpp
-        condition_alerts.cpp
         configuration_file.cpp
         credential_mask.cpp
         credentials.cpp
@@ -38,6 +36,8 @@ millrace_add_module(millrace_model
         property_tree.cpp
         response.cpp
         response_xml.cpp
+        rules/attention_rules.cpp
+        rules/condition_alerts.cpp
         script_elements.cpp
         script_text.cpp
         send_result.cpp

@@ -7,7 +7,7 @@
 /// Call these functions on the connection's thread. They can fail with Io, Busy or Corrupt.
 
 #include "engine/db/sql_connection.h"
-#include "engine/model/attention_rules.h"
+#include "engine/model/rules/attention_rules.h"
 
 namespace millrace {
 

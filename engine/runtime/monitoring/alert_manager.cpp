@@ -6,7 +6,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/model/alert_event.h"
-#include "engine/model/condition_alerts.h"
+#include "engine/model/rules/condition_alerts.h"
 #include "engine/runtime/message_router.h"
 #include "engine/runtime/monitoring/workspace_mailer.h"
 #include "engine/store/separate_settings.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/condition_alerts.h"
+#include "engine/model/rules/condition_alerts.h"
 
 #include <condition_variable>
 #include <mutex>

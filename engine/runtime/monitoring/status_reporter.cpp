@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/spi/retrying_source.h"
-#include "engine/model/attention_rules.h"
+#include "engine/model/rules/attention_rules.h"
 #include "engine/runtime/connection_log.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/deployment_registry.h"

@@ -3,7 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/base/worker_pool.h"
-#include "engine/model/attention_rules.h"
+#include "engine/model/rules/attention_rules.h"
 
 #include <QFuture>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the rules of attention, the conditions of alerts and the bars of the history.
 #include "engine/base/literals.h"
-#include "engine/model/condition_alerts.h"
+#include "engine/model/rules/condition_alerts.h"
 #include "engine/model/volume.h"
 #include "tests/support/test_main.h"
 

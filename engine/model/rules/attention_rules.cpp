@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/model/attention_rules.h"
+#include "engine/model/rules/attention_rules.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/condition_alerts.h"
+#include "engine/model/rules/condition_alerts.h"
 #include "engine/model/volume.h"
 
 #include <algorithm>

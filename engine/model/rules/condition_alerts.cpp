@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/model/condition_alerts.h"
+#include "engine/model/rules/condition_alerts.h"
 
 #include "engine/base/literals.h"
 

@@ -5,7 +5,7 @@
 /// Decides when the conditions of alerts begin and end. See docs/reference/alerts_and_events.md.
 /// The functions use only their arguments and the local time zone, and cannot fail.
 
-#include "engine/model/attention_rules.h"
+#include "engine/model/rules/attention_rules.h"
 
 namespace millrace {
 
