@@ -61,6 +61,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/workspace.cpp
         cli/commands/workspace_check.cpp
         cli/control_socket.cpp
+        cli/message_json.cpp
         cli/message_selection.cpp
         cli/monitor_json.cpp
         cli/program.cpp

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/broker_json.h"
 
+#include "app/cli/message_json.h"
 #include "engine/base/literals.h"
-#include "engine/model/message_json.h"
 
 #include <QJsonArray>
 

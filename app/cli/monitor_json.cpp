@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/monitor_json.h"
 
+#include "app/cli/message_json.h"
 #include "engine/base/literals.h"
 #include "engine/model/error_text.h"
-#include "engine/model/message_json.h"
 
 #include <algorithm>
 

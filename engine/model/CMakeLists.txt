@@ -25,7 +25,6 @@ millrace_add_module(millrace_model
         lookup_table.cpp
         message.cpp
         message_document.cpp
-        message_json.cpp
         message_outcome.cpp
         message_status.cpp
         multi_map.cpp

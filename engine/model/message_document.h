@@ -3,7 +3,7 @@
 
 /// \file
 /// The lossless format of message exports and Data Pruner archives: one JSON object per line. See
-/// message_json.h for the display format. The functions are reentrant.
+/// app/cli/message_json.h for the display format. The functions are reentrant.
 
 #include "engine/base/result.h"
 #include "engine/model/message.h"

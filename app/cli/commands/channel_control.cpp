@@ -5,11 +5,11 @@
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/names.h"
+#include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
-#include "engine/model/message_json.h"
 
 #include <QJsonArray>
 

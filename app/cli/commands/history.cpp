@@ -4,9 +4,9 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/terminal.h"
+#include "app/cli/message_json.h"
 #include "engine/authoring/document_changes.h"
 #include "engine/base/literals.h"
-#include "engine/model/message_json.h"
 
 #include <QDir>
 #include <QJsonArray>

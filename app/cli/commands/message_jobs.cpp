@@ -6,10 +6,10 @@
 #include "app/cli/commands/message_queries.h"
 #include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/terminal.h"
+#include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
-#include "engine/model/message_json.h"
 #include "engine/services/engine.h"
 
 #include <QEventLoop>

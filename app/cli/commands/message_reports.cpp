@@ -5,8 +5,8 @@
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/message_json.h"
 #include "engine/base/literals.h"
-#include "engine/model/message_json.h"
 #include "engine/search/field_change_terms.h"
 
 #include <QJsonArray>

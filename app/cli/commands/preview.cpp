@@ -4,9 +4,9 @@
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/terminal.h"
+#include "app/cli/message_json.h"
 #include "engine/authoring/sent_content.h"
 #include "engine/base/literals.h"
-#include "engine/model/message_json.h"
 
 #include <QRegularExpression>
 

@@ -2,8 +2,8 @@
 // The Data Pruner commands.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/message_json.h"
 #include "engine/base/literals.h"
-#include "engine/model/message_json.h"
 
 #include <QJsonArray>
 

@@ -4,11 +4,11 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
+#include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
 #include "engine/api/message_search.h"
 #include "engine/base/literals.h"
-#include "engine/model/message_json.h"
 #include "engine/services/engine.h"
 
 #include <QEventLoop>

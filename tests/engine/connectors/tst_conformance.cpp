@@ -4,7 +4,7 @@
 #include "engine/channel/validation/setting_check.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/model/credentials.h"
-#include "engine/model/message_json.h"
+#include "engine/model/message_document.h"
 #include "engine/net/socket.h"
 #include "engine/settings/property_values.h"
 #include "tests/engine/connectors/connector_fixture.h"
@@ -236,7 +236,7 @@ public:
               << compiled.destinations.front()->connector().endpoint();
         if (type.summary)
             texts << type.summary(config().properties);
-        return texts.join(u'\n').toUtf8() + QJsonDocument(messageToJson(message)).toJson();
+        return texts.join(u'\n').toUtf8() + messageToDocument({message, {}});
     }
 
     const ConnectorType type;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests searches by field, the stored verdict of filters, bad frames and archives in a real
 // workspace.
+#include "app/cli/message_json.h"
 #include "engine/base/literals.h"
-#include "engine/model/message_json.h"
 #include "engine/services/engine.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/free_port.h"

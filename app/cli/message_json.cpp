@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/model/message_json.h"
+#include "app/cli/message_json.h"
 
 #include "engine/base/literals.h"
 
