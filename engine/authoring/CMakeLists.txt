@@ -24,18 +24,20 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
         connector_element.cpp
         connector_forms.cpp
         connector_types.cpp
+        content/dicom_view.cpp
+        content/field_comparison.cpp
+        content/http_head.cpp
+        content/indentation.cpp
+        content/outline.cpp
+        content/syntax_spans.cpp
         data_types.cpp
-        dicom_view.cpp
         document_changes.cpp
         document_fields.cpp
         documents.cpp
         export_file.cpp
         fhir_output.cpp
-        field_comparison.cpp
         handovers.cpp
-        http_head.cpp
         import_conflicts.cpp
-        indentation.cpp
         line_diff.cpp
         mapping/edits.cpp
         mapping/functions_step.cpp
@@ -48,13 +50,11 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
         mapping/script_text.cpp
         mapping/steps.cpp
         mapping/table.cpp
-        outline.cpp
         patient_fields.cpp
         schema_file.cpp
         scripts.cpp
         sent_content.cpp
         sent_request.cpp
-        syntax_spans.cpp
         windows_paths.cpp
 )
 

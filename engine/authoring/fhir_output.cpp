@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/fhir_output.h"
 
+#include "engine/authoring/content/indentation.h"
 #include "engine/authoring/documents.h"
-#include "engine/authoring/indentation.h"
 #include "engine/text/json_tree.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/testing/deidentification.h"
 
-#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/patient_fields.h"
 #include "engine/model/call_recording.h"
 #include "engine/model/sql_date_value.h"

@@ -2,8 +2,8 @@
 #include "engine/testing/message_results.h"
 
 #include "engine/authoring/connector_types.h"
+#include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/documents.h"
-#include "engine/authoring/field_comparison.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/model/error_text.h"
 

@@ -5,7 +5,7 @@
 /// Turns processed messages into TestResults, and compares those. The functions are thread-safe and
 /// cannot fail.
 
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
 #include "engine/model/channel_test.h"
 #include "engine/testing/ignore_rules.h"

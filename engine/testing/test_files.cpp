@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/testing/test_files.h"
 
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/outline.h"
 #include "engine/model/call_recording.h"
 #include "engine/testing/message_results.h"
 #include "engine/text/json_text.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/testing/test_runner.h"
 
+#include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/fhir_output.h"
-#include "engine/authoring/field_comparison.h"
 #include "engine/preview/channel_preview.h"
 #include "engine/testing/message_results.h"
 

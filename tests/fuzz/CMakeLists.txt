@@ -37,5 +37,5 @@ add_fuzzer(project millrace_channel_xml millrace_datatype)
 target_sources(fuzz_project PRIVATE
     "${PROJECT_SOURCE_DIR}/engine/authoring/mapping/inputs.cpp"
     "${PROJECT_SOURCE_DIR}/engine/authoring/mapping/lookup_files.cpp"
-    "${PROJECT_SOURCE_DIR}/engine/authoring/outline.cpp"
+    "${PROJECT_SOURCE_DIR}/engine/authoring/content/outline.cpp"
     "${PROJECT_SOURCE_DIR}/engine/testing/test_files.cpp")

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/commands/importer.h"
 
+#include "engine/authoring/content/outline.h"
 #include "engine/authoring/documents.h"
 #include "engine/authoring/export_file.h"
-#include "engine/authoring/outline.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_maker.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/hl7/hl7_names.h"
 
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
 #include "ui/theme/icons.h"
 

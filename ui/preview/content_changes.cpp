@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/content_changes.h"
 
-#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/content/field_comparison.h"
 
 namespace millrace::ui {
 

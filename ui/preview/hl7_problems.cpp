@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/hl7_problems.h"
 
+#include "engine/authoring/content/outline.h"
 #include "engine/authoring/mapping/hl7_messages.h"
-#include "engine/authoring/outline.h"
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_names.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the replacement of what identifies a patient.
-#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/content/field_comparison.h"
 #include "engine/testing/deidentification.h"
 #include "tests/support/test_main.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the comparison of contents, the ignore rules, and what counts as a time or a new ID.
-#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/content/field_comparison.h"
 #include "engine/testing/changing_values.h"
 #include "engine/testing/ignore_rules.h"
 #include "tests/support/test_main.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests pane content without widgets: display text, field positions, colors, Sent properties and
 // reasons for missing content.
-#include "engine/authoring/indentation.h"
+#include "engine/authoring/content/indentation.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/viewer/code_spans.h"

@@ -4,7 +4,7 @@
 /// \file
 /// Compares two stored messages. The functions cannot fail and are thread-safe.
 
-#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/content/field_comparison.h"
 #include "ui/messages/viewer/content_text.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/stage_content.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/attachments_page.h"
 
-#include "engine/authoring/dicom_view.h"
+#include "engine/authoring/content/dicom_view.h"
 #include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/content_text.h"

@@ -5,7 +5,7 @@
 /// Connects the engine's syntax spans to the theme and to DisplayText. The functions are
 /// thread-safe and cannot fail.
 
-#include "engine/authoring/syntax_spans.h"
+#include "engine/authoring/content/syntax_spans.h"
 #include "ui/messages/viewer/display_text.h"
 #include "ui/theme/tokens.h"
 

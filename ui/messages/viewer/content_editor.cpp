@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_editor.h"
 
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/outline.h"
 #include "ui/theme/fonts.h"
 
 #include <QPlainTextEdit>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_menu.h"
 
-#include "engine/authoring/indentation.h"
+#include "engine/authoring/content/indentation.h"
 #include "engine/base/literals.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/message_filter.h"

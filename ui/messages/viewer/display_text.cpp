@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/display_text.h"
 
-#include "engine/authoring/indentation.h"
+#include "engine/authoring/content/indentation.h"
 
 #include <QStringDecoder>
 

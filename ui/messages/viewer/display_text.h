@@ -5,7 +5,7 @@
 /// Lays out message content for display and maps between displayed and original text. The functions
 /// accept any bytes, cannot fail and are thread-safe.
 
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/outline.h"
 #include "ui/messages/viewer/base64_fold.h"
 
 namespace millrace::ui {

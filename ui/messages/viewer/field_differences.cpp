@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/field_differences.h"
-#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/content/field_comparison.h"
 
 #include <span>
 

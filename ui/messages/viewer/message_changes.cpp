@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/message_changes.h"
 
+#include "engine/authoring/content/dicom_view.h"
 #include "engine/authoring/data_types.h"
-#include "engine/authoring/dicom_view.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/core/script_target.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/content/field_comparison.h"
 #include "ui/messages/viewer/display_text.h"
 
 #include <QHash>

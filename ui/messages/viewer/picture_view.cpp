@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/picture_view.h"
 
-#include "engine/authoring/dicom_view.h"
+#include "engine/authoring/content/dicom_view.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 

@@ -5,8 +5,8 @@
 /// Turns the parts of a content that are hard to read as text into tables. The functions are
 /// thread-safe and cannot fail. Each `mask` hides patient data, and may be null.
 
-#include "engine/authoring/dicom_view.h"
-#include "engine/authoring/http_head.h"
+#include "engine/authoring/content/dicom_view.h"
+#include "engine/authoring/content/http_head.h"
 #include "engine/fhir/validator.h"
 #include "ui/messages/viewer/field_map.h"
 

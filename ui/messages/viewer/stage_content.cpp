@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/stage_content.h"
 
-#include "engine/authoring/dicom_view.h"
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/dicom_view.h"
+#include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/patient_mask.h"

@@ -5,8 +5,8 @@
 /// Looks up a message's content at a processing stage, or explains why there is none. The functions
 /// are thread-safe.
 
-#include "engine/authoring/http_head.h"
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/http_head.h"
+#include "engine/authoring/content/outline.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"

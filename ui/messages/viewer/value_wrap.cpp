@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/value_wrap.h"
 
-#include "engine/authoring/syntax_spans.h"
+#include "engine/authoring/content/syntax_spans.h"
 
 namespace millrace::ui {
 

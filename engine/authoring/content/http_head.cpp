@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/authoring/http_head.h"
+#include "engine/authoring/content/http_head.h"
 
 #include "engine/model/credential_mask.h"
 #include "engine/model/multi_map.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/authoring/indentation.h"
+#include "engine/authoring/content/indentation.h"
 
 #include "engine/text/byte_order_mark.h"
 #include "engine/text/json_tokenizer.h"

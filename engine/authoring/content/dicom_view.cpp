@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/authoring/dicom_view.h"
+#include "engine/authoring/content/dicom_view.h"
 
 #include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_charset.h"

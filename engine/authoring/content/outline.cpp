@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/outline.h"
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"

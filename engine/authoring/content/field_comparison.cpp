@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/content/field_comparison.h"
 
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/authoring/syntax_spans.h"
+#include "engine/authoring/content/syntax_spans.h"
 
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "engine/text/json_tokenizer.h"

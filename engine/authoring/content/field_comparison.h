@@ -5,7 +5,7 @@
 /// Compares message contents field by field. The functions accept any bytes, cannot fail and are
 /// thread-safe. They take linear time, so large content belongs on a worker thread.
 
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/outline.h"
 
 namespace millrace::authoring {
 

@@ -5,7 +5,7 @@
 /// Classifies message text for syntax highlighting. It works on one line at a time, so that a
 /// viewer pays only for visible lines. The functions accept any text and are thread-safe.
 
-#include "engine/authoring/outline.h"
+#include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
 
 namespace millrace {
