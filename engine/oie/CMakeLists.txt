@@ -2,7 +2,7 @@
 millrace_add_module(millrace_oie COLD
     DEPENDS
         millrace_api
-        millrace_messages
+        millrace_message_jobs
         millrace_net
         millrace_testing
     PRIVATE_DEPENDS

@@ -4,7 +4,7 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/workspace_xml.h"
-#include "engine/messages/message_import.h"
+#include "engine/message_jobs/message_import.h"
 #include "engine/model/imported_message.h"
 #include "engine/oie/message_sample.h"
 #include "engine/oie/server_state.h"

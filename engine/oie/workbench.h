@@ -4,7 +4,7 @@
 #include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 #include "engine/api/test_service.h"
-#include "engine/messages/message_files.h"
+#include "engine/message_jobs/message_files.h"
 #include "engine/testing/test_runner.h"
 
 namespace millrace::oie {

@@ -5,7 +5,7 @@ millrace_add_module(millrace_services COLD UNITY_BATCH_SIZE 10
         millrace_api
         millrace_workspace
         millrace_runtime
-        millrace_messages
+        millrace_message_jobs
         millrace_workspace_files
         millrace_oie
         millrace_test_peer

@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/connector_actions.h"
-#include "engine/messages/prune_scheduler.h"
+#include "engine/message_jobs/prune_scheduler.h"
 #include "engine/net/socket.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"

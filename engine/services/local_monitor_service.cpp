@@ -2,8 +2,8 @@
 #include "engine/services/local_monitor_service.h"
 
 #include "engine/base/literals.h"
-#include "engine/messages/event_export.h"
-#include "engine/messages/message_tracer.h"
+#include "engine/message_jobs/event_export.h"
+#include "engine/message_jobs/message_tracer.h"
 #include "engine/model/error_text.h"
 #include "engine/net/in_flight_budget.h"
 #include "engine/runtime/channel_deployer.h"

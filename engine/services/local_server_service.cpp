@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/local_server_service.h"
 
-#include "engine/messages/message_audit.h"
+#include "engine/message_jobs/message_audit.h"
 #include "engine/oie/proof.h"
 #include "engine/oie/pull.h"
 #include "engine/oie/push.h"

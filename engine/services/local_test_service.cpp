@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/local_test_service.h"
 
-#include "engine/messages/message_audit.h"
+#include "engine/message_jobs/message_audit.h"
 #include "engine/model/call_recording.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/services/local_preview_service.h"

@@ -2,7 +2,7 @@
 millrace_add_module(millrace_workspace_files COLD
     DEPENDS
         millrace_authoring
-        millrace_messages
+        millrace_message_jobs
         millrace_testing
     SOURCES
         folder_items.cpp

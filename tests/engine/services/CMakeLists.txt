@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(services_tests
     FOLDERS
-        ../messages
+        ../message_jobs
         ../preview
         ../runtime
         ../test_peer

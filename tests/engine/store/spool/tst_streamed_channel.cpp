@@ -5,7 +5,7 @@
 #include "engine/connectors/connector_portability.h"
 #include "engine/connectors/file/file_reader.h"
 #include "engine/connectors/file/file_writer.h"
-#include "engine/messages/message_files.h"
+#include "engine/message_jobs/message_files.h"
 #include "engine/settings/property_values.h"
 #include "engine/testing/stored_input.h"
 #include "tests/engine/store/spool/sample_content.h"

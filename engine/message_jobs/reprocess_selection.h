@@ -5,8 +5,8 @@
 /// Turns a ReprocessRequest into the list of a job. A plan is made in the same way, so that a job
 /// sends what its plan has shown.
 
-#include "engine/messages/message_jobs.h"
-#include "engine/messages/reprocess_job_store.h"
+#include "engine/message_jobs/message_jobs.h"
+#include "engine/message_jobs/reprocess_job_store.h"
 
 namespace millrace {
 

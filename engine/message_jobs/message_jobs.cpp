@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/message_jobs.h"
+#include "engine/message_jobs/message_jobs.h"
 
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/queue/queue_addresses.h"
-#include "engine/messages/message_audit.h"
+#include "engine/message_jobs/message_audit.h"
 #include "engine/runtime/channel_deployer.h"
 
 #include <algorithm>

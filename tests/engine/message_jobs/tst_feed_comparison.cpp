@@ -3,8 +3,8 @@
 // comparison works. MILLRACE_FEED_PAIRS sets the number of pairs, and MILLRACE_FEED_SEED the first
 // seed.
 #include "engine/base/literals.h"
-#include "engine/messages/field_comparison.h"
-#include "engine/messages/field_counter.h"
+#include "engine/message_jobs/field_comparison.h"
+#include "engine/message_jobs/field_counter.h"
 #include "engine/search/field_change_terms.h"
 #include "tests/support/test_main.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/reprocess_decision.h"
+#include "engine/message_jobs/reprocess_decision.h"
 
 namespace millrace {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/prune_scheduler.h"
+#include "engine/message_jobs/prune_scheduler.h"
 
 #include "engine/base/cron_schedule.h"
 #include "engine/base/durable_file.h"
@@ -8,8 +8,8 @@
 #include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/channel.h"
-#include "engine/messages/document_lines.h"
-#include "engine/messages/message_files.h"
+#include "engine/message_jobs/document_lines.h"
+#include "engine/message_jobs/message_files.h"
 #include "engine/model/message_document.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/store/data_pruner.h"

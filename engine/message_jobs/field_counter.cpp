@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/field_counter.h"
+#include "engine/message_jobs/field_counter.h"
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"

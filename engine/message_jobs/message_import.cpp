@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/message_import.h"
+#include "engine/message_jobs/message_import.h"
 
 #include "engine/base/literals.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel_xml/message_xml.h"
-#include "engine/messages/message_archive.h"
+#include "engine/message_jobs/message_archive.h"
 #include "engine/model/imported_message.h"
 
 #include <QBuffer>

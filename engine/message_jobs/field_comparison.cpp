@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/field_comparison.h"
+#include "engine/message_jobs/field_comparison.h"
 
 #include "engine/authoring/patient_fields.h"
 #include "engine/base/literals.h"

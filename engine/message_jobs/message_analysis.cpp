@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/message_analysis.h"
+#include "engine/message_jobs/message_analysis.h"
 
-#include "engine/messages/field_comparison.h"
-#include "engine/messages/field_counter.h"
-#include "engine/messages/message_audit.h"
+#include "engine/message_jobs/field_comparison.h"
+#include "engine/message_jobs/field_counter.h"
+#include "engine/message_jobs/message_audit.h"
 
 #include <QDateTime>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/messages/reprocess_selection.h"
+#include "engine/message_jobs/reprocess_selection.h"
 
 #include <atomic>
 #include <mutex>

@@ -6,7 +6,7 @@
 /// errors, or with Stopped if `control` ends them. A channel that was never deployed has no
 /// messages.
 
-#include "engine/messages/message_jobs.h"
+#include "engine/message_jobs/message_jobs.h"
 #include "engine/model/message_reports.h"
 
 namespace millrace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/messages/document_lines.h"
-#include "engine/messages/message_jobs.h"
+#include "engine/message_jobs/document_lines.h"
+#include "engine/message_jobs/message_jobs.h"
 #include "engine/model/channel_config.h"
 #include "engine/store/keys/archive_keys.h"
 

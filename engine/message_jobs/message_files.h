@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/messages/message_jobs.h"
+#include "engine/message_jobs/message_jobs.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message_document.h"
 #include "engine/store/keys/archive_keys.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/message_audit.h"
+#include "engine/message_jobs/message_audit.h"
 
 #include "engine/base/literals.h"
 #include "engine/workspace/event_log.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/reprocess_jobs.h"
+#include "engine/message_jobs/reprocess_jobs.h"
 
 #include "engine/base/log.h"
 #include "engine/channel/channel.h"
-#include "engine/messages/message_audit.h"
-#include "engine/messages/reprocess_planner.h"
+#include "engine/message_jobs/message_audit.h"
+#include "engine/message_jobs/reprocess_planner.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/message_router.h"
 #include "engine/store/sql_message_store.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/routed_copies.h"
+#include "engine/message_jobs/routed_copies.h"
 
 namespace millrace {
 

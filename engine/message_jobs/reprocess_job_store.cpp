@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/reprocess_job_store.h"
+#include "engine/message_jobs/reprocess_job_store.h"
 
 #include "engine/db/sql_connection.h"
 #include "engine/db/writer_pool.h"

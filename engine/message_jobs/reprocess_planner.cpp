@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/reprocess_planner.h"
+#include "engine/message_jobs/reprocess_planner.h"
 
-#include "engine/messages/routed_copies.h"
+#include "engine/message_jobs/routed_copies.h"
 #include "engine/model/skipped_destination.h"
 #include "engine/store/message_store.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests where a message is sent again, by a table of facts and choices.
-#include "engine/messages/reprocess_decision.h"
+#include "engine/message_jobs/reprocess_decision.h"
 #include "tests/support/test_main.h"
 
 #include <QtTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/message_archive.h"
+#include "engine/message_jobs/message_archive.h"
 
 #include "engine/base/literals.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/reprocess_selection.h"
+#include "engine/message_jobs/reprocess_selection.h"
 
-#include "engine/messages/reprocess_planner.h"
-#include "engine/messages/routed_copies.h"
+#include "engine/message_jobs/reprocess_planner.h"
+#include "engine/message_jobs/routed_copies.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/testing/history_check.h"
 #include "engine/testing/output_comparison.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/event_export.h"
+#include "engine/message_jobs/event_export.h"
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"

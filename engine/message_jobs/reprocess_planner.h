@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/messages/newer_deliveries.h"
-#include "engine/messages/reprocess_decision.h"
+#include "engine/message_jobs/newer_deliveries.h"
+#include "engine/message_jobs/reprocess_decision.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/message_jobs.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/document_lines.h"
+#include "engine/message_jobs/document_lines.h"
 
 #include "engine/base/literals.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/messages/newer_deliveries.h"
+#include "engine/message_jobs/newer_deliveries.h"
 
 #include "engine/store/message_store.h"
 
