@@ -48,7 +48,7 @@ add_subdirectory(engine/rpc)
 add_subdirectory(engine/services)
 add_subdirectory(engine/publisher)
 add_subdirectory(engine/as4)
-add_subdirectory(engine/testing)
+add_subdirectory(engine/channel_tests)
 add_subdirectory(engine/authoring)
 add_subdirectory(rules)
 

@@ -6,7 +6,7 @@ millrace_add_module(millrace_message_jobs COLD
         millrace_runtime
     PRIVATE_DEPENDS
         millrace_authoring
-        millrace_testing
+        millrace_channel_tests
         PkgConfig::libarchive
         PkgConfig::libcrypto
     SOURCES

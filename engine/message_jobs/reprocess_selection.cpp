@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/reprocess_selection.h"
 
+#include "engine/channel_tests/history_check.h"
+#include "engine/channel_tests/output_comparison.h"
 #include "engine/message_jobs/reprocess_planner.h"
 #include "engine/message_jobs/routed_copies.h"
 #include "engine/runtime/preview_runner.h"
-#include "engine/testing/history_check.h"
-#include "engine/testing/output_comparison.h"
 
 namespace millrace {
 

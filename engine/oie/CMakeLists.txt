@@ -4,7 +4,7 @@ millrace_add_module(millrace_oie COLD
         millrace_api
         millrace_message_jobs
         millrace_net
-        millrace_testing
+        millrace_channel_tests
     PRIVATE_DEPENDS
         millrace_authoring
         millrace_channel_xml

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/oie/message_sample.h"
 
+#include "engine/channel_tests/deidentification.h"
 #include "engine/channel_xml/message_xml.h"
 #include "engine/model/error_text.h"
 #include "engine/model/imported_message.h"
-#include "engine/testing/deidentification.h"
 
 namespace millrace::oie {
 namespace {

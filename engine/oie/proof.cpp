@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/oie/proof.h"
 
+#include "engine/channel_tests/history_check.h"
 #include "engine/oie/proof_report.h"
 #include "engine/oie/server_state.h"
-#include "engine/testing/history_check.h"
 
 #include <QDateTime>
 

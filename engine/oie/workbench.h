@@ -4,8 +4,8 @@
 #include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 #include "engine/api/test_service.h"
+#include "engine/channel_tests/test_runner.h"
 #include "engine/message_jobs/message_files.h"
-#include "engine/testing/test_runner.h"
 
 namespace millrace::oie {
 

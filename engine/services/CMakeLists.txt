@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module(millrace_services COLD UNITY_BATCH_SIZE 10
     DEPENDS
-        millrace_testing
+        millrace_channel_tests
         millrace_api
         millrace_workspace
         millrace_runtime

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/local_test_service.h"
 
+#include "engine/channel_tests/deidentification.h"
+#include "engine/channel_tests/history_check.h"
+#include "engine/channel_tests/stored_input.h"
+#include "engine/channel_tests/test_files.h"
 #include "engine/message_jobs/message_audit.h"
 #include "engine/model/call_recording.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/services/local_preview_service.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
-#include "engine/testing/deidentification.h"
-#include "engine/testing/history_check.h"
-#include "engine/testing/stored_input.h"
-#include "engine/testing/test_files.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/test_service.h"
-#include "engine/testing/test_runner.h"
+#include "engine/channel_tests/test_runner.h"
 
 namespace millrace {
 

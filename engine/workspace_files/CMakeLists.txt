@@ -3,7 +3,7 @@ millrace_add_module(millrace_workspace_files COLD
     DEPENDS
         millrace_authoring
         millrace_message_jobs
-        millrace_testing
+        millrace_channel_tests
     SOURCES
         folder_items.cpp
         folder_layout.cpp

@@ -3,13 +3,13 @@
 
 #include "engine/authoring/document_fields.h"
 #include "engine/base/literals.h"
+#include "engine/channel_tests/test_files.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/millrace_settings.h"
 #include "engine/channel_xml/mirth_sync_files.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_edits.h"
-#include "engine/testing/test_files.h"
 #include "engine/workspace_files/folder_tree.h"
 #include "engine/workspace_files/lookup_items.h"
 

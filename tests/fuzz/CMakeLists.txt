@@ -38,4 +38,4 @@ target_sources(fuzz_project PRIVATE
     "${PROJECT_SOURCE_DIR}/engine/authoring/mapping/inputs.cpp"
     "${PROJECT_SOURCE_DIR}/engine/authoring/mapping/lookup_files.cpp"
     "${PROJECT_SOURCE_DIR}/engine/authoring/content/outline.cpp"
-    "${PROJECT_SOURCE_DIR}/engine/testing/test_files.cpp")
+    "${PROJECT_SOURCE_DIR}/engine/channel_tests/test_files.cpp")

@@ -91,7 +91,7 @@ const std::vector<Module> modules = {
     {"engine/authoring/",
      belowConnectors + QStringList{"engine/channel_xml/", "engine/connectors/", "engine/fhir/"},
      {"QtCore"}},
-    {"engine/testing/",
+    {"engine/channel_tests/",
      belowChannel
          + QStringList{"engine/channel/", "engine/preview/", "engine/authoring/", "engine/fhir/"},
      {"QtCore"}},

@@ -2,7 +2,7 @@
 #include "engine/channel_xml/message_xml.h"
 #include "engine/oie/proof_report.h"
 #include "engine/oie/versions.h"
-#include "tests/engine/testing/lab_workspace.h"
+#include "tests/engine/channel_tests/lab_workspace.h"
 #include "tests/support/test_main.h"
 
 namespace tst_imported_messages {

@@ -2,7 +2,7 @@
 // Tests recording and replaying the outside calls of scripts, in a real workspace.
 #include "engine/jvm/java_installation.h"
 #include "engine/model/call_recording.h"
-#include "tests/engine/testing/lab_workspace.h"
+#include "tests/engine/channel_tests/lab_workspace.h"
 #include "tests/support/http_peer.h"
 #include "tests/support/test_main.h"
 

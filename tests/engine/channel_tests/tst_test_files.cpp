@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the files in which tests are kept.
-#include "engine/testing/test_files.h"
+#include "engine/channel_tests/test_files.h"
 #include "tests/support/test_main.h"
 
 namespace tst_test_files {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/test_runner.h"
+#include "engine/channel_tests/test_runner.h"
 
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/fhir_output.h"
+#include "engine/channel_tests/message_results.h"
 #include "engine/preview/channel_preview.h"
-#include "engine/testing/message_results.h"
 
 #include <QDateTime>
 #include <QElapsedTimer>

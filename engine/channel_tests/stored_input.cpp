@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/stored_input.h"
+#include "engine/channel_tests/stored_input.h"
 
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attachment/streamed_content.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/imported_results.h"
+#include "engine/channel_tests/imported_results.h"
 
 #include "engine/channel_xml/message_xml.h"
 #include "engine/channel_xml/xml_tree.h"

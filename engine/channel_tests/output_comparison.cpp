@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/output_comparison.h"
+#include "engine/channel_tests/output_comparison.h"
 
-#include "engine/testing/message_results.h"
+#include "engine/channel_tests/message_results.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the replacement of what identifies a patient.
 #include "engine/authoring/content/field_comparison.h"
-#include "engine/testing/deidentification.h"
+#include "engine/channel_tests/deidentification.h"
 #include "tests/support/test_main.h"
 
 #include <QDate>

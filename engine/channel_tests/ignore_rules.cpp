@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/ignore_rules.h"
+#include "engine/channel_tests/ignore_rules.h"
 
 namespace millrace {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/test_files.h"
+#include "engine/channel_tests/test_files.h"
 
 #include "engine/authoring/content/outline.h"
+#include "engine/channel_tests/message_results.h"
 #include "engine/model/call_recording.h"
-#include "engine/testing/message_results.h"
 #include "engine/text/json_text.h"
 
 #include <QJsonArray>

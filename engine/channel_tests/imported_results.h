@@ -5,8 +5,8 @@
 /// Separates the meaning of an imported message from the way in which OIE has stored it. See
 /// docs/reference/testing.md. The functions are thread-safe and cannot fail.
 
+#include "engine/channel_tests/changing_values.h"
 #include "engine/model/channel_test.h"
-#include "engine/testing/changing_values.h"
 
 namespace millrace {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/history_tally.h"
+#include "engine/channel_tests/history_tally.h"
 
 #include "engine/model/imported_message.h"
 
-#include "engine/testing/message_results.h"
+#include "engine/channel_tests/message_results.h"
 
 namespace millrace {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel_tests/imported_results.h"
+#include "engine/channel_tests/test_runner.h"
 #include "engine/store/message_store.h"
-#include "engine/testing/imported_results.h"
-#include "engine/testing/test_runner.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module_tests(testing_tests
+millrace_add_module_tests(channel_tests_tests
     DEPENDS
         millrace_oie
         millrace_services
-        millrace_testing
+        millrace_channel_tests
 )

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/deidentification.h"
+#include "engine/channel_tests/deidentification.h"
 
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/patient_fields.h"
+#include "engine/channel_tests/hl7_xml_values.h"
 #include "engine/model/call_recording.h"
 #include "engine/model/sql_date_value.h"
-#include "engine/testing/hl7_xml_values.h"
 
 #include <QDate>
 #include <QRegularExpression>

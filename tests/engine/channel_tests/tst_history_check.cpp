@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the check against history in a real workspace.
-#include "tests/engine/testing/lab_workspace.h"
+#include "tests/engine/channel_tests/lab_workspace.h"
 #include "tests/support/test_main.h"
 
 namespace tst_history_check {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/message_results.h"
+#include "engine/channel_tests/message_results.h"
 
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/content/field_comparison.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel_tests/changing_values.h"
 #include "engine/model/channel_test.h"
-#include "engine/testing/changing_values.h"
 
 #include <functional>
 #include <memory>

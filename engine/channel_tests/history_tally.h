@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel_tests/changing_values.h"
+#include "engine/channel_tests/ignore_rules.h"
+#include "engine/channel_tests/imported_results.h"
 #include "engine/model/channel_test.h"
-#include "engine/testing/changing_values.h"
-#include "engine/testing/ignore_rules.h"
-#include "engine/testing/imported_results.h"
 
 namespace millrace {
 

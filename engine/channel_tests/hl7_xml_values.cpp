@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/hl7_xml_values.h"
+#include "engine/channel_tests/hl7_xml_values.h"
 
 #include "engine/base/literals.h"
 #include "engine/xml/xml_tokenizer.h"

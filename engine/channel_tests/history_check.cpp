@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/history_check.h"
+#include "engine/channel_tests/history_check.h"
 
 #include "engine/base/side_thread.h"
+#include "engine/channel_tests/history_tally.h"
+#include "engine/channel_tests/stored_input.h"
 #include "engine/model/imported_message.h"
 #include "engine/preview/channel_preview.h"
-#include "engine/testing/history_tally.h"
-#include "engine/testing/stored_input.h"
 
 #include <QDateTime>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/testing/changing_values.h"
+#include "engine/channel_tests/changing_values.h"
 
 #include "engine/base/literals.h"
 

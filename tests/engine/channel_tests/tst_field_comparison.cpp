@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the comparison of contents, the ignore rules, and what counts as a time or a new ID.
 #include "engine/authoring/content/field_comparison.h"
-#include "engine/testing/changing_values.h"
-#include "engine/testing/ignore_rules.h"
+#include "engine/channel_tests/changing_values.h"
+#include "engine/channel_tests/ignore_rules.h"
 #include "tests/support/test_main.h"
 
 #include <QDateTime>
