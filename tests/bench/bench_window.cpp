@@ -30,11 +30,11 @@
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/pages.h"
+#include "ui/viewer/message_details.h"
+#include "ui/viewer/message_panes.h"
 
 #include <QAbstractButton>
 #include <QCommandLineParser>

@@ -223,7 +223,7 @@ void IncludesTest::checkerReportsViolations_data()
     row("page and shell", "ui/dashboard/a.cpp", "#include \"ui/shell/pages.h\"",
         "may not include it");
     row("core and page", "ui/core/a.cpp", "#include \"ui/steps/a.h\"", "may not include it");
-    row("viewer and browser", "ui/messages/viewer/a.cpp", "#include \"ui/messages/browser/a.h\"",
+    row("viewer and browser", "ui/viewer/a.cpp", "#include \"ui/messages/browser/a.h\"",
         "may not include it");
     row("loose engine file", "engine/a.cpp", "", "belongs to no module");
     row("unlisted UI module", "ui/new/a.cpp", "", "belongs to no module");

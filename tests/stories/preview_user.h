@@ -6,7 +6,7 @@
 #include "ui/code/code_area.h"
 #include "ui/code/line_overlay.h"
 #include "ui/code/script_editor.h"
-#include "ui/messages/viewer/content_text.h"
+#include "ui/viewer/content_text.h"
 
 #include <QLabel>
 #include <QTextBrowser>

@@ -13,9 +13,9 @@
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/content_pane.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/shell/page_area.h"
+#include "ui/viewer/content_pane.h"
+#include "ui/viewer/message_panes.h"
 
 #include <QDir>
 #include <QLabel>

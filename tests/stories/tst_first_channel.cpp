@@ -11,8 +11,8 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/shell/page_area.h"
+#include "ui/viewer/message_panes.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>

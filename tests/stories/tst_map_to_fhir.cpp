@@ -7,7 +7,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/message_panes.h"
+#include "ui/viewer/message_panes.h"
 
 #include <QDialog>
 #include <QLabel>

@@ -16,10 +16,10 @@
 #include "ui/messages/browser/compare_page.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/attachments_page.h"
-#include "ui/messages/viewer/hex_view.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/message_panes.h"
+#include "ui/viewer/attachments_page.h"
+#include "ui/viewer/hex_view.h"
+#include "ui/viewer/message_details.h"
+#include "ui/viewer/message_panes.h"
 #include "ui/widgets/mask_switch.h"
 
 #include <QClipboard>

@@ -9,7 +9,7 @@
 #include "ui/commands/channel_template.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/message_panes.h"
+#include "ui/viewer/message_panes.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 

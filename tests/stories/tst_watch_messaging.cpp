@@ -13,10 +13,10 @@
 #include "ui/admin/row_table.h"
 #include "ui/document/channel_edits.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/content_pane.h"
-#include "ui/messages/viewer/message_panes.h"
-#include "ui/messages/viewer/message_path.h"
 #include "ui/monitor/queues_panel.h"
+#include "ui/viewer/content_pane.h"
+#include "ui/viewer/message_panes.h"
+#include "ui/viewer/message_path.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QLabel>

@@ -7,7 +7,7 @@
 #include "ui/admin/feed.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/admin/row_table.h"
-#include "ui/messages/viewer/content_pane.h"
+#include "ui/viewer/content_pane.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAction>

@@ -6,8 +6,8 @@
 
 #include "engine/base/literals.h"
 #include "tests/ui/screens.h"
-#include "ui/messages/viewer/content_pane.h"
-#include "ui/messages/viewer/message_panes.h"
+#include "ui/viewer/content_pane.h"
+#include "ui/viewer/message_panes.h"
 #include "ui/widgets/mask_switch.h"
 
 #include <QAction>

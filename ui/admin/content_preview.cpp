@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/admin/content_preview.h"
 
-#include "ui/messages/viewer/content_pane.h"
-#include "ui/messages/viewer/name_value_tree.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/content_pane.h"
+#include "ui/viewer/name_value_tree.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/mask_switch.h"
 
 namespace millrace::ui {

@@ -2,8 +2,8 @@
 #include "ui/admin/form_dialog.h"
 
 #include "engine/base/literals.h"
-#include "ui/messages/viewer/content_editor.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/content_editor.h"
 #include "ui/widgets/error_line.h"
 
 #include <QCheckBox>

@@ -4,7 +4,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/patient_mask.h"
+#include "ui/viewer/patient_mask.h"
 
 #include <QRegularExpression>
 

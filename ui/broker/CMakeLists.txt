@@ -8,7 +8,7 @@ millrace_add_module(millrace_ui_broker AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
         millrace_ui_admin
     SOURCES
         audit_tab.cpp

@@ -5,7 +5,7 @@
 #include "engine/base/shared_promise.h"
 #include "ui/broker/broker_dialogs.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/patient_mask.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/mask_switch.h"
 

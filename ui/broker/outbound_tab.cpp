@@ -6,7 +6,7 @@
 #include "ui/broker/content_list.h"
 #include "ui/broker/traffic_chart.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/patient_mask.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 

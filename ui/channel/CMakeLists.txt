@@ -14,7 +14,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC
         millrace_ui_commands
         millrace_ui_forms
         millrace_ui_problems
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
         millrace_ui_preview
         millrace_ui_scripts
     SOURCES

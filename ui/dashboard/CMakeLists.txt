@@ -7,7 +7,7 @@ millrace_add_module(millrace_ui_dashboard AUTOMOC
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_commands
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
     SOURCES
         attention_list.cpp
         clear_statistics_dialog.cpp

@@ -10,7 +10,7 @@ millrace_add_module(millrace_ui_monitor AUTOMOC
         millrace_ui_commands
         millrace_ui_settings
         millrace_ui_messages_filter
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
         millrace_ui_messages_browser
     SOURCES
         bad_frame_dialog.cpp

@@ -2,8 +2,8 @@
 #include "ui/monitor/bad_frame_dialog.h"
 
 #include "engine/base/literals.h"
-#include "ui/messages/viewer/hex_view.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/hex_view.h"
 #include "ui/widgets/text.h"
 
 #include <QDialogButtonBox>

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/value_text.h"
-#include "ui/messages/viewer/display_text.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/display_text.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>

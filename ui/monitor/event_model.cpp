@@ -7,8 +7,8 @@
 #include "engine/model/alert_event.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/tokens.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/mask_switch.h"
 

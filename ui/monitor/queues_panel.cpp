@@ -6,9 +6,9 @@
 #include "ui/core/message_text.h"
 #include "ui/core/undelivered_feed.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 

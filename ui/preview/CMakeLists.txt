@@ -14,7 +14,7 @@ millrace_add_module(millrace_ui_preview AUTOMOC
         millrace_ui_commands
         millrace_ui_code
         millrace_ui_problems
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
     SOURCES
         breakpoints.cpp
         content_changes.cpp

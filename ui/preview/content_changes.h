@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/messages/viewer/content_text.h"
+#include "ui/viewer/content_text.h"
 
 namespace millrace::ui {
 

@@ -2,12 +2,12 @@
 #include "ui/preview/debugger_view.h"
 
 #include "engine/base/when_ready.h"
-#include "ui/messages/viewer/name_value_tree.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/script_marks.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/viewer/name_value_tree.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/selection_highlight.h"
 #include "ui/widgets/small_rows.h"

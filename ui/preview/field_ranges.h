@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/authoring/mapping/table.h"
-#include "ui/messages/viewer/content_text.h"
+#include "ui/viewer/content_text.h"
 
 namespace millrace::ui {
 

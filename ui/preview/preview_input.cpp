@@ -5,10 +5,10 @@
 #include "ui/commands/channel_template.h"
 #include "ui/core/message_text.h"
 #include "ui/document/channel_edits.h"
-#include "ui/messages/viewer/display_text.h"
-#include "ui/messages/viewer/stage_content.h"
 #include "ui/preview/sample_menu.h"
 #include "ui/preview/script_texts.h"
+#include "ui/viewer/display_text.h"
+#include "ui/viewer/stage_content.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>

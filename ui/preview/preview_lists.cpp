@@ -3,12 +3,12 @@
 
 #include "engine/model/error_text.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/name_value_tree.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/viewer/name_value_tree.h"
 #include "ui/widgets/small_rows.h"
 
 #include <QHeaderView>

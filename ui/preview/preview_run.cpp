@@ -3,8 +3,8 @@
 
 #include "engine/authoring/fhir_output.h"
 #include "engine/model/event.h"
-#include "ui/messages/viewer/stack_frames.h"
 #include "ui/preview/hl7_problems.h"
+#include "ui/viewer/stack_frames.h"
 
 namespace millrace::ui {
 

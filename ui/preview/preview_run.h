@@ -3,8 +3,8 @@
 
 #include "engine/fhir/validator.h"
 #include "engine/model/preview.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/preview/content_changes.h"
+#include "ui/viewer/patient_mask.h"
 
 namespace millrace::ui {
 

@@ -4,8 +4,8 @@
 #include "engine/model/call_recording.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/document/channel_document.h"
-#include "ui/messages/viewer/stage_content.h"
 #include "ui/preview/previews.h"
+#include "ui/viewer/stage_content.h"
 #include "ui/widgets/text.h"
 
 #include <algorithm>

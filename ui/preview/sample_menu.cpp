@@ -4,8 +4,8 @@
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/preview/previews.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 

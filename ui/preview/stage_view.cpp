@@ -2,12 +2,12 @@
 #include "ui/preview/stage_view.h"
 
 #include "ui/core/inline_or_async.h"
-#include "ui/messages/viewer/patient_mask.h"
-#include "ui/messages/viewer/sent_properties.h"
 #include "ui/preview/content_changes.h"
 #include "ui/preview/field_ranges.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
+#include "ui/viewer/patient_mask.h"
+#include "ui/viewer/sent_properties.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/text.h"
 

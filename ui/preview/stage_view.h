@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/authoring/mapping/table.h"
-#include "ui/messages/viewer/stage_content.h"
+#include "ui/viewer/stage_content.h"
 
 #include <QWidget>
 

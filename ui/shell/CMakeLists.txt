@@ -13,7 +13,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_commands
         millrace_ui_problems
         millrace_ui_help
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
         millrace_ui_messages_browser
         millrace_ui_messages_send
         millrace_ui_preview

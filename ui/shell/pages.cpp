@@ -24,7 +24,6 @@
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/monitor/engine_panels.h"
 #include "ui/monitor/events_page.h"
 #include "ui/monitor/panel_page.h"
@@ -54,6 +53,7 @@
 #include "ui/test_peer/test_peer_page.h"
 #include "ui/testing/test_status.h"
 #include "ui/testing/tests_page.h"
+#include "ui/viewer/message_panes.h"
 #include "ui/widgets/mask_switch.h"
 
 #include <algorithm>

@@ -8,8 +8,8 @@
 #include "ui/as4/as4_text.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/theme/status_chip.h"
+#include "ui/viewer/message_panes.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>

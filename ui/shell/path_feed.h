@@ -5,7 +5,7 @@
 #include "engine/authoring/handovers.h"
 #include "engine/model/message_trace.h"
 #include "engine/model/publisher.h"
-#include "ui/messages/viewer/message_path.h"
+#include "ui/viewer/message_path.h"
 
 #include <QTimer>
 

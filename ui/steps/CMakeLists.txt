@@ -13,7 +13,7 @@ millrace_add_module(millrace_ui_steps AUTOMOC
         millrace_ui_commands
         millrace_ui_code
         millrace_ui_problems
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
         millrace_ui_preview
     SOURCES
         code_table_editor.cpp

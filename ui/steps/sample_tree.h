@@ -2,8 +2,8 @@
 #pragma once
 
 #include "ui/code/script_completion.h"
-#include "ui/messages/viewer/content_tree.h"
 #include "ui/steps/field_drag.h"
+#include "ui/viewer/content_tree.h"
 
 #include <QHash>
 #include <QSet>

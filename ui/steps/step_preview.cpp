@@ -6,7 +6,6 @@
 #include "engine/model/script_elements.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
-#include "ui/messages/viewer/stage_content.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/script_workbench.h"
@@ -16,6 +15,7 @@
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_list_pane.h"
 #include "ui/steps/step_pane.h"
+#include "ui/viewer/stage_content.h"
 #include "ui/widgets/mask_switch.h"
 
 namespace millrace::ui {

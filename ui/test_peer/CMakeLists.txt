@@ -9,7 +9,7 @@ millrace_add_module(millrace_ui_test_peer AUTOMOC
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_commands
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
     SOURCES
         exchange_view.cpp
         listener_pane.cpp

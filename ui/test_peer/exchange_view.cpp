@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/test_peer/exchange_view.h"
 
-#include "ui/messages/viewer/content_editor.h"
-#include "ui/messages/viewer/hex_view.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/content_editor.h"
+#include "ui/viewer/hex_view.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/segmented_switch.h"

@@ -2,11 +2,11 @@
 #include "ui/test_peer/listener_pane.h"
 
 #include "engine/base/when_ready.h"
-#include "ui/messages/viewer/content_editor.h"
 #include "ui/test_peer/exchange_view.h"
 #include "ui/test_peer/peer_fields.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/viewer/content_editor.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/column_width.h"
 #include "ui/widgets/error_line.h"

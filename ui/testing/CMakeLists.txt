@@ -11,7 +11,7 @@ millrace_add_module(millrace_ui_testing AUTOMOC
         millrace_ui_document
         millrace_ui_review
         millrace_ui_commands
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
         millrace_ui_settings
     SOURCES
         content_edit.cpp

@@ -2,8 +2,8 @@
 #include "ui/testing/content_edit.h"
 
 #include "ui/core/inline_or_async.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/patient_mask.h"
 
 namespace millrace::ui {
 

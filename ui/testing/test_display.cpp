@@ -3,7 +3,7 @@
 
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/patient_mask.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/cell_delegates.h"
 
 #include <QCoreApplication>

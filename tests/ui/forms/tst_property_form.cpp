@@ -23,8 +23,8 @@
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
 #include "ui/forms/template_variables.h"
-#include "ui/messages/viewer/sent_properties.h"
 #include "ui/theme/theme.h"
+#include "ui/viewer/sent_properties.h"
 
 #include <QAction>
 #include <QCheckBox>

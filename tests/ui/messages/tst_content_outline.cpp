@@ -2,11 +2,11 @@
 #include "engine/authoring/content/indentation.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
-#include "ui/messages/viewer/code_spans.h"
-#include "ui/messages/viewer/content_tree.h"
-#include "ui/messages/viewer/patient_mask.h"
-#include "ui/messages/viewer/sent_properties.h"
 #include "ui/steps/sample_tree.h"
+#include "ui/viewer/code_spans.h"
+#include "ui/viewer/content_tree.h"
+#include "ui/viewer/patient_mask.h"
+#include "ui/viewer/sent_properties.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -11,10 +11,10 @@
 #include "tests/support/test_main.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
-#include "ui/messages/viewer/content_menu.h"
-#include "ui/messages/viewer/content_pane.h"
-#include "ui/messages/viewer/content_text.h"
-#include "ui/messages/viewer/message_panes.h"
+#include "ui/viewer/content_menu.h"
+#include "ui/viewer/content_pane.h"
+#include "ui/viewer/content_text.h"
+#include "ui/viewer/message_panes.h"
 
 #include <QDir>
 #include <QJsonArray>

@@ -4,14 +4,14 @@
 #include "engine/authoring/content/indentation.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
-#include "ui/messages/viewer/code_spans.h"
-#include "ui/messages/viewer/content_search.h"
-#include "ui/messages/viewer/content_tree.h"
-#include "ui/messages/viewer/display_text.h"
-#include "ui/messages/viewer/field_differences.h"
-#include "ui/messages/viewer/field_map.h"
-#include "ui/messages/viewer/sent_properties.h"
-#include "ui/messages/viewer/stage_content.h"
+#include "ui/viewer/code_spans.h"
+#include "ui/viewer/content_search.h"
+#include "ui/viewer/content_tree.h"
+#include "ui/viewer/display_text.h"
+#include "ui/viewer/field_differences.h"
+#include "ui/viewer/field_map.h"
+#include "ui/viewer/sent_properties.h"
+#include "ui/viewer/stage_content.h"
 
 #include <QTest>
 

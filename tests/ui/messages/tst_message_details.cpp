@@ -6,11 +6,11 @@
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/viewer/attachments_page.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/patient_mask.h"
-#include "ui/messages/viewer/picture_view.h"
-#include "ui/messages/viewer/tree_page.h"
+#include "ui/viewer/attachments_page.h"
+#include "ui/viewer/message_details.h"
+#include "ui/viewer/patient_mask.h"
+#include "ui/viewer/picture_view.h"
+#include "ui/viewer/tree_page.h"
 #include "ui/widgets/link_button.h"
 
 #include <QBuffer>

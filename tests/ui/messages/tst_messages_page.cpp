@@ -7,9 +7,9 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/messages/viewer/changes_page.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/message_panes.h"
+#include "ui/viewer/changes_page.h"
+#include "ui/viewer/message_details.h"
+#include "ui/viewer/message_panes.h"
 
 #include <QHeaderView>
 #include <QLabel>

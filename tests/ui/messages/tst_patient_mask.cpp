@@ -4,10 +4,10 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/viewer/hex_view.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/pane_panels.h"
-#include "ui/messages/viewer/patient_mask.h"
+#include "ui/viewer/hex_view.h"
+#include "ui/viewer/message_details.h"
+#include "ui/viewer/pane_panels.h"
+#include "ui/viewer/patient_mask.h"
 
 #include <QCheckBox>
 #include <QClipboard>

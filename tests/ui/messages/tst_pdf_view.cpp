@@ -4,10 +4,10 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
-#include "ui/messages/viewer/attachments_page.h"
-#include "ui/messages/viewer/pdf_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
+#include "ui/viewer/attachments_page.h"
+#include "ui/viewer/pdf_view.h"
 
 #include <QBuffer>
 #include <QLabel>

@@ -7,10 +7,10 @@
 #include "tests/ui/preview_channel.h"
 #include "ui/code/line_shift.h"
 #include "ui/document/channel_documents.h"
-#include "ui/messages/viewer/stack_frames.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
+#include "ui/viewer/stack_frames.h"
 
 #include <QSignalSpy>
 

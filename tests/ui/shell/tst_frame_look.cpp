@@ -11,7 +11,6 @@
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
-#include "ui/messages/viewer/pane_tools.h"
 #include "ui/monitor/state_panel.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/locator.h"
@@ -20,6 +19,7 @@
 #include "ui/shell/stall_watchdog.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/language.h"
+#include "ui/viewer/pane_tools.h"
 #include "ui/widgets/mask_switch.h"
 
 #include <QAbstractButton>

@@ -11,7 +11,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         millrace_ui_hl7
         millrace_ui_review
         millrace_ui_messages_filter
-        millrace_ui_messages_viewer
+        millrace_ui_viewer
     SOURCES
         compare_page.cpp
         earlier_jobs.cpp

@@ -3,8 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/selection_highlight.h"

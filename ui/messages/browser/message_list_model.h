@@ -3,7 +3,7 @@
 
 #include "engine/model/channel_config.h"
 #include "engine/model/message_query.h"
-#include "ui/messages/viewer/patient_mask.h"
+#include "ui/viewer/patient_mask.h"
 
 #include <QAbstractItemModel>
 #include <QHash>

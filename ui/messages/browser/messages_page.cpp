@@ -9,10 +9,10 @@
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/search_scope_button.h"
-#include "ui/messages/viewer/changes_page.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/theme/icons.h"
+#include "ui/viewer/changes_page.h"
+#include "ui/viewer/message_details.h"
+#include "ui/viewer/message_panes.h"
 
 #include <QAction>
 #include <QVBoxLayout>

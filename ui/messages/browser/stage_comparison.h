@@ -5,9 +5,9 @@
 /// Compares two stored messages. The functions cannot fail and are thread-safe.
 
 #include "engine/authoring/content/field_comparison.h"
-#include "ui/messages/viewer/content_text.h"
-#include "ui/messages/viewer/patient_mask.h"
-#include "ui/messages/viewer/stage_content.h"
+#include "ui/viewer/content_text.h"
+#include "ui/viewer/patient_mask.h"
+#include "ui/viewer/stage_content.h"
 
 #include <array>
 

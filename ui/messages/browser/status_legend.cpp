@@ -3,10 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/viewer/pane_panels.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
+#include "ui/viewer/pane_panels.h"
 #include "ui/widgets/elided_label.h"
 
 #include <QHBoxLayout>

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/viewer/changes_page.h"
+
+#include "engine/base/literals.h"
+#include "ui/core/inline_or_async.h"
+#include "ui/core/message_text.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/tokens.h"
+#include "ui/viewer/name_value_tree.h"
+#include "ui/viewer/stage_content.h"
+#include "ui/widgets/text.h"
+
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QMenu>
+#include <QTimer>
+#include <QVBoxLayout>
+
+namespace millrace::ui {
+
+ChangesPage::ChangesPage(QWidget *parent)
+    : QWidget(parent), m_table(createNameValueTree(By + 1, tr("Changed fields"), this, Sent)),
+      m_notice(new QLabel), m_pause(new QTimer(this))
+{
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    m_table->setObjectName(u"changedFields"_s);
+    m_table->setRootIsDecorated(false);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->header()->setFixedHeight(scaled(24, this));
+    m_table->installEventFilter(this);
+    m_table->viewport()->installEventFilter(this);
+    m_notice->setObjectName(u"changesNotice"_s);
+    m_notice->setWordWrap(true);
+    m_notice->setContentsMargins(scaled(12, this), scaled(6, this), scaled(12, this),
+                                 scaled(6, this));
+    m_notice->setForegroundRole(QPalette::PlaceholderText);
+    m_notice->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_table, 1);
+    layout->addWidget(m_notice);
+
+    m_pause->setSingleShot(true);
+    m_pause->setInterval(150);
+    connect(m_pause, &QTimer::timeout, this, &ChangesPage::startReplay);
+    connect(m_table, &QTreeWidget::itemSelectionChanged, this, [this] {
+        if (const QList<QTreeWidgetItem *> rows = m_table->selectedItems(); !rows.isEmpty())
+            Q_EMIT fieldChosen(
+                m_changes.fields[size_t(m_table->indexOfTopLevelItem(rows[0]))].path);
+    });
+    connect(m_table, &QTreeWidget::clicked, this, [this](const QModelIndex &index) {
+        if (index.column() == By)
+            openAuthor(index);
+    });
+    fill();
+}
+
+void ChangesPage::setMessage(const Message *message, const ChannelConfig &channel,
+                             MetaDataId destination, std::shared_ptr<const PatientMask> mask)
+{
+    // Reprocessing can overwrite a message, which gives its source a new date.
+    const auto identity = [](const Message &stored, const ChannelConfig &config) {
+        const ConnectorMessage *source = findConnector(stored, sourceMetaDataId);
+        return std::tuple(config.id, config.revision, stored.messageId,
+                          source ? source->receivedDate : 0);
+    };
+    if (!message || !m_subject
+        || identity(*message, channel) != identity(m_subject->message, m_subject->channel))
+        m_replayed.reset();
+    m_running.cancel();
+    m_pause->stop();
+    m_subject = message
+        ? std::make_shared<const Subject>(Subject{*message, channel, destination, std::move(mask)})
+        : nullptr;
+    ++m_generation;
+    m_table->clear();
+    m_changes = {};
+    fill();
+    if (!m_subject)
+        return;
+    m_notice->setText(tr("Reading…"));
+    compare();
+}
+
+void ChangesPage::compare()
+{
+    qsizetype bytes = contentSize(m_subject->message);
+    for (size_t at = 0; m_replayed && at < m_replayed->elements.size(); ++at)
+        bytes += m_replayed->elements[at].after.size();
+    runInlineOrAsync(
+        this, bytes,
+        [subject = m_subject, replayed = m_replayed] {
+            return messageChanges(subject->message, subject->channel, subject->destination,
+                                  subject->mask.get(), replayed.get());
+        },
+        [this, generation = ++m_generation](const MessageChanges &changes) {
+            if (generation != m_generation)
+                return;
+            m_changes = changes;
+            fill();
+            m_pause->start();
+        });
+}
+
+void ChangesPage::showEvent(QShowEvent *)
+{
+    m_pause->start();
+}
+
+void ChangesPage::startReplay()
+{
+    if (!m_replay || !m_changes.wantsReplay || m_replayed || !isVisible())
+        return;
+    const auto started = m_replay(m_subject->message, m_subject->channel);
+    if (!started)
+        return;
+    std::exchange(m_running, *started).cancel();
+    whenReady(this, m_running,
+              [this, generation = ++m_generation](const Result<PreviewResult> &result) {
+                  if (generation != m_generation || !result)
+                      return;
+                  m_replayed = std::make_shared<const PreviewResult>(*result);
+                  compare();
+              });
+}
+
+// Existing rows are reused, so that the selection stays when the replay names the steps.
+void ChangesPage::fill()
+{
+    m_table->setHeaderLabels(
+        {tr("Field"), tr("Received"), contentLabel(m_changes.lastStage), tr("By")});
+    const Tokens &tokens = Tokens::of(palette());
+    int row = 0;
+    for (const ChangedField &field : m_changes.fields) {
+        QTreeWidgetItem *item = m_table->topLevelItem(row++);
+        if (!item)
+            item = new QTreeWidgetItem(m_table);
+        setFullValue(item, Field, field.name);
+        setFullValue(item, By, field.authorsText());
+        item->setForeground(By, tokens[Token::Accent]);
+        for (const auto &[column, value] :
+             {std::pair(Received, field.before), {Sent, field.after}}) {
+            setFullValue(item, column, value);
+            item->setFont(column, editorFont());
+            item->setForeground(column, tokens[value.isEmpty() ? Token::Text2 : Token::Text]);
+            if (value.isEmpty())
+                item->setText(column, u"–"_s);
+        }
+    }
+    QString notice;
+    if (m_changes.state == MessageChanges::State::TooLarge)
+        notice = tr("The message is too large to compare.");
+    else if (m_changes.state == MessageChanges::State::NothingToCompare && m_subject)
+        notice = tr("Comparing needs the Raw and Encoded content of the source.");
+    else if (m_changes.count > m_changes.fields.size())
+        notice = tr("The first %1 are shown.").arg(grouped(row));
+    else if (m_changes.count == 0 && m_subject)
+        notice = tr("No field has changed between %1 and %2.")
+                     .arg(contentLabel(ContentType::Raw), contentLabel(m_changes.lastStage));
+    m_notice->setText(notice);
+    m_notice->setVisible(row == 0 || !notice.isEmpty());
+    m_table->setVisible(row > 0);
+    fitColumns();
+    Q_EMIT compared();
+}
+
+// Each column gets the width of its title. Those that want more share the rest.
+void ChangesPage::fitColumns()
+{
+    constexpr int shares[] = {30, 8, 17, 45}; // In percent, by column.
+    QHeaderView *header = m_table->header();
+    int rest = m_table->viewport()->width();
+    std::vector<std::pair<int, int>> wishes;
+    for (const int column : {Field, Received, Sent, By}) {
+        const int needed = static_cast<QAbstractItemView *>(m_table)->sizeHintForColumn(column);
+        wishes.emplace_back(std::max(0, needed - header->sectionSizeHint(column)), column);
+        rest -= header->sectionSizeHint(column);
+    }
+    std::ranges::sort(wishes, {},
+                      [&](const auto &wish) { return 100 * wish.first / shares[wish.second]; });
+    int restShares = 100;
+    for (const auto &[wanted, column] : wishes) {
+        const int extra = std::min(wanted, rest * shares[column] / restShares);
+        header->resizeSection(column, header->sectionSizeHint(column) + extra);
+        rest -= extra;
+        restShares -= shares[column];
+    }
+}
+
+void ChangesPage::openAuthor(const QModelIndex &index)
+{
+    if (!index.isValid())
+        return;
+    const std::vector<ChangeAuthor> authors = m_changes.fields[size_t(index.row())].authors;
+    if (authors.size() == 1) {
+        if (!authors.front().target.isNull())
+            Q_EMIT editorRequested(authors.front().target);
+        return;
+    }
+    auto *menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const ChangeAuthor &author : authors) {
+        menu->addAction(author.label, this,
+                        [this, target = author.target] { Q_EMIT editorRequested(target); })
+            ->setEnabled(!author.target.isNull());
+    }
+    menu->popup(m_table->viewport()->mapToGlobal(
+        m_table->visualRect(index.siblingAtColumn(By)).bottomLeft()));
+}
+
+bool ChangesPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_table && event->type() == QEvent::KeyPress) {
+        const int key = static_cast<QKeyEvent *>(event)->key();
+        if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+            openAuthor(m_table->currentIndex());
+            return true;
+        }
+    } else if (watched == m_table && event->type() == QEvent::PaletteChange) {
+        fill();
+    } else if (watched != m_table && event->type() == QEvent::Resize) {
+        fitColumns();
+    }
+    return false;
+}
+
+} // namespace millrace::ui
+
+#include "moc_changes_page.cpp"

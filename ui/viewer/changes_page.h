@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/viewer/message_changes.h"
+
+#include <QFuture>
+#include <QWidget>
+
+#include <functional>
+#include <memory>
+
+class QLabel;
+class QTimer;
+class QTreeWidget;
+
+namespace millrace::ui {
+
+/// Shows the table of messageChanges(), with links to what made each change.
+///
+/// Large messages are compared in the background. The links lead to the transformers at first, and
+/// to the steps once a replay has ended. That starts only while the page is visible, and if it
+/// fails, the links stay as they are. UI thread only.
+class ChangesPage : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// The columns of table().
+    enum Column { Field, Received, Sent, By };
+    /// Starts the preview of replayRequest(), or returns nothing if there is none.
+    using Replay = std::function<std::optional<QFuture<Result<PreviewResult>>>(
+        const Message &, const ChannelConfig &)>;
+
+    explicit ChangesPage(QWidget *parent = nullptr);
+    ~ChangesPage() override { m_running.cancel(); }
+
+    void setReplay(Replay replay) { m_replay = std::move(replay); }
+    /// Shows the changes of `message` on the way to `destination`, or nothing if it is null.
+    /// Patient data is hidden if `mask` is not null.
+    void setMessage(const Message *message, const ChannelConfig &channel, MetaDataId destination,
+                    std::shared_ptr<const PatientMask> mask);
+
+    const MessageChanges &changes() const { return m_changes; }
+    QTreeWidget *table() const { return m_table; }
+
+Q_SIGNALS:
+    /// changes() has been replaced.
+    void compared();
+    void fieldChosen(const millrace::FieldPath &path);
+    /// The user has followed the link to a step, script or template.
+    void editorRequested(const millrace::ui::NavigationTarget &target);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    struct Subject
+    {
+        Message message;
+        ChannelConfig channel;
+        MetaDataId destination;
+        std::shared_ptr<const PatientMask> mask;
+    };
+
+    void compare();
+    void startReplay();
+    void fill();
+    void fitColumns();
+    void openAuthor(const QModelIndex &index);
+
+    Replay m_replay;
+    std::shared_ptr<const Subject> m_subject;
+    MessageChanges m_changes;
+    QFuture<Result<PreviewResult>> m_running;
+    std::shared_ptr<const PreviewResult> m_replayed; ///< Of the message of m_subject, or null.
+    int m_generation = 0; ///< Identifies stale background results.
+    QTreeWidget *m_table;
+    QLabel *m_notice;
+    QTimer *m_pause; ///< Saves the replays of messages that the user only passes.
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,714 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/viewer/content_text.h"
+
+#include "engine/base/literals.h"
+#include "ui/core/inline_or_async.h"
+#include "ui/theme/fonts.h"
+#include "ui/viewer/value_wrap.h"
+#include "ui/viewer/x12_names.h"
+
+#include <QApplication>
+#include <QHelpEvent>
+#include <QKeyEvent>
+#include <QMimeData>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QScrollBar>
+#include <QTextBlock>
+#include <QTimer>
+#include <QToolTip>
+
+namespace millrace::ui {
+
+namespace {
+
+constexpr qsizetype sliceSize = 64 << 10; // Characters inserted at a time.
+
+class Gutter : public QWidget
+{
+public:
+    explicit Gutter(ContentText *text) : QWidget(text), m_text(text)
+    {
+        setAttribute(Qt::WA_OpaquePaintEvent);
+    }
+    QSize sizeHint() const override { return {m_text->gutterWidth(), 0}; }
+
+protected:
+    void paintEvent(QPaintEvent *event) override { m_text->paintGutter(event); }
+
+private:
+    ContentText *m_text;
+};
+
+// Adds line spacing beyond the font's own height, and wraps lines between their values.
+class SpacedLayout : public QPlainTextDocumentLayout
+{
+public:
+    using QPlainTextDocumentLayout::QPlainTextDocumentLayout;
+
+    double gap = 0;
+    TextKind kind = TextKind::Plain;
+    QString delimiters;
+
+    QRectF blockBoundingRect(const QTextBlock &block) const override
+    {
+        // The base class has no hook for wrapping, but every layout is followed by this call. Its
+        // own rows can be told from those of wrap() because they are not indented.
+        ensureBlockLayout(block);
+        const QTextLayout *rows = block.isValid() ? block.layout() : nullptr;
+        if (rows && rows->lineCount() > 1 && rows->lineAt(1).x() == rows->lineAt(0).x())
+            wrap(block);
+        QRectF rect = QPlainTextDocumentLayout::blockBoundingRect(block);
+        if (!rect.isEmpty())
+            rect.setHeight(rect.height() + gap);
+        return rect;
+    }
+
+private:
+    void wrap(QTextBlock block) const
+    {
+        QTextLayout *rows = block.layout();
+        const QString text = block.text();
+        const double left = rows->lineAt(0).x();
+        const double width = rows->lineAt(0).width();
+        const double column = QFontMetricsF(document()->defaultFont()).horizontalAdvance(u' ');
+        const auto spaces = std::ranges::find_if_not(text, [](QChar c) { return c == u' '; })
+            - text.begin();
+        const double hanging = std::max(1.0, std::min(double(spaces + 2) * column, width / 2));
+        double top = 0;
+        rows->beginLayout();
+        for (QTextLine row = rows->createLine(); row.isValid(); row = rows->createLine()) {
+            const double indent = row.lineNumber() > 0 ? hanging : 0;
+            row.setLeadingIncluded(true);
+            row.setLineWidth(width - indent);
+            const int limit = row.textStart() + row.textLength();
+            const int end = limit < text.size()
+                ? wrapPosition(text, row.textStart(), limit, kind, delimiters)
+                : limit;
+            if (end < limit)
+                row.setLineWidth(row.cursorToX(end) - row.cursorToX(row.textStart()) + column / 2);
+            row.setPosition({left + indent, top});
+            top += row.height() + gap;
+        }
+        rows->endLayout();
+        const bool hasOtherCount = block.lineCount() != rows->lineCount();
+        block.setLineCount(rows->lineCount());
+        if (hasOtherCount)
+            Q_EMIT const_cast<SpacedLayout *>(this)->documentSizeChanged(documentSize());
+    }
+};
+
+// Builds the text only when it is pasted or dropped, because every mouse selection is offered to
+// the clipboard and may be large.
+class SelectedText : public QMimeData
+{
+public:
+    SelectedText(DisplayText content, int start, int end)
+        : m_content(std::move(content)), m_start(start), m_end(end)
+    {}
+
+    QStringList formats() const override { return {u"text/plain"_s}; }
+    bool hasFormat(const QString &type) const override { return formats().contains(type); }
+
+protected:
+    QVariant retrieveData(const QString &type, QMetaType) const override
+    {
+        return hasFormat(type) ? QVariant(originalText(m_content, m_start, m_end)) : QVariant();
+    }
+
+private:
+    const DisplayText m_content;
+    const int m_start;
+    const int m_end;
+};
+
+QString lineEndMark(LineEnd end)
+{
+    switch (end) {
+    case LineEnd::Cr: return u"CR"_s;
+    case LineEnd::Lf: return u"LF"_s;
+    case LineEnd::CrLf: return u"CRLF"_s;
+    case LineEnd::Broken: return u"↩"_s;
+    case LineEnd::Layout:
+    case LineEnd::Segment:
+    case LineEnd::None: break;
+    }
+    return {};
+}
+
+} // namespace
+
+ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new Gutter(this))
+{
+    auto *spaced = new QTextDocument(this);
+    spaced->setDocumentLayout(new SpacedLayout(spaced));
+    setDocument(spaced);
+    setReadOnly(true);
+    setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    setLineWrapMode(NoWrap);
+    setWordWrapMode(QTextOption::WrapAnywhere);
+    setUndoRedoEnabled(false);
+    setFrameShape(NoFrame);
+    setTabChangesFocus(true);
+    auto *corner = new QWidget;
+    corner->setBackgroundRole(QPalette::Base);
+    corner->setAutoFillBackground(true);
+    setCornerWidget(corner);
+    document()->setDocumentMargin(4);
+    applyFont();
+    connect(this, &QPlainTextEdit::updateRequest, this, [this](const QRect &rect, int dy) {
+        if (dy)
+            m_gutter->scroll(0, dy);
+        else
+            m_gutter->update(0, rect.y(), m_gutter->width(), rect.height());
+        highlightVisibleLines();
+    });
+    connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] {
+        verticalScrollBar()->setValue(verticalScrollBar()->sliderPosition());
+        Q_EMIT scrolled();
+    });
+    connect(this, &QPlainTextEdit::cursorPositionChanged, this, [this] {
+        if (m_isFilling)
+            return;
+        updateSelections();
+        Q_EMIT caretMoved();
+    });
+}
+
+PreparedText PreparedText::of(DisplayText text, const TextFormat &format)
+{
+    auto fields = shareWithAsyncDelete(FieldMap(text, format));
+    std::vector<LineState> states = lineStates(text, format.kind);
+    return {std::move(text), format, std::move(fields), std::move(states)};
+}
+
+void ContentText::setContent(PreparedText text)
+{
+    m_content = std::move(text.text);
+    m_format = std::move(text.format);
+    m_fields = std::move(text.fields);
+    m_states = std::move(text.states);
+    auto *wrapping = static_cast<SpacedLayout *>(document()->documentLayout());
+    wrapping->kind = kind();
+    wrapping->delimiters = valueDelimiters(m_content, m_format);
+    m_delimiters = kind() == TextKind::Records
+        ? Hl7Delimiters{wrapping->delimiters}
+        : Hl7Delimiters::of(QStringView(m_content.text).left(65536));
+    m_highlighted.assign(m_content.ends.size(), false);
+    m_numbers.clear();
+    m_numbers.reserve(m_content.ends.size());
+    int number = 0;
+    LineEnd before = LineEnd::Lf;
+    for (const LineEnd end : m_content.ends) {
+        m_numbers.push_back(before == LineEnd::Broken ? 0 : ++number);
+        before = end;
+    }
+    if (m_content.ends.size() > 1 && m_content.text.endsWith(QLatin1Char('\n')))
+        m_numbers.back() = 0; // The empty block after the last line ending has no number.
+    m_markStart = m_markEnd = -1;
+    m_differences.clear();
+    m_hits.clear();
+    m_toBeSeen.reset();
+    m_isFilling = true;
+    setPlainText({});
+    m_nextSlice = 0;
+    appendSlice();
+    m_isFilling = false;
+    setLineNumbers(m_lineNumbers);
+    verticalScrollBar()->setValue(0);
+    horizontalScrollBar()->setValue(0);
+    updateSelections();
+    highlightVisibleLines();
+}
+
+void ContentText::appendSlice()
+{
+    qsizetype end = std::min(m_nextSlice + sliceSize, m_content.text.size());
+    if (end < m_content.text.size()) {
+        const qsizetype newLine = m_content.text.indexOf(QLatin1Char('\n'), end);
+        end = newLine < 0 ? m_content.text.size() : newLine + 1;
+    }
+    const QString slice = m_content.text.mid(m_nextSlice, end - m_nextSlice);
+    const bool wasFilling = std::exchange(m_isFilling, true);
+    if (m_nextSlice == 0) {
+        setPlainText(slice);
+    } else {
+        QTextCursor cursor(document());
+        cursor.movePosition(QTextCursor::End);
+        cursor.insertText(slice);
+    }
+    m_isFilling = wasFilling;
+    m_nextSlice = end;
+    bringPendingIntoView();
+    if (m_nextSlice < m_content.text.size())
+        QTimer::singleShot(0, this, [this, text = m_content.text.constData()] {
+            if (text == m_content.text.constData())
+                appendSlice();
+        });
+}
+
+void ContentText::setLineEnds(LineEnds lineEnds)
+{
+    m_lineEnds = lineEnds;
+    viewport()->update();
+}
+
+void ContentText::setLineNumbers(LineNumbers numbers)
+{
+    m_lineNumbers = numbers;
+    setViewportMargins(gutterWidth(), 0, 0, 0);
+    m_gutter->resize(gutterWidth(), m_gutter->height());
+}
+
+void ContentText::setWrap(Wrap wrap)
+{
+    setLineWrapMode(wrap == Wrap::On ? WidgetWidth : NoWrap);
+}
+
+const FieldRange *ContentText::fieldAtCaret() const
+{
+    return fields().at(textCursor().position());
+}
+
+Hl7Element ContentText::elementAt(const FieldRange &range) const
+{
+    const FieldPath &path = range.path;
+    const bool isTyped = path.segment == QLatin1String("OBX") && path.field == 5; // by OBX-2
+    const FieldRange *type = isTyped ? fields().find({path.segment, path.occurrence, 2}) : nullptr;
+    const QString valueType = type ? m_content.text.mid(type->start, type->end - type->start)
+                                   : QString();
+    return Hl7Names::ofMessage(m_content.text)
+        .element(path.segment, path.field, range.hasComponents ? path.component : 0,
+                 range.hasSubcomponents ? path.subcomponent : 0, valueType);
+}
+
+void ContentText::markField(const std::optional<FieldPath> &path, FieldMark mark)
+{
+    const FieldRange *range = path ? fields().find(*path) : nullptr;
+    m_markStart = range ? range->start : -1;
+    m_markEnd = range ? range->end : -1;
+    m_mark = mark;
+    updateSelections();
+    if (range && mark == FieldMark::Linked)
+        bringIntoView(range->start);
+    viewport()->update();
+}
+
+void ContentText::bringIntoView(int position)
+{
+    QTextCursor cursor(document());
+    cursor.setPosition(std::min(position, int(document()->characterCount()) - 1));
+    const QTextBlock block = cursor.block();
+    const QRect at = cursorRect(cursor);
+    // The rectangle of a block far from the viewport is only an estimate.
+    const int rows = viewport()->height() / std::max(1, at.height());
+    const bool isNear = std::abs(block.blockNumber() - firstVisibleBlock().blockNumber()) <= rows;
+    if (!isNear || at.top() < 0 || at.bottom() > viewport()->height()) {
+        // A wrapped block counts as one row until it is laid out.
+        int rowsAbove = 0;
+        for (QTextBlock above = block.previous(); above.isValid() && rowsAbove < rows / 2;
+             above = above.previous()) {
+            blockBoundingRect(above);
+            rowsAbove += above.lineCount();
+        }
+        blockBoundingRect(block);
+        const QTextLine row = block.layout()->lineForTextPosition(cursor.positionInBlock());
+        verticalScrollBar()->setValue(block.firstLineNumber() + row.lineNumber() - rows / 2);
+    }
+    if (at.left() < 0 || at.right() > viewport()->width() - 24)
+        horizontalScrollBar()->setValue(
+            std::max(0, horizontalScrollBar()->value() + at.left() - viewport()->width() / 3));
+}
+
+int ContentText::topPosition() const
+{
+    const QTextBlock block = firstVisibleBlock();
+    const int row = verticalScrollBar()->value() - block.firstLineNumber();
+    const bool isWrapped = row > 0 && row < block.layout()->lineCount();
+    return block.position() + (isWrapped ? block.layout()->lineAt(row).textStart() : 0);
+}
+
+void ContentText::scrollToTop(int position)
+{
+    const QTextBlock block = document()->findBlock(
+        std::min(position, document()->characterCount() - 1));
+    blockBoundingRect(block); // Lays it out.
+    const QTextLine row = block.layout()->lineForTextPosition(position - block.position());
+    verticalScrollBar()->setValue(block.firstLineNumber() + row.lineNumber());
+}
+
+void ContentText::showRange(int start, int end)
+{
+    QTextCursor cursor(document());
+    const int last = document()->characterCount() - 1;
+    cursor.setPosition(std::min(end, last));
+    cursor.setPosition(std::min(start, last), QTextCursor::KeepAnchor);
+    setTextCursor(cursor);
+    ensureCursorVisible();
+}
+
+void ContentText::updateSelections()
+{
+    const Tokens &tokens = Tokens::of(palette());
+    QList<QTextEdit::ExtraSelection> selections;
+    if (hasMark() && m_markEnd > m_markStart && m_markEnd < document()->characterCount()) {
+        QTextEdit::ExtraSelection field;
+        field.cursor = QTextCursor(document());
+        field.cursor.setPosition(m_markStart);
+        field.cursor.setPosition(m_markEnd, QTextCursor::KeepAnchor);
+        field.format.setBackground(
+            tokens[m_mark == FieldMark::Own ? Token::Accent : Token::Selection]);
+        if (m_mark == FieldMark::Own)
+            field.format.setForeground(tokens[Token::OnAccent]);
+        selections.append(field);
+    }
+    setExtraSelections(selections);
+}
+
+void ContentText::highlightVisibleLines()
+{
+    if (kind() == TextKind::Plain || m_isFilling)
+        return;
+    const Tokens &tokens = Tokens::of(palette());
+    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        if (blockBoundingGeometry(block).translated(contentOffset()).top() > viewport()->height())
+            return;
+        const auto number = size_t(block.blockNumber());
+        if (number >= m_highlighted.size() || m_highlighted[number])
+            continue;
+        m_highlighted[number] = true;
+        std::vector<SyntaxSpan> spans;
+        // Records are colored like HL7 v2. Only those of EDI begin with a name.
+        const bool isRecord = kind() == TextKind::Records;
+        const bool isUnnamed = isRecord && m_format.dataType.name != ediTypeName;
+        authoring::syntaxSpans(block.text(), isRecord ? TextKind::Hl7 : kind(),
+                               isUnnamed ? LineState::Continued : m_states[number], m_delimiters,
+                               &spans);
+        QList<QTextLayout::FormatRange> formats;
+        formats.reserve(qsizetype(spans.size()));
+        for (const SyntaxSpan &span : spans) {
+            QTextLayout::FormatRange range{span.start, span.length, {}};
+            range.format.setForeground(tokens[spanColor(span)]);
+            if (spanColor(span) == Token::CodeKeyword)
+                range.format.setFontWeight(QFont::DemiBold);
+            if (spanColor(span) == Token::CodeComment)
+                range.format.setFontItalic(true);
+            formats.append(range);
+        }
+        block.layout()->setFormats(formats);
+        document()->markContentsDirty(block.position(), block.length());
+    }
+}
+
+int ContentText::foldAt(int position) const
+{
+    for (size_t i = 0; i < m_content.folds.size(); ++i) {
+        if (position >= m_content.folds[i].start && position <= m_content.folds[i].end)
+            return int(i);
+    }
+    return -1;
+}
+
+void ContentText::mouseReleaseEvent(QMouseEvent *event)
+{
+    QPlainTextEdit::mouseReleaseEvent(event);
+    const int fold = event->button() == Qt::LeftButton && !textCursor().hasSelection()
+        ? foldAt(textCursor().position())
+        : -1;
+    if (fold >= 0)
+        Q_EMIT foldChosen(fold);
+}
+
+void ContentText::keyPressEvent(QKeyEvent *event)
+{
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    const int fold = isEnter ? foldAt(textCursor().position()) : -1;
+    if (fold >= 0)
+        Q_EMIT foldChosen(fold);
+    else
+        QPlainTextEdit::keyPressEvent(event);
+}
+
+QMimeData *ContentText::createMimeDataFromSelection() const
+{
+    return new SelectedText(m_content, textCursor().selectionStart(), textCursor().selectionEnd());
+}
+
+int ContentText::gutterWidth() const
+{
+    if (m_lineNumbers == LineNumbers::Hidden)
+        return 0;
+    int last = 1;
+    for (size_t i = m_numbers.size(); i-- > 0;) {
+        if (m_numbers[i] > 0) {
+            last = m_numbers[i];
+            break;
+        }
+    }
+    const qsizetype digits = QString::number(last).size();
+    return fontMetrics().horizontalAdvance(QLatin1Char('9')) * int(digits) + scaled(10, this);
+}
+
+void ContentText::paintGutter(QPaintEvent *event)
+{
+    QPainter painter(m_gutter);
+    const Tokens &tokens = Tokens::of(palette());
+    painter.fillRect(event->rect(), tokens[Token::Alternate]);
+    painter.setFont(font());
+    painter.setPen(tokens[Token::Text2]);
+    const int right = m_gutter->width() - scaled(5, this);
+    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        const QRectF rect = blockBoundingGeometry(block).translated(contentOffset());
+        if (rect.top() > event->rect().bottom())
+            break;
+        const auto number = size_t(block.blockNumber());
+        if (number < m_numbers.size() && m_numbers[number] > 0)
+            painter.drawText(QRectF(0, rect.top(), right, fontMetrics().height()),
+                             Qt::AlignRight | Qt::AlignVCenter, QString::number(m_numbers[number]));
+    }
+}
+
+void ContentText::resizeEvent(QResizeEvent *event)
+{
+    QPlainTextEdit::resizeEvent(event);
+    const QRect area = contentsRect();
+    m_gutter->setGeometry(QRect(area.left(), area.top(), gutterWidth(), area.height()));
+    highlightVisibleLines();
+}
+
+void ContentText::paintEvent(QPaintEvent *event)
+{
+    {
+        QPainter below(viewport());
+        QRectF line = blockBoundingGeometry(textCursor().block()).translated(contentOffset());
+        line.setLeft(0);
+        line.setRight(viewport()->width());
+        if (m_content.ends.size() > 1)
+            below.fillRect(line.translated(0, -lineGap() / 2),
+                           Tokens::of(palette())[Token::CurrentLine]);
+        paintDifferences(below, Layer::BelowText);
+        paintHits(below, Layer::BelowText);
+    }
+    QPlainTextEdit::paintEvent(event);
+    QPainter painter(viewport());
+    painter.setFont(font());
+    paintDifferences(painter, Layer::AboveText);
+    paintHits(painter, Layer::AboveText);
+    paintLineEnds(painter);
+    paintFolds(painter);
+    if (hasMark())
+        paintMark(painter);
+}
+
+// Draws a button-like frame around each placeholder.
+void ContentText::paintFolds(QPainter &painter)
+{
+    painter.setPen(Tokens::of(palette())[Token::Control]);
+    painter.setBrush(Qt::NoBrush);
+    for (const TextFold &fold : m_content.folds) {
+        if (fold.end >= document()->characterCount())
+            return; // Its slice is not inserted yet.
+        for (const QRectF &rect :
+             rangeInLine(document()->findBlock(fold.start), {fold.start, fold.end}))
+            painter.drawRoundedRect(rect.adjusted(-1.5, -0.5, 1.5, 0.5), 3, 3);
+    }
+}
+
+QString ContentText::segmentNameOf(const QTextBlock &block) const
+{
+    const auto number = size_t(block.blockNumber());
+    if (kind() != TextKind::Records || m_format.dataType.name != ediTypeName
+        || number >= m_numbers.size() || m_numbers[number] == 0)
+        return {};
+    const QString start = block.text().left(4);
+    return x12SegmentName(start.left(start.size() > 2 && start[2].isLetterOrNumber() ? 3 : 2));
+}
+
+// Paints what stands behind the lines: their endings, and the names of X12 segments that fit.
+void ContentText::paintLineEnds(QPainter &painter)
+{
+    const Tokens &tokens = Tokens::of(palette());
+    QFont small = counterFont(QWidget::font());
+    small.setPointSizeF(font().pointSizeF() * 0.8);
+    painter.setFont(small);
+    painter.setPen(tokens[Token::Text2]);
+    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        const QRectF rect = blockBoundingGeometry(block).translated(contentOffset());
+        if (rect.top() > viewport()->height())
+            return;
+        const auto number = size_t(block.blockNumber());
+        const QString mark = m_lineEnds == LineEnds::Shown && number < m_content.ends.size()
+            ? lineEndMark(m_content.ends[number])
+            : QString();
+        const QString name = segmentNameOf(block);
+        if ((mark.isEmpty() && name.isEmpty()) || block.layout()->lineCount() == 0)
+            continue;
+        const QTextLine last = block.layout()->lineAt(block.layout()->lineCount() - 1);
+        QRectF rest(rect.left() + last.x() + last.naturalTextWidth() + 2, rect.top() + last.y(), 0,
+                    last.height());
+        rest.setRight(viewport()->width() - document()->documentMargin());
+        painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, mark);
+        if (painter.fontMetrics().horizontalAdvance(mark + u"   "_s + name) <= rest.width())
+            painter.drawText(rest, Qt::AlignRight | Qt::AlignVCenter, name);
+    }
+}
+
+std::vector<QRectF> ContentText::rangeInLine(const QTextBlock &block, TextRange range) const
+{
+    const QRectF rect = blockBoundingGeometry(block).translated(contentOffset());
+    const int from = std::max(0, range.start - block.position());
+    const int to = std::min(range.end - block.position(), block.length() - 1);
+    const QTextLayout *layout = block.layout();
+    std::vector<QRectF> rects;
+    if (from > to || !block.isVisible() || layout->lineCount() == 0)
+        return rects;
+    const int lastRow = layout->lineForTextPosition(std::max(from, to - 1)).lineNumber();
+    for (int number = layout->lineForTextPosition(from).lineNumber(); number <= lastRow; ++number) {
+        const QTextLine row = layout->lineAt(number);
+        const double top = rect.top() + row.y();
+        if (top + row.height() < 0 || top > viewport()->height())
+            continue;
+        const double left = row.cursorToX(std::max(from, row.textStart()));
+        const double right = row.cursorToX(std::min(to, row.textStart() + row.textLength()));
+        rects.emplace_back(rect.left() + left, top, right - left, row.height());
+    }
+    return rects;
+}
+
+std::vector<QRectF> ContentText::visibleRects(const std::vector<TextRange> &ranges) const
+{
+    std::vector<QRectF> rects;
+    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        if (blockBoundingGeometry(block).translated(contentOffset()).top() > viewport()->height())
+            break;
+        const int end = block.position() + block.length() - 1;
+        auto range = std::partition_point(
+            ranges.begin(), ranges.end(),
+            [&block](const TextRange &candidate) { return candidate.end < block.position(); });
+        for (; range != ranges.end() && range->start <= end; ++range) {
+            for (const QRectF &rect : rangeInLine(block, *range))
+                rects.push_back(rect);
+        }
+    }
+    return rects;
+}
+
+void ContentText::paintDifferences(QPainter &painter, Layer layer)
+{
+    const Tokens &tokens = Tokens::of(palette());
+    const int thickness = std::max(1, scaled(2, this));
+    for (const QRectF &rect : visibleRects(m_differences)) {
+        const double width = std::max(rect.width(), double(thickness));
+        if (layer == Layer::BelowText)
+            painter.fillRect(QRectF(rect.left(), rect.top(), width, rect.height()),
+                             tokens[Token::WarningFill]);
+        else
+            painter.fillRect(QRectF(rect.left(), rect.bottom(), width, thickness),
+                             tokens[Token::Warning]);
+    }
+}
+
+void ContentText::paintHits(QPainter &painter, Layer layer)
+{
+    const Tokens &tokens = Tokens::of(palette());
+    painter.setPen(tokens[Token::Warning]);
+    painter.setBrush(Qt::NoBrush);
+    for (const QRectF &rect : visibleRects(m_hits)) {
+        if (layer == Layer::BelowText)
+            painter.fillRect(rect, tokens[Token::WarningFill]);
+        else
+            painter.drawRect(
+                QRectF(rect.left() - 0.5, rect.top() - 0.5, rect.width(), rect.height() + 1));
+    }
+}
+
+void ContentText::setHits(std::vector<TextRange> hits)
+{
+    m_hits = std::move(hits);
+    if (!m_hits.empty())
+        m_toBeSeen = m_hits.front();
+    bringPendingIntoView();
+    viewport()->update();
+}
+
+void ContentText::showDifference(int position)
+{
+    if (!m_hits.empty() || hasMark())
+        return;
+    m_toBeSeen = TextRange{position, position};
+    bringPendingIntoView();
+}
+
+void ContentText::bringPendingIntoView()
+{
+    if (!m_toBeSeen || m_toBeSeen->end >= document()->characterCount())
+        return; // Its slice is not inserted yet.
+    bringIntoView(std::exchange(m_toBeSeen, std::nullopt)->start);
+}
+
+void ContentText::setDifferences(std::vector<TextRange> differences)
+{
+    m_differences = std::move(differences);
+    viewport()->update();
+}
+
+void ContentText::paintMark(QPainter &painter)
+{
+    // An empty field gets a narrow frame.
+    painter.setPen(Tokens::of(palette())[Token::Accent]);
+    painter.setBrush(Qt::NoBrush);
+    for (QTextBlock block = document()->findBlock(m_markStart);
+         block.isValid() && block.position() <= m_markEnd; block = block.next()) {
+        for (const QRectF &rect : rangeInLine(block, {m_markStart, m_markEnd}))
+            painter.drawRect(QRectF(rect.left() - 0.5, rect.top() - 0.5,
+                                    std::max(3.0, rect.width()), rect.height() + 1));
+    }
+}
+
+void ContentText::applyFont()
+{
+    setFont(editorFont());
+    static_cast<SpacedLayout *>(document()->documentLayout())->gap = lineGap();
+    setTabStopDistance(4 * fontMetrics().horizontalAdvance(QLatin1Char(' ')));
+    setCursorWidth(std::max(1, scaled(1.5, this)));
+}
+
+double ContentText::lineGap() const
+{
+    return std::max(0, scaled(17, QApplication::font()) - fontMetrics().height());
+}
+
+bool ContentText::viewportEvent(QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QPlainTextEdit::viewportEvent(event);
+    const auto *help = static_cast<QHelpEvent *>(event);
+    const QTextCursor under = cursorForPosition(help->pos());
+    const QRect character = cursorRect(under).adjusted(-fontMetrics().maxWidth(), 0,
+                                                       fontMetrics().maxWidth(), 0);
+    const FieldRange *range = character.contains(help->pos()) ? fields().at(under.position())
+                                                              : nullptr;
+    const QString description = range ? elementAt(*range).description()
+                                      : segmentNameOf(under.block());
+    if (description.isEmpty())
+        QToolTip::hideText();
+    else
+        QToolTip::showText(help->globalPos(),
+                           range ? range->name() + u"  "_s + description : description, viewport());
+    return true;
+}
+
+void ContentText::changeEvent(QEvent *event)
+{
+    QPlainTextEdit::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange
+        || event->type() == QEvent::ApplicationPaletteChange) {
+        m_highlighted.assign(m_content.ends.size(), false);
+        updateSelections();
+        highlightVisibleLines();
+    }
+}
+
+} // namespace millrace::ui
+
+#include "moc_content_text.cpp"

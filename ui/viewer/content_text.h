@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/hl7/hl7_names.h"
+#include "ui/viewer/code_spans.h"
+#include "ui/viewer/display_text.h"
+#include "ui/viewer/field_differences.h"
+#include "ui/viewer/field_map.h"
+
+#include <QPlainTextEdit>
+
+#include <memory>
+
+namespace millrace::ui {
+
+/// Text together with the indexes that ContentText needs. May be built on any thread.
+struct PreparedText
+{
+    DisplayText text;
+    TextFormat format;
+    std::shared_ptr<const FieldMap> fields = std::make_shared<const FieldMap>();
+    std::vector<LineState> states;
+
+    static PreparedText of(DisplayText text, const TextFormat &format);
+};
+
+/// A read-only text view for message content, with line numbers, syntax highlighting, optional line
+/// ending marks and HL7 field highlighting.
+///
+/// Copying yields the original characters and line endings. Large text is inserted in slices to
+/// keep the UI responsive. Positions are UTF-16 offsets into content().text. Malformed content is
+/// shown as it is; nothing can fail. UI thread only.
+class ContentText : public QPlainTextEdit
+{
+    Q_OBJECT
+
+public:
+    /// Whether CR and LF are drawn as marks.
+    enum class LineEnds { Hidden, Shown };
+    /// Whether lines continue on the next row instead of extending beyond the right edge.
+    enum class Wrap { Off, On };
+    /// Whether each line has its number beside it.
+    enum class LineNumbers { Hidden, Shown };
+    /// Whether the highlighted field follows this view's caret (Own) or another pane's (Linked).
+    enum class FieldMark { Own, Linked };
+
+    explicit ContentText(QWidget *parent = nullptr);
+
+    /// Replaces the text and clears the field highlight, differences and hits.
+    void setContent(PreparedText text);
+    void setEmpty() { setContent(PreparedText::of({{}, {LineEnd::None}}, TextKind::Plain)); }
+    const DisplayText &content() const { return m_content; }
+    const TextFormat &format() const { return m_format; }
+    TextKind kind() const { return m_format.kind; }
+    void setLineEnds(LineEnds lineEnds);
+    void setLineNumbers(LineNumbers numbers);
+    /// Wrapping is off by default. Lines wrap as wrapPosition() says, with a hanging indent. It
+    /// stays fast because DisplayText limits the length of a line.
+    void setWrap(Wrap wrap);
+    /// Returns false while slices of a large text remain to be inserted.
+    bool isComplete() const { return m_nextSlice >= m_content.text.size(); }
+
+    const FieldMap &fields() const { return *m_fields; }
+    /// Returns fields() in a form that background work can keep.
+    std::shared_ptr<const FieldMap> sharedFields() const { return m_fields; }
+    /// Returns the HL7 field at the caret, or null. The pointer is valid until setContent().
+    const FieldRange *fieldAtCaret() const;
+    /// Returns the field's definition in the message's HL7 version.
+    Hl7Element elementAt(const FieldRange &range) const;
+    /// Highlights a field. Clears the highlight if `path` is nullopt or not in this text.
+    void markField(const std::optional<FieldPath> &path, FieldMark mark);
+    bool hasMark() const { return m_markEnd >= m_markStart && m_markStart >= 0; }
+    /// Underlines fields that differ from another pane. The ranges must be sorted.
+    void setDifferences(std::vector<TextRange> differences);
+    /// Scrolls to the position of a difference, unless a hit or a marked field is to be seen.
+    void showDifference(int position);
+    const std::vector<TextRange> &differences() const { return m_differences; }
+    /// Outlines search hits and scrolls to the first. The ranges must be sorted.
+    void setHits(std::vector<TextRange> hits);
+    const std::vector<TextRange> &hits() const { return m_hits; }
+    /// Selects a range, clamped to the end of the text, and scrolls to it.
+    void showRange(int start, int end);
+    /// Scrolls, if necessary, to show `position` without moving the caret.
+    void bringIntoView(int position);
+    /// Returns the position at which the first visible row begins.
+    int topPosition() const;
+    /// Scrolls so that the row of `position` comes first, as far as the text's length allows.
+    void scrollToTop(int position);
+
+    /// Returns the width of the line number area in pixels.
+    int gutterWidth() const;
+    /// Paints the line number area. Called by that child widget.
+    void paintGutter(QPaintEvent *event);
+
+Q_SIGNALS:
+    /// The user activated a Base64 placeholder. `fold` is an index of content().folds.
+    void foldChosen(int fold);
+    /// The caret moved for a reason other than setContent().
+    void caretMoved();
+    /// The user has scrolled vertically, with the wheel or the scroll bar.
+    void scrolled();
+
+protected:
+    QMimeData *createMimeDataFromSelection() const override;
+    void resizeEvent(QResizeEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+    void changeEvent(QEvent *event) override;
+    bool viewportEvent(QEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void appendSlice();
+    void highlightVisibleLines();
+    void updateSelections();
+    void applyFont();
+    double lineGap() const;
+    void paintLineEnds(QPainter &painter);
+    QString segmentNameOf(const QTextBlock &block) const;
+    void paintMark(QPainter &painter);
+    void paintFolds(QPainter &painter);
+    int foldAt(int position) const; ///< Returns -1 if there is none.
+    enum class Layer { BelowText, AboveText };
+    void paintDifferences(QPainter &painter, Layer layer);
+    void paintHits(QPainter &painter, Layer layer);
+    /// Returns the viewport rectangles of the visible ones among the sorted `ranges`.
+    std::vector<QRectF> visibleRects(const std::vector<TextRange> &ranges) const;
+    void bringPendingIntoView();
+    /// Returns a viewport rectangle for each visible row of `block` that `range` covers.
+    std::vector<QRectF> rangeInLine(const QTextBlock &block, TextRange range) const;
+
+    DisplayText m_content;
+    TextFormat m_format;
+    Hl7Delimiters m_delimiters;
+    LineEnds m_lineEnds = LineEnds::Hidden;
+    LineNumbers m_lineNumbers = LineNumbers::Shown;
+    std::vector<LineState> m_states;
+    std::vector<int> m_numbers; ///< The line number of each block; 0 for a continuation.
+    std::vector<bool> m_highlighted;
+    qsizetype m_nextSlice = 0;
+    std::shared_ptr<const FieldMap> m_fields = std::make_shared<const FieldMap>();
+    int m_markStart = -1;
+    int m_markEnd = -1;
+    FieldMark m_mark = FieldMark::Linked;
+    std::vector<TextRange> m_differences;
+    std::vector<TextRange> m_hits;
+    std::optional<TextRange> m_toBeSeen; ///< Scrolled to once its slice is inserted.
+    bool m_isFilling = false;
+    QWidget *m_gutter;
+};
+
+} // namespace millrace::ui

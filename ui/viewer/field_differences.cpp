@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/viewer/field_differences.h"
+#include "engine/authoring/content/field_comparison.h"
+
+#include <span>
+
+namespace millrace::ui {
+
+namespace {
+
+QString valueAt(const DisplayText &text, TextKind kind, const FieldRange &range)
+{
+    const QString value = text.text.mid(range.start, range.end - range.start);
+    if (kind == TextKind::Xml)
+        return authoring::plainXmlText(value);
+    return QString(value).remove(QLatin1Char('\n')); // Ignore line breaks added by the view.
+}
+
+} // namespace
+
+FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &fields)
+{
+    FieldValues values;
+    values.reserve(qsizetype(fields.ranges().size()));
+    for (const FieldRange &range : fields.ranges()) {
+        if (range.end > range.start)
+            values.insert(range.path, valueAt(text, kind, range));
+    }
+    return values;
+}
+
+std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
+                                           const std::array<TextFormat, 2> &formats)
+{
+    const std::array sources{OutlineSource(texts[0], formats[0].kind),
+                             OutlineSource(texts[1], formats[1].kind)};
+    const auto before = authoring::contentFields(sources[0].bytes(), formats[0]);
+    const auto after = authoring::contentFields(sources[1].bytes(), formats[1]);
+    std::array<ChangedRanges, 2> changed;
+    for (const authoring::FieldChange &change : authoring::changedFields(before, after)) {
+        for (const size_t side : {0u, 1u}) {
+            const authoring::ContentField *field = side == 0 ? change.before : change.after;
+            if (!field)
+                continue;
+            FieldRange range = field->range;
+            range.start = sources[side].positionOf(range.start);
+            range.end = sources[side].positionOf(range.end);
+            changed[side].ranges.push_back({range.start, range.end});
+            changed[side].byName.insert(field->name(), range);
+        }
+    }
+    for (ChangedRanges &side : changed)
+        std::ranges::sort(side.ranges, {}, &TextRange::start);
+    return changed;
+}
+
+std::vector<ComparedPane> comparePanes(const std::vector<ComparedText> &texts)
+{
+    std::vector<ComparedPane> panes;
+    for (const ComparedText &each : texts)
+        panes.push_back({NamedFields(each.text, each.format)});
+    if (panes.empty() || panes.front().fields.all().empty())
+        return panes;
+    ComparedPane &first = panes.front();
+    const NamedFields *owner = nullptr;
+    const NamedFields::Field *firstChange = nullptr;
+    for (ComparedPane &pane : std::span(panes).subspan(1)) {
+        if (pane.fields.all().empty() || !pane.fields.isComparableTo(first.fields))
+            continue;
+        const auto changes = authoring::changedFields(first.fields.all(), pane.fields.all());
+        first.differences.clear();
+        for (const auto &[before, after] : changes) {
+            if (before)
+                first.differences.push_back({before->range.start, before->range.end});
+            if (after)
+                pane.differences.push_back({after->range.start, after->range.end});
+        }
+        if (!changes.empty()) {
+            owner = changes.front().after ? &pane.fields : &first.fields;
+            firstChange = changes.front().after ? changes.front().after : changes.front().before;
+        }
+    }
+    for (ComparedPane &pane : panes) {
+        std::ranges::sort(pane.differences, {}, &TextRange::start);
+        if (const auto *field = owner ? pane.fields.counterpart(*owner, *firstChange) : nullptr)
+            pane.firstChange = field->range.start;
+    }
+    return panes;
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/message.h"
+#include "ui/viewer/display_text.h"
+#include "ui/viewer/field_map.h"
+
+#include <QByteArrayList>
+#include <QStringList>
+
+namespace millrace::ui {
+
+/// Hides patient data on screen. It shows only what it knows to be harmless: the markup of XML and
+/// JSON, and the standard HL7 v2 fields that hold neither an identifier nor free text. Even there,
+/// it hides the values that identify the patient, also in another case or common date format.
+/// Characters are replaced one for one, so offsets stay valid.
+///
+/// This is not de-identification. It learns only values of three or more characters from the first
+/// 1 MiB of each HL7 v2 content (ER7 or XML). Immutable, and usable from any thread.
+class PatientMask
+{
+public:
+    PatientMask() = default;
+    /// Collects the patient field values from the contents of `message`.
+    explicit PatientMask(const Message &message);
+
+    /// Masks a content, and discards its folded Base64.
+    void hide(DisplayText &text, TextKind kind) const;
+    /// Masks a content like hide(), with an asterisk for each byte.
+    QByteArray hidden(const QByteArray &content) const;
+    /// Masks a sentence that may quote the message, such as an error. If no patient is known, all
+    /// of it is hidden, as by maskedError().
+    QString hidden(const QString &text) const;
+    /// Replaces only the known values by bullets. This is for names, such as the keys of a map.
+    QString withoutKnown(const QString &text) const;
+
+private:
+    void learn(const QByteArray &content, const QString &dataType);
+
+    QStringList m_values; ///< Longest first.
+    QByteArrayList m_utf8;
+};
+
+/// Returns `text` with everything except whitespace replaced by bullets.
+QString masked(const QString &text);
+
+/// Masks an errorSummary() except for its category, for use where the patient is not known.
+QString maskedError(const QString &summary);
+
+} // namespace millrace::ui

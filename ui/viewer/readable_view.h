@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/viewer/readable_tables.h"
+
+#include <QSplitter>
+
+namespace millrace::ui {
+
+class PictureView;
+
+/// Shows tables one above the other, and the image of a DICOM file beside them. Very long tables
+/// are cut with a note; nothing can fail. UI thread only.
+class ReadableView : public QSplitter
+{
+    Q_OBJECT
+
+public:
+    /// What the view shows. May be built on any thread.
+    struct Parts
+    {
+        std::vector<ReadableTable> tables;
+        QByteArray dicomFile = {};
+        int frames = 0; ///< Zero shows no image.
+    };
+
+    explicit ReadableView(QWidget *parent = nullptr);
+    void setParts(const Parts &parts);
+
+private:
+    void addTable(const ReadableTable &table);
+
+    QSplitter *m_tables;
+    PictureView *m_picture;
+};
+
+} // namespace millrace::ui
