@@ -130,21 +130,21 @@ const std::vector<Module> modules = {
              "preview scripts"),
     uiModule("dashboard", "theme widgets core commands viewer"),
     uiModule("settings", "theme widgets core code forms"),
-    uiModule("alerts", "theme widgets core forms settings"),
+    uiModule("alerts", "theme widgets core forms"),
     uiModule(
         "monitor",
-        "theme widgets core commands settings messages/filter viewer messages/browser"),
+        "theme widgets core commands messages/filter viewer messages/browser"),
     uiModule("test_peer", "theme widgets core commands viewer"),
-    uiModule("admin", "theme widgets core settings viewer"),
+    uiModule("admin", "theme widgets core viewer"),
     uiModule("broker", "theme widgets core viewer admin"),
     uiModule("as4",
-             "theme widgets core review commands settings viewer "
+             "theme widgets core review commands viewer "
              "messages/browser admin"),
-    uiModule("servers", "theme widgets core review settings admin"),
-    uiModule("history", "theme widgets core document review settings"),
+    uiModule("servers", "theme widgets core review admin"),
+    uiModule("history", "theme widgets core document review"),
     uiModule("search", "theme widgets core document code problems"),
     uiModule("start", "theme widgets core commands"),
-    uiModule("testing", "theme widgets core review document commands viewer settings"),
+    uiModule("testing", "theme widgets core review document commands viewer"),
     {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},
     {"app/",
      publicEngine

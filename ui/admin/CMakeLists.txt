@@ -6,7 +6,6 @@ millrace_add_module(millrace_ui_admin AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
-        millrace_ui_settings
         millrace_ui_viewer
     SOURCES
         admin_page.cpp

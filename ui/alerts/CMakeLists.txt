@@ -9,7 +9,6 @@ millrace_add_module(millrace_ui_alerts AUTOMOC
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_forms
-        millrace_ui_settings
     SOURCES
         alert_action_list.cpp
         alert_channel_tree.cpp

@@ -9,13 +9,13 @@
 #include "ui/core/export_notice.h"
 #include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

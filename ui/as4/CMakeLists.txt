@@ -11,7 +11,6 @@ millrace_add_module(millrace_ui_as4 AUTOMOC
         millrace_ui_core
         millrace_ui_review
         millrace_ui_commands
-        millrace_ui_settings
         millrace_ui_viewer
         millrace_ui_messages_browser
         millrace_ui_admin

@@ -10,7 +10,6 @@
 #include "ui/core/channel_list.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/save_content.h"
 #include "ui/widgets/compact_row.h"
@@ -20,6 +19,7 @@
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

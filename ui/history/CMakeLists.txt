@@ -9,7 +9,6 @@ millrace_add_module(millrace_ui_history AUTOMOC
         millrace_ui_core
         millrace_ui_document
         millrace_ui_review
-        millrace_ui_settings
     SOURCES
         changes_view.cpp
         files_page.cpp

@@ -3,13 +3,13 @@
 
 #include "engine/base/when_ready.h"
 #include "ui/history/changes_view.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/selection_highlight.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

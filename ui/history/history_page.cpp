@@ -6,7 +6,6 @@
 #include "ui/document/channel_documents.h"
 #include "ui/document/shared_code_editors.h"
 #include "ui/history/changes_view.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
@@ -14,6 +13,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/selection_highlight.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

@@ -8,7 +8,6 @@ millrace_add_module(millrace_ui_monitor AUTOMOC
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_commands
-        millrace_ui_settings
         millrace_ui_messages_filter
         millrace_ui_viewer
         millrace_ui_messages_browser

@@ -6,7 +6,6 @@
 #include "engine/search/filter_time.h"
 #include "ui/core/channel_list.h"
 #include "ui/monitor/event_model.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/column_width.h"
@@ -16,6 +15,7 @@
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

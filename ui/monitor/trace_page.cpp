@@ -6,10 +6,10 @@
 #include "ui/core/channel_list.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/monitor/trace_view.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

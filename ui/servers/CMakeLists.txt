@@ -8,7 +8,6 @@ millrace_add_module(millrace_ui_servers AUTOMOC
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_review
-        millrace_ui_settings
         millrace_ui_admin
     SOURCES
         server_channel_table.cpp

@@ -8,11 +8,11 @@
 #include "ui/review/import_review_dialog.h"
 #include "ui/servers/server_channel_table.h"
 #include "ui/servers/server_dialogs.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

@@ -20,5 +20,4 @@ millrace_add_module(millrace_ui_settings AUTOMOC
         search_index_panel.cpp
         settings_page.cpp
         storage_panel.cpp
-        tool_command.cpp
 )

@@ -6,11 +6,11 @@
 #include "engine/model/damaged_certificate.h"
 #include "ui/core/write_file.h"
 #include "ui/settings/certificate_dialog.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

@@ -3,12 +3,12 @@
 
 #include "engine/base/when_ready.h"
 #include "ui/settings/resource_dialog.h"
-#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

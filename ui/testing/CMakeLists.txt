@@ -12,7 +12,6 @@ millrace_add_module(millrace_ui_testing AUTOMOC
         millrace_ui_review
         millrace_ui_commands
         millrace_ui_viewer
-        millrace_ui_settings
     SOURCES
         content_edit.cpp
         example_tests.cpp

@@ -3,7 +3,6 @@
 
 #include "engine/base/when_ready.h"
 #include "ui/core/channel_list.h"
-#include "ui/settings/tool_command.h"
 #include "ui/testing/test_dialog.h"
 #include "ui/testing/test_result_view.h"
 #include "ui/theme/fonts.h"
@@ -11,6 +10,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/tool_command.h"
 
 #include <QAction>
 #include <QBoxLayout>

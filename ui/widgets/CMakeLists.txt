@@ -7,26 +7,27 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
     SOURCES
         caret.cpp
         cell_delegates.cpp
-        revision_text.cpp
+        color_label.cpp
+        compact_row.cpp
+        drop_down_button.cpp
         elided_label.cpp
         engine_path.cpp
         error_line.cpp
         filter_edit.cpp
         focus_target.cpp
-        mask_switch.cpp
         header_state.cpp
-        color_label.cpp
-        compact_row.cpp
-        drop_down_button.cpp
         key_cap.cpp
         link_button.cpp
+        mask_switch.cpp
         message_bar.cpp
         pane_header.cpp
+        revision_text.cpp
         saved_state.cpp
         segmented_switch.cpp
         selection_highlight.cpp
         tag_chips.cpp
         text.cpp
         text_tab_bar.cpp
+        tool_command.cpp
         volume_chart.cpp
 )

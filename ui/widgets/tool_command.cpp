@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/settings/tool_command.h"
+#include "ui/widgets/tool_command.h"
 
 #include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
