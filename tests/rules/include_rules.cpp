@@ -124,7 +124,7 @@ const std::vector<Module> modules = {
     uiModule("scripts", "theme widgets core review document code preview"),
     uiModule("steps",
              "theme widgets hl7 core document commands code problems viewer preview"),
-    uiModule("lookup", "theme widgets core steps"),
+    uiModule("lookup", "theme widgets core"),
     uiModule("channel",
              "theme widgets core review document commands code forms problems viewer "
              "preview scripts"),

@@ -8,7 +8,6 @@ millrace_add_module(millrace_ui_lookup AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
-        millrace_ui_steps
     SOURCES
         lookup_tables_page.cpp
 )

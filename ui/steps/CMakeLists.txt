@@ -16,7 +16,6 @@ millrace_add_module(millrace_ui_steps AUTOMOC
         millrace_ui_viewer
         millrace_ui_preview
     SOURCES
-        code_table_editor.cpp
         conversions.cpp
         drop_question.cpp
         fhir_tree.cpp

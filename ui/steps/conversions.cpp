@@ -4,9 +4,9 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_codes.h"
-#include "ui/steps/code_table_editor.h"
 #include "ui/steps/row_text.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/error_line.h"
 
 #include <QCheckBox>

@@ -3,10 +3,12 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
     DEPENDS
         millrace_base
         millrace_model
+        millrace_authoring
         millrace_ui_theme
     SOURCES
         caret.cpp
         cell_delegates.cpp
+        code_table_editor.cpp
         color_label.cpp
         compact_row.cpp
         drop_down_button.cpp

@@ -5,8 +5,8 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/lookup/lookup_tables_page.h"
-#include "ui/steps/code_table_editor.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAction>

@@ -9,12 +9,12 @@
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
 #include "ui/preview/hl7_problems.h"
-#include "ui/steps/code_table_editor.h"
 #include "ui/steps/conversions.h"
 #include "ui/steps/drop_question.h"
 #include "ui/steps/format_tree.h"
 #include "ui/steps/row_text.h"
 #include "ui/steps/template_choices.h"
+#include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/error_line.h"
 
 #include <QTableWidget>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/steps/code_table_editor.h"
+#include "ui/widgets/code_table_editor.h"
 
 #include "engine/authoring/mapping/inputs.h"
 #include "engine/authoring/mapping/lookup_files.h"
