@@ -35,6 +35,15 @@ const QStringList publicEngine = {"engine/base/",   "engine/model/",     "engine
 const QStringList uiQtModules = {"QtCore", "QtConcurrent", "QtGui", "QtWidgets",
                                  "QtSvg",  "QtSvgWidgets", "Qsci"};
 
+// An engine module that may include the engine modules named in `dependencies`.
+Module engineModule(const QString &name, const QString &dependencies)
+{
+    QStringList mayInclude;
+    for (const QString &dependency : dependencies.split(' '))
+        mayInclude << "engine/" + dependency + '/';
+    return {"engine/" + name + '/', mayInclude, {"QtCore"}};
+}
+
 // A UI module that may include the UI modules named in `dependencies`.
 Module uiModule(const QString &name, const QString &dependencies)
 {
@@ -98,13 +107,23 @@ const std::vector<Module> modules = {
     {"engine/api/", {"engine/base/", "engine/model/"}, {"QtCore"}},
     {"engine/rpc/", publicEngine, {"QtCore", "QtNetwork"}},
     {"engine/metrics/", foundation + QStringList{"engine/net/", "engine/api/"}, {"QtCore"}},
-    {"engine/test_peer/", {"engine/"}, {"QtCore"}},
-    {"engine/workspace/", {"engine/"}, {"QtCore"}},
-    {"engine/runtime/", {"engine/"}, {"QtCore"}},
-    {"engine/message_jobs/", {"engine/"}, {"QtCore"}},
-    {"engine/workspace_files/", {"engine/"}, {"QtCore"}},
-    {"engine/oie/", {"engine/"}, {"QtCore"}},
-    {"engine/services/", {"engine/"}, {"QtCore"}},
+    engineModule("workspace", "base model settings events net channel_xml script store"),
+    engineModule("runtime",
+                 "base text model settings events db net channel_xml datatype script store amqp "
+                 "broker publisher as4 channel preview connectors workspace"),
+    engineModule("message_jobs",
+                 "base model search events db channel_xml datatype store channel authoring "
+                 "channel_tests api workspace runtime"),
+    engineModule("workspace_files",
+                 "base model settings events channel_xml script store publisher as4 authoring "
+                 "channel_tests api workspace runtime message_jobs"),
+    engineModule("oie",
+                 "base model net channel_xml store authoring channel_tests api message_jobs"),
+    engineModule("test_peer", "base model net datatype connectors/tcp"),
+    engineModule("services",
+                 "base text model settings events db net channel_xml script script_database store "
+                 "broker publisher channel preview connectors channel_tests api workspace runtime "
+                 "message_jobs workspace_files oie test_peer"),
     uiModule("theme", ""),
     uiModule("widgets", "theme"),
     uiModule("hl7", "theme"),
@@ -122,8 +141,7 @@ const std::vector<Module> modules = {
     uiModule("preview", "theme widgets hl7 core document commands code problems viewer"),
     uiModule("messages/send", "theme widgets core commands preview"),
     uiModule("scripts", "theme widgets core review document code preview"),
-    uiModule("steps",
-             "theme widgets hl7 core document commands code problems viewer preview"),
+    uiModule("steps", "theme widgets hl7 core document commands code problems viewer preview"),
     uiModule("lookup", "theme widgets core"),
     uiModule("channel",
              "theme widgets core review document commands code forms problems viewer "
@@ -131,9 +149,7 @@ const std::vector<Module> modules = {
     uiModule("dashboard", "theme widgets core commands viewer"),
     uiModule("settings", "theme widgets core code forms"),
     uiModule("alerts", "theme widgets core forms"),
-    uiModule(
-        "monitor",
-        "theme widgets core commands messages/filter viewer messages/browser"),
+    uiModule("monitor", "theme widgets core commands messages/filter viewer messages/browser"),
     uiModule("test_peer", "theme widgets core commands viewer"),
     uiModule("admin", "theme widgets core viewer"),
     uiModule("broker", "theme widgets core viewer admin"),

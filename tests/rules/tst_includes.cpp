@@ -135,6 +135,8 @@ void IncludesTest::checkerReportsViolations_data()
         "engine/model/a.h:2: engine/store/a.h:");
     row("module beside", "engine/script/a.h", "#include \"engine/datatype/data_type.h\"",
         "may not include it");
+    row("module below that is not listed", "engine/oie/a.cpp", "#include \"engine/runtime/a.h\"",
+        "engine/oie/ may not include it");
     row("base knows nobody", "engine/base/a.h", "#include \"engine/model/message.h\"",
         "may not include it");
     row("spaces in the directive", "engine/base/a.h", " #  include  \"engine/model/message.h\"",
