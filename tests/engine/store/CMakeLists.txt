@@ -3,6 +3,7 @@ millrace_add_module_tests(store_tests
     FOLDERS
         journal
         search
+        spool
     DEPENDS
         millrace_store
 )

@@ -2,7 +2,6 @@
 #include "engine/base/literals.h"
 #include "engine/store/spool/spool.h"
 #include "engine/store/spool/spool_copy.h"
-#include "engine/workspace/reserved_files.h"
 #include "tests/engine/store/spool/sample_content.h"
 #include "tests/support/test_main.h"
 
@@ -183,21 +182,6 @@ private Q_SLOTS:
         lock->reset();
         f.spool.remove(u"a"_s);
         QVERIFY(!f.spool.open(u"a"_s));
-    }
-
-    void connectorsCannotEnterIt()
-    {
-        Fixture f;
-        const ReservedFiles reserved(f.folder.path(), {});
-        QVERIFY(f.spool.keep(u"a/b"_s, Blob()));
-        QVERIFY(QFile::link(f.path(u"a"_s), f.folder.filePath(u"alias"_s)));
-        const auto allows = [&](const char *name) {
-            return reserved.check(QFile::encodeName(f.folder.path()) + '/' + name).ok();
-        };
-        for (const char *name :
-             {"spool", "spool/a/b", "spool/new/x", "alias/b", "alias/x", "missing/../spool/x"})
-            QVERIFY2(!allows(name), name);
-        QVERIFY(allows("spool2/x") && allows("in/spool/x"));
     }
 };
 

@@ -8,9 +8,13 @@
 #include "engine/connectors/file/file_writer.h"
 #include "engine/message_jobs/message_files.h"
 #include "engine/settings/property_values.h"
+#include "engine/store/spool/spool.h"
+#include "engine/workspace/reserved_files.h"
 #include "tests/engine/store/spool/sample_content.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
+
+#include <QTemporaryDir>
 
 namespace tst_streamed_channel {
 
@@ -280,6 +284,22 @@ private Q_SLOTS:
         QCOMPARE(connectorPortabilityProblems(type, properties).size(), size_t(1));
         applySettingChanges(type, properties, {{streamingKey, "false"}});
         QVERIFY(!properties.child("streaming"));
+    }
+
+    void connectorsCannotEnterTheSpool()
+    {
+        QTemporaryDir folder;
+        Spool spool(folder.filePath(u"spool"_s), SecretKey::generate());
+        const ReservedFiles reserved(folder.path(), {});
+        QVERIFY(spool.keep(u"a/b"_s, Blob()));
+        QVERIFY(QFile::link(folder.filePath(u"spool/a"_s), folder.filePath(u"alias"_s)));
+        const auto allows = [&](const char *name) {
+            return reserved.check(QFile::encodeName(folder.path()) + '/' + name).ok();
+        };
+        for (const char *name :
+             {"spool", "spool/a/b", "spool/new/x", "alias/b", "alias/x", "missing/../spool/x"})
+            QVERIFY2(!allows(name), name);
+        QVERIFY(allows("spool2/x") && allows("in/spool/x"));
     }
 };
 
