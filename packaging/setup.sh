@@ -90,14 +90,19 @@ build_jobs() {
     echo $((processors < memory ? processors : memory))
 }
 
+# configure PRESET
+configure() {
+    if [ ! -f "build/$1/build.ninja" ]; then
+        say "Configuring build/$1"
+        cmake --preset "$1"
+    fi
+}
+
 # configure_and_build PRESET [TARGET]…
 configure_and_build() {
     local preset=$1
     shift
-    if [ ! -f "build/$preset/build.ninja" ]; then
-        say "Configuring build/$preset"
-        cmake --preset "$preset"
-    fi
+    configure "$preset"
     say "Building build/$preset"
     cmake --build "build/$preset" --parallel "$(build_jobs)" ${1:+--target "$@"}
 }

@@ -66,3 +66,4 @@ millrace_add_test(translations COMMAND "${PROJECT_SOURCE_DIR}/packaging/translat
 
 include(end_to_end.cmake)
 millrace_check_test_schedule()
+millrace_write_test_targets()

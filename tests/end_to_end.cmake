@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Tests that run the built program. Each uses its own workspace and ports, so they run in parallel.
-# They get millrace-server, which starts faster. A test that needs a window finds millrace next to it.
+# They get millrace-server, which starts faster. A test that uses another program of the build
+# without an argument for it, such as millrace for a window, names it after NEEDS.
 
 # The peers in tests/interop are Debian's Python modules, which need Debian's Python.
 find_program(MILLRACE_SYSTEM_PYTHON python3 HINTS /usr/bin REQUIRED)
@@ -46,7 +47,7 @@ add_script_test(kill_under_load e2e tools/kill_under_load.py --runs 2)
 
 add_e2e_test(archives)
 add_e2e_test(as4_command)
-add_e2e_test(attach)
+add_e2e_test(attach NEEDS millrace)
 add_e2e_test(bad_input)
 add_e2e_test(bystander)
 add_e2e_test(commands_in_a_clone)
@@ -79,7 +80,7 @@ add_e2e_test(kept_data)
 add_e2e_test(key_rotation --shim $<TARGET_FILE:kill_shim>)
 add_e2e_test(kill_file_reader --runs 1)
 add_e2e_test(large_backlog --fill-store $<TARGET_FILE:fill_store>)
-add_e2e_test(lifecycle --restarts 3)
+add_e2e_test(lifecycle --restarts 3 NEEDS millrace)
 add_e2e_test(oie_files)
 add_e2e_test(oie_pull)
 add_e2e_test(oie_push)
@@ -114,7 +115,7 @@ add_postgres_test(key_rotation e2e e2e/key_rotation.py --shim $<TARGET_FILE:kill
 add_postgres_test(lifecycle e2e e2e/lifecycle.py --only halt_cancels_a_query)
 
 add_interop_test(broker_command)
-add_interop_test(broker_proton)
+add_interop_test(broker_proton NEEDS broker_host)
 add_interop_test(curl)
 add_interop_test(dicom_store)
 add_interop_test(document)

@@ -4,3 +4,4 @@ add_executable(millrace-render html_document.cpp main.cpp pictures.cpp rtf_outpu
 target_link_libraries(millrace-render PRIVATE millrace_base Qt6::Gui PkgConfig::poppler)
 set_target_properties(millrace-render PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/app")
 add_dependencies(millrace millrace-render)
+add_dependencies(millrace-server millrace-render)

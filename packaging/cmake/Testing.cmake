@@ -1,12 +1,26 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# millrace_add_test(<name> [LABEL <label>] COMMAND <argument>...)
+# millrace_add_test(<name> [LABEL <label>] COMMAND <argument>... [NEEDS <target>...])
 #
 # Adds a CTest entry that runs without a display, in a fixed locale and time zone, as
 # tests/schedule.cmake specifies. CTest enforces the timeout in place of Qt Test. It only serves to
 # end a test that hangs, and is generous because several tests share each core.
+#
+# For this test, packaging/test.sh builds the targets that COMMAND names, and those of NEEDS.
 function(millrace_add_test name)
-    cmake_parse_arguments(ARG "" "LABEL" "COMMAND" ${ARGN})
+    cmake_parse_arguments(ARG "" "LABEL" "COMMAND;NEEDS" ${ARGN})
+    list(GET ARG_COMMAND 0 program)
+    if(TARGET "${program}")
+        list(APPEND ARG_NEEDS ${program})
+    endif()
+    foreach(argument IN LISTS ARG_COMMAND)
+        if(argument MATCHES "^\\$<TARGET_FILE:(.+)>$")
+            list(APPEND ARG_NEEDS ${CMAKE_MATCH_1})
+        endif()
+    endforeach()
+    list(JOIN ARG_NEEDS " " targets)
+    set_property(GLOBAL APPEND_STRING PROPERTY MILLRACE_TEST_TARGETS "${name} ${targets}\n")
+
     if(name IN_LIST MILLRACE_QUICK_TESTS)
         list(APPEND ARG_LABEL quick)
     endif()
@@ -32,6 +46,12 @@ function(millrace_check_test_schedule)
     if(unknown)
         message(FATAL_ERROR "tests/schedule.cmake names unknown tests: ${unknown}")
     endif()
+endfunction()
+
+# Writes test_targets.txt for packaging/test.sh. Each line has a test's name and the targets it needs.
+function(millrace_write_test_targets)
+    get_property(lines GLOBAL PROPERTY MILLRACE_TEST_TARGETS)
+    file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/test_targets.txt" CONTENT "${lines}")
 endfunction()
 
 # millrace_add_test_tool(<target> [DEPENDS <library>...] SOURCES <file>...)
