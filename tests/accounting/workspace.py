@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 from unittest import mock
 
-from driver import PROTOCOL, Millrace, reserve_port
+from driver import Millrace, reserve_port
 from metrics import parse_metrics
 from postgres_server import programs
 
@@ -151,18 +151,10 @@ class Workspace(contextlib.ExitStack):
 
     def save(self, *files):
         """Saves channels as the editor does. The command `import` would hold them for review."""
-        calls = [("session.open", PROTOCOL)]
-        calls += [
-            ("channels.importXml", {"base64": base64.b64encode(xml).decode()}) for xml in files
-        ]
-        command = [self.options.millrace, "relay", "--data-dir", self.data]
-        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as relay:
-            for method, argument in calls:
-                call = {"jsonrpc": "2.0", "id": 1, "method": method, "params": [argument]}
-                relay.stdin.write(json.dumps(call).encode() + b"\n")
-                relay.stdin.flush()
-                response = next(each for each in map(json.loads, relay.stdout) if "id" in each)
-                assert "result" in response, response
+        for xml in files:
+            self.engine.session.call(
+                "channels.importXml", {"base64": base64.b64encode(xml).decode()}
+            )
 
     def log_in(self):
         if self.awaiting_credential:

@@ -24,18 +24,8 @@ import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import (
-    PROTOCOL,
-    TESTS,
-    Millrace,
-    Mllp,
-    Window,
-    accepted,
-    adt,
-    load_channel,
-    reserve_port,
-    until,
-)
+from driver import TESTS, Millrace, Mllp, Window, accepted, adt, load_channel, reserve_port, until
+from session import PROTOCOL
 
 
 class Client:

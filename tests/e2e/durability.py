@@ -198,7 +198,7 @@ class Site(contextlib.ExitStack):
             return client.getresponse().read().decode()
 
     def wait_for_sent(self, count):
-        until(lambda: self.status()["statistics"]["sent"] >= count, f"{count} SENT")
+        until(lambda: self.engine.statistics("main")["sent"] >= count, f"{count} SENT")
 
     def offer(self, control, filler=b""):
         try:
@@ -408,7 +408,7 @@ def answered_batch_is_finished(site, listener, ending, mode="production", count=
         released.set()
         stopping.join()
         expect(json.loads(site.cli("status"))["undelivered"]["waiting"], count - 2)
-        expect(site.status()["statistics"]["queued"], count - 2)
+        expect(site.engine.statistics("main")["queued"], count - 2)
         site.cli("start", "--channel", "main")
         site.wait_for_sent(count)
         return expect(site.delivered, every)
@@ -421,7 +421,7 @@ def answered_batch_is_finished(site, listener, ending, mode="production", count=
         site.start()
     if mode == "raw":
         site.wait_for_sent(count - 1)  # The message in progress is shown as interrupted.
-        expect(site.status()["statistics"]["error"], 1)
+        expect(site.engine.statistics("main")["error"], 1)
         expect(site.delivered, every)
     else:
         site.wait_for_sent(count)
@@ -446,7 +446,7 @@ def queue_keeps_malformed_text(site):
     site.engine.stop()
     site.start()
     site.cli("start", "--channel", "main", "--destination", "1")
-    until(lambda: not site.status()["statistics"]["queued"], "the queue to drain")
+    until(lambda: not site.engine.statistics("main")["queued"], "the queue to drain")
     expect([file.read_bytes() for file in site.top.glob("out/plain/*.hl7")], [message])
 
 
@@ -548,12 +548,12 @@ def lost_commits_deliver_once(site, queued):
     site.is_faulty = False
     assert site.commits > 15
     expect(site.delivered, every)
-    in_memory = site.status()["statistics"]
+    in_memory = site.engine.statistics("main")
     expect((in_memory["received"], in_memory["sent"], in_memory["queued"]), (15, 15, 0))
     site.engine.stop()
     site.refusals = 0
     site.start()
-    expect(site.status()["statistics"], in_memory)
+    expect(site.engine.statistics("main"), in_memory)
 
 
 def sql(site, *statements):

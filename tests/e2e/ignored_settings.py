@@ -13,7 +13,8 @@ import threading
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import PROTOCOL, Millrace, Tally, adt, load_channel, reserve_port
+from driver import Millrace, Tally, adt, load_channel, reserve_port
+from session import PROTOCOL
 
 PLUGIN = "<{0}><enabled>%s</enabled></{0}></pluginProperties>".format(
     "com.mirth.connect.plugins.ssl.model.SSLConnectorPluginProperties"

@@ -91,7 +91,7 @@ def main():
             first, processed, limit = None, 0, time.monotonic() + STALL_SECONDS
             wanted = a.count if a.drain else min(a.count, 500)
             while processed < wanted and time.monotonic() < limit and engine.process.poll() is None:
-                time.sleep(0.5 if processed else 0)  # each poll starts a process
+                time.sleep(0.5 if processed else 0)
                 before, processed = (
                     processed,
                     engine.statistics(name)["sent"] // 2,

@@ -5,7 +5,6 @@
 lifecycle.py --millrace BIN [--restarts 50] [--only NAME]
 """
 import fcntl
-import json
 import os
 import pathlib
 import resource
@@ -23,6 +22,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from driver import TESTS, desktop_program, reserve_port, until
 from harness import DESTINATION, SOURCE, Sandbox, check, main, use_connector
 from mllp_traffic import Sender, stored
+from session import Session
 
 PATIENCE = 30  # seconds; a halt must not pass by waiting for a longer timeout
 HANG = "java.lang.Thread.sleep(3600000);"
@@ -88,8 +88,9 @@ class ProcessSandbox(Sandbox):
         return process
 
     def status(self, channel):
-        row = next(c for c in json.loads(self.output("status"))["channels"] if c["name"] == channel)
-        return row | row["statistics"]
+        with Session(self.data) as session:
+            row = session.channel(channel)
+        return row | row["statistics"]["lifetime"] | {"state": row["state"].upper()}
 
     def halt(self, channel):
         self.output("halt", "--channel", channel)

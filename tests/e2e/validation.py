@@ -18,9 +18,10 @@ import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import PROTOCOL, TESTS, reserve_port
+from driver import TESTS, reserve_port
 from git_folders import GitSandbox
 from harness import check, configure, expect, main
+from session import PROTOCOL
 
 # The outcomes of a fault. With SERVER, this machine refuses the channel, but another one may not.
 ERROR, WARNING, SERVER, UNKNOWN = "error", "warning", "server", "unknown"

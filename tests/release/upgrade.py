@@ -30,6 +30,16 @@ def use(box, program):
     box.options = argparse.Namespace(**vars(box.options) | {"millrace": program})
 
 
+def wait_for_sent(box, channel, count):
+    """Uses the command, because an old engine has another version of the protocol."""
+
+    def sent():
+        rows = box.json("status")[0]["channels"]
+        return next(row for row in rows if row["name"] == channel)["statistics"]["sent"]
+
+    until(lambda: sent() == count, f"{count} sent by {channel}")
+
+
 def raw_contents(box, channel):
     sources = [each["connectorMessages"][0] for each in box.engine.messages(channel)]
     return [each["content"]["raw"]["text"] for each in sources]
@@ -80,7 +90,7 @@ def upgrade(box, end):
     for name, content in FILES.items():
         sender.drop(name, content)
     until(lambda: len(sender.transfers()) == len(FILES), "the transfers")
-    box.wait_for("out", sent=len(FILES))
+    wait_for_sent(box, "out", len(FILES))
     fill_broker(box)
     end()
 
@@ -96,11 +106,11 @@ def upgrade(box, end):
         receiver.box.channel("target", ("TCP Listener", "TcpReceiver", listener)),
     )
     box.wait_for("relay", sent=len(TEXTS), queued=0)
-    receiver.box.wait_for("target", sent=len(TEXTS))
+    wait_for_sent(receiver.box, "target", len(TEXTS))
     expect(raw_contents(receiver.box, "target"), TEXTS)
 
     until(lambda: sender.count_acknowledged() == len(FILES), "the receipts")
-    receiver.box.wait_for("in", sent=len(FILES))
+    wait_for_sent(receiver.box, "in", len(FILES))
     maps = [each["connectorMessages"][0]["maps"] for each in receiver.box.engine.messages("in")]
     expect([each["source"]["originalFilename"] for each in maps], list(FILES))
     expect({path.name: path.read_bytes() for path in receiver.inbox.iterdir()}, FILES)

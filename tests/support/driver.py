@@ -9,9 +9,10 @@ import subprocess
 import threading
 import time
 
+from session import Session
+
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 NOT_DEPLOYED = 3  # exit code of `millrace serve`
-PROTOCOL = 8  # the version for session.open
 PATIENCE = 90  # seconds
 _reservations = []
 
@@ -61,10 +62,13 @@ class StartupError(RuntimeError):
 
 
 class Millrace:
-    """Runs `millrace serve` on the workspace `data` and waits until it is ready."""
+    """Runs `millrace serve` on the workspace `data` and waits until it is ready.
+
+    Poll through `session` where you can. Each call of cli() or messages() starts the program.
+    """
 
     def __init__(self, binary, data, channels, options=()):
-        self.binary, self.data = binary, data
+        self.binary, self.data, self.session = binary, data, Session(data)
         args = [binary, "serve", "--data-dir", str(data), *options]
         for c in channels:
             args += ["--deploy", str(c)]
@@ -93,17 +97,17 @@ class Millrace:
             )
         return r.stdout.decode("utf-8")
 
-    def messages(self, channel):
-        out = self.cli("messages", "--data-dir", str(self.data), "--channel", channel)
+    def messages(self, channel, *options):
+        out = self.cli("messages", "--data-dir", str(self.data), "--channel", channel, *options)
         return sorted(
             (json.loads(l) for l in out.splitlines() if l.strip()), key=lambda m: m["messageId"]
         )
 
     def statistics(self, channel):
-        rows = json.loads(self.cli("status", "--data-dir", str(self.data)))["channels"]
-        return next(r for r in rows if r["name"] == channel)["statistics"]
+        return self.session.statistics(channel)
 
     def stop(self):
+        self.session.close()
         self.process.terminate()
         try:
             self.process.wait(20)

@@ -20,7 +20,8 @@ import tempfile
 import traceback
 import xml.etree.ElementTree as ET
 
-from driver import PROTOCOL, TESTS, Millrace, Tally, until
+from driver import TESTS, Millrace, Tally, until
+from session import Session
 
 SOURCE = "sourceConnector/"
 DESTINATION = "destinationConnectors/connector/"
@@ -235,17 +236,10 @@ class Sandbox(contextlib.ExitStack):
         return self.output("send", "--channel", channel, "-", stdin=content)
 
     def send_all(self, channel_id, texts, **members):
-        """Sends texts through a channel in order, with one process for all of them."""
-        relay = self.spawn("relay", stdin=subprocess.PIPE)
-        calls = [("messages.send", [channel_id, {"content": text} | members]) for text in texts]
-        for method, params in [("session.open", [PROTOCOL]), *calls]:
-            call = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
-            relay.stdin.write(json.dumps(call).encode() + b"\n")
-            relay.stdin.flush()
-            while "id" not in (response := json.loads(relay.stdout.readline())):
-                pass
-            assert "error" not in response, response
-        relay.stdin.close()
+        """Sends texts through a channel in order. `members` are those of a RawMessage."""
+        with Session(self.data) as session:
+            for text in texts:
+                session.call("messages.send", channel_id, {"content": text} | members)
 
     def wait_for(self, channel, **counts):
         """Waits until a channel's statistics have these values, as in sent=2, queued=0."""

@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A connection to a running engine. docs/reference/attaching.md describes the protocol."""
+import hashlib
+import json
+import os
+import pathlib
+import socket
+import threading
+
+PROTOCOL = 8  # the version for session.open
+TIMEOUT = 120  # seconds for one call
+
+
+def socket_path(data):
+    """Returns the socket of the engine on the workspace `data`, as controlSocketPath() names it."""
+    folder = pathlib.Path(data, "millrace.lock").read_text().split("\n")[2]
+    name = hashlib.sha256(os.fsencode(os.path.realpath(data))).hexdigest()[:16]
+    return f"{folder}/millrace-{name}.sock"
+
+
+class Session:
+    """Calls the services of the engine on the workspace `data`, which is far cheaper than a command.
+
+    It connects at the first call, and at the one after a lost connection. Methods are thread-safe,
+    and raise RuntimeError if the call fails or no engine is running.
+    """
+
+    def __init__(self, data):
+        self._data, self._lock, self._stream = data, threading.RLock(), None
+        self._snapshots = {}
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.close()
+
+    def call(self, method, *params):
+        """Returns the result of a method such as "monitor.queues"."""
+        with self._lock:
+            try:
+                if not self._stream:
+                    self._connect()
+                return self._exchange(method, params)
+            except (OSError, IndexError) as error:
+                self.close()
+                raise RuntimeError(f"{method}: no answer on {self._data}: {error}") from error
+
+    def channel(self, name):
+        """Returns the current ChannelSnapshot of the channel with this name."""
+        with self._lock:
+            self.call("state.refresh")
+            found = [each for each in self._snapshots.values() if each["name"] == name]
+        if not found:
+            raise RuntimeError(f"there is no channel named {name}")
+        return found[0]
+
+    def statistics(self, name):
+        """Returns a channel's counters, as `millrace status` prints them."""
+        return self.channel(name)["statistics"]["lifetime"]
+
+    def summaries(self, name, limit=1000, **conditions):
+        """Returns a MessageSummary of each message that meets a MessageQuery, newest first."""
+        query = {"channelId": self.channel(name)["id"], "limit": limit} | conditions
+        return self.call("messages.findMessages", query)["messages"]
+
+    def close(self):
+        with self._lock:
+            if self._stream:
+                self._stream.close()
+                self._socket.close()
+            self._stream, self._snapshots = None, {}
+
+    def _connect(self):
+        self._socket = socket.socket(socket.AF_UNIX)
+        self._stream = self._socket.makefile("rb")
+        self._socket.settimeout(TIMEOUT)
+        self._socket.connect(socket_path(self._data))
+        self._exchange("session.open", [PROTOCOL])
+        self._exchange("session.subscribeStatus", [])
+
+    def _exchange(self, method, params):
+        request = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
+        self._socket.sendall(json.dumps(request).encode() + b"\n")
+        while (line := self._stream.readline()).endswith(b"\n"):
+            message = json.loads(line)
+            if "error" in message:
+                raise RuntimeError(f"{method}: {message['error']}")
+            if "id" in message:
+                return message["result"]
+            if message["method"] == "state.changed":
+                self._apply(*message["params"])
+        raise ConnectionError("the engine has closed the connection")
+
+    def _apply(self, update):
+        self._snapshots |= {each["id"]: each for each in update["snapshots"]}
+        if update["channelIds"] is not None:
+            self._snapshots = {id: self._snapshots[id] for id in update["channelIds"]}
