@@ -4,6 +4,7 @@
 #
 #   packaging/nightly.sh [PART...]
 #
+#   suite         runs all tests with their further seeds, themes, sizes and languages
 #   release       builds the optimized programs without warnings, and runs the golden cases on them
 #   non-unity     compiles every source by itself, which finds missing includes
 #   asan, tsan    runs all tests under the sanitizer
@@ -22,6 +23,7 @@ prepare() {
 
 run_part() {
     case $1 in
+    suite) MILLRACE_NIGHTLY=1 packaging/test.sh ;;
     release)
         prepare
         # In a folder of its own, because warnings must not stop packaging/package.sh.
@@ -47,7 +49,7 @@ run_part() {
     esac
 }
 
-parts=(release non-unity asan tsan tidy fuzz accounting interop)
+parts=(suite release non-unity asan tsan tidy fuzz accounting interop)
 [ $# -gt 0 ] || set -- "${parts[@]}"
 for part in "$@"; do
     if [[ " ${parts[*]} " != *" $part "* ]]; then
