@@ -1,5 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_layout_flaws DEPENDS millrace_ui_widgets SOURCES layout_flaws.cpp)
+# It needs the macros of Qt Test and Qt Network to match the precompiled header.
+millrace_add_module(millrace_layout_flaws
+    DEPENDS
+        millrace_ui_widgets
+        Qt6::Network
+        Qt6::Test
+    SOURCES
+        layout_flaws.cpp
+)
 
 millrace_add_module_tests(ui_tests
     FOLDERS

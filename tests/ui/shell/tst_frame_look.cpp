@@ -531,6 +531,11 @@ QStringList tst_FrameLook::flaws() const
             continue;
         if (const auto *label = qobject_cast<QLabel *>(widget); label && label->pixmap().isNull()) {
             look(label->objectName(), label->text());
+            // layoutFlaws() exempts these, but the frame has room for all of them.
+            if (label->textInteractionFlags().testFlag(Qt::TextSelectableByMouse)
+                && !label->wordWrap() && label->sizeHint().width() > label->width() + 1
+                && label->sizePolicy().horizontalPolicy() != QSizePolicy::Ignored)
+                flaws << u"cut: %1 “%2”"_s.arg(label->objectName(), label->text());
         } else if (const auto *button = qobject_cast<QAbstractButton *>(widget);
                    button && !button->text().isEmpty()) {
             look(button->objectName(), button->text());
