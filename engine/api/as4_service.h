@@ -30,7 +30,7 @@ public:
                                                const Original<as4::Settings> &original = {}) = 0;
     /// Fails with Busy while a profile uses the policy.
     virtual QFuture<Result<void>> removePolicy(const QString &name) = 0;
-    /// Fails with Busy while the profile has unfinished transfers.
+    /// Fails with Busy while the profile has unfinished or undelivered transfers.
     virtual QFuture<Result<void>> removeProfile(const QString &name) = 0;
 
     /// Returns the newest first.

@@ -187,7 +187,7 @@ const ActionTable<As4Call> &as4Actions()
              [](As4Call &c) { return c.call(&S::configuration); }},
             {"remove-policy NAME", "Remove a policy that no profile uses", Nothing,
              [](As4Call &c) { return c.call(&S::removePolicy, c.text()); }},
-            {"remove-profile NAME", "Remove a profile without unfinished transfers", Nothing,
+            {"remove-profile NAME", "Remove a profile without undelivered transfers", Nothing,
              [](As4Call &c) { return c.call(&S::removeProfile, c.text()); }},
             {"test PROFILE", "Submit a test message, which the partner only acknowledges", Nothing,
              sendAs4Test},
