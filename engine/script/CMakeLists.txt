@@ -21,7 +21,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         analysis/script_check.cpp
         analysis/script_tokens.cpp
         built_in_classes.cpp
-        e4x/builtin_use.cpp
         e4x/e4x_operators.cpp
         e4x/e4x_runtime.cpp
         e4x/e4x_state.cpp
@@ -148,6 +147,7 @@ set(runtime_parts
     variableMaps=host/variable_maps.js
     rhino=host/rhino.js
     rhinoBuiltIns=host/rhino_built_ins.js
+    realmReuse=host/realm_reuse.js
     apiClasses=host/api_classes.js
     messageApi=host/message_api.js
     scriptApi=host/script_api.js

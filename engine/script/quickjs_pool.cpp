@@ -60,7 +60,7 @@ QuickJsPool::Lease::~Lease()
         m_realm->host().abandon();
         m_realm->invalidate();
     }
-    const bool isReusable = !m_realm->isInvalidated();
+    const bool isReusable = m_realm->isReusable();
     if (!isReusable)
         m_realm->retire();
     m_realm->leave();
@@ -76,7 +76,7 @@ std::shared_ptr<ScriptRealm> QuickJsPool::acquireRealm()
     while ((realm = takeIdleRealm())) {
         if (!realm->tryEnter()) {
             busy.push_back(std::move(realm));
-        } else if (realm->isCrowded()) {
+        } else if (!realm->isReusable() || realm->isCrowded()) { // A visitor may have spoiled it.
             realm->retire();
             realm->leave();
         } else {
@@ -408,9 +408,6 @@ ScriptOutcome<T> QuickJsPool::runOnThisThread(ScriptId id, ScriptContext &contex
     run.loggerName = context.loggerName ? context.loggerName : loggerName;
     run.program = script ? &script->program : &noProgram;
     realm->host().begin(run);
-    if (script && (script->mayChangeBuiltIns || script->usesLegacyRegExp))
-        realm->invalidate();
-
     if (script)
         e4x::addFunctionSources(realm->context(), script->functions);
     if (script && script->usesLegacyRegExp)

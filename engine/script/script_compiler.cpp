@@ -139,7 +139,6 @@ Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
         }
         if (!compiled)
             return compiled.error();
-        script.mayChangeBuiltIns |= rewritten.mayChangeBuiltIns;
         script.usesLegacyRegExp |= rewritten.usesLegacyRegExp;
         script.functions.insert(rewritten.functions);
     }

@@ -16,9 +16,7 @@ struct CompiledScript
     QByteArray bytecode;
     std::vector<RuleOperator> ruleOperators; ///< One per enabled rule.
     size_t stepCount = 0; ///< Of the enabled ones.
-    /// If set, the realm is discarded after each run, so that changes cannot leak into the next.
-    bool mayChangeBuiltIns = false;
-    bool usesLegacyRegExp = false; ///< Needs RegExp.$1, which also changes built-ins.
+    bool usesLegacyRegExp = false; ///< Needs RegExp.$1, which slows down every match.
     e4x::FunctionSources functions;
 };
 

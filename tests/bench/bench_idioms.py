@@ -9,7 +9,10 @@ The contestants take turns, and each figure is the best of the runs. A JVM needs
 The x_ columns are the other's time divided by Millrace's, so
 more than 1 means that Millrace is faster. Each set of idioms ends with their geometric mean.
 
---only   Selects idioms by name, or the set `everyday` or `public`.
+The set `realm` instead times whole messages whose step touches the built-ins, and measures the memory of 10,000 that
+also fill a global map. It fails above twice the time of a plain step, or above 50 MB.
+
+--only   Selects idioms by name, or the set `everyday`, `public` or `realm`.
 --rhino  Also runs the idioms on Debian's Rhino, interpreted as in OIE. Those that need OIE's API are left out.
 --oie    Also runs them in an Open Integration Engine on this machine (see bench_oie.py).
 """
@@ -24,12 +27,43 @@ import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from bench import cpu_seconds
 from bench_oie import Oie
 from harness import Sandbox, program
 
 IDIOMS = (pathlib.Path(__file__).parent / "data/script_idioms.js").read_text()
 MESSAGE = "<HL7Message><PID><PID.5><PID.5.1>DOE</PID.5.1></PID.5></PID></HL7Message>"
 SCRIPT = f"msg = new XML('{MESSAGE}');\n{IDIOMS}\n"
+REALM_STEPS = {
+    "plain": "1 + 1;",
+    "prototype helper": "String.prototype.pad = function () { return this; };",
+    "eval": "eval('1 + 1');",
+    ".constructor": "[].constructor === Array;",
+    "RegExp.$1": "/(s)/.test(msg); RegExp.$1;",
+}
+CACHE = "globalChannelMap.put('k' + connectorMessage.getMessageId(), {n: 1});"
+
+
+def measure_messages(options, step, count):
+    """Returns the engine's microseconds for each message, and the growth of its peak memory in MB."""
+    with Sandbox(options) as box:
+        pid = box.serve(box.channel("realm", step=step)).process.pid
+        box.send_all("realm", ["start"] * 200)
+        seconds, megabytes = cpu_seconds(pid), box.peak_megabytes()
+        box.send_all("realm", ["start"] * count)
+        box.wait_for("realm", sent=count + 200, error=0)
+        return (cpu_seconds(pid) - seconds) / count * 1e6, box.peak_megabytes() - megabytes
+
+
+def report_realm(options):
+    times = {name: measure_messages(options, step, 2000)[0] for name, step in REALM_STEPS.items()}
+    print(f"{'realm':30} {'millrace':>10} {'/ plain':>10}")
+    for name, time in times.items():
+        print(f"{name:30} {time:10.2f} {time / times['plain']:10.2f}")
+    _, growth = measure_messages(options, "".join(REALM_STEPS.values()) + CACHE, 10_000)
+    print(f"{'MB for 10,000 cached objects':30} {growth:10.2f}")
+    if max(times.values()) > 2 * times["plain"] or growth > 50:
+        raise SystemExit("a step that touches the built-ins costs too much")
 
 
 def write_channel(box, options):
@@ -124,6 +158,8 @@ def main():
     parser.add_argument("--only", default="")
     parser.add_argument("--runs", type=int, default=5)
     options = parser.parse_args()
+    if options.only == "realm":
+        return report_realm(options)
     with contextlib.ExitStack() as stack:
         contestants = {"millrace": start_millrace(stack, options.millrace, options)}
         if options.baseline:
@@ -140,6 +176,8 @@ def main():
     for group, idioms in ours[0].items():
         if idioms:
             report(group, ours, runs)
+    if not options.only:
+        report_realm(options)
 
 
 if __name__ == "__main__":

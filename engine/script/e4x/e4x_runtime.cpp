@@ -101,6 +101,24 @@ void resetE4xSettings(JSContext *ctx)
     E4xState::of(ctx).reset();
 }
 
+void pushE4xSettings(JSContext *ctx)
+{
+    E4xState &state = E4xState::of(ctx);
+    state.pushedSettings.emplace_back(state.settings, state.defaultNamespace,
+                                      std::move(state.outerNamespaces));
+    state.settings = {};
+    state.defaultNamespace = state.pool().empty();
+    state.outerNamespaces.clear();
+}
+
+void popE4xSettings(JSContext *ctx)
+{
+    E4xState &state = E4xState::of(ctx);
+    std::tie(state.settings, state.defaultNamespace,
+             state.outerNamespaces) = std::move(state.pushedSettings.back());
+    state.pushedSettings.pop_back();
+}
+
 void releaseUnusedXml(JSContext *ctx)
 {
     E4xState &state = E4xState::of(ctx);

@@ -40,6 +40,11 @@ void installE4x(JSContext *ctx, E4xLimits &limits);
 /// Restores the XML settings and the default namespace. Call it before each run.
 void resetE4xSettings(JSContext *ctx);
 
+/// Sets the XML settings and the default namespace aside, and starts with the defaults.
+void pushE4xSettings(JSContext *ctx);
+/// Restores what the last pushE4xSettings() has set aside.
+void popE4xSettings(JSContext *ctx);
+
 /// Releases the memory of the XML that is no longer referenced. Call it after each run.
 void releaseUnusedXml(JSContext *ctx);
 

@@ -10,6 +10,7 @@
 #include <array>
 #include <optional>
 #include <string>
+#include <tuple>
 
 namespace millrace::e4x {
 
@@ -71,6 +72,8 @@ public:
     XmlSymbolRef defaultNamespace;
     /// Saved by functions that set their own default namespace.
     std::vector<XmlSymbolRef> outerNamespaces;
+    /// The three members above, as pushE4xSettings() has found them.
+    std::vector<std::tuple<XmlSettings, XmlSymbolRef, std::vector<XmlSymbolRef>>> pushedSettings;
     std::function<void(const QString &name)> placementObserver; ///< May be null.
     FunctionSources functions; ///< For the running script and the code it evaluated.
     qsizetype evaluatedBytes = 0; ///< The approximate size of the evaluated part of `functions`.

@@ -393,7 +393,6 @@ void ScriptParser::withStatement()
     advance();
     expect("(");
     const Expression object = expression();
-    m_builtIns.usedAsValue(object.path);
     expect(")");
     const bool outer = std::exchange(m_usesScope, false);
     const bool inPredicate = std::exchange(m_inPredicate, false);
@@ -823,14 +822,13 @@ bool isLegacyRegExp(QByteArrayView name)
     return name.startsWith('$') || std::find(names.begin(), names.end(), name) != names.end();
 }
 
-// Methods that call a built-in they are given, and do nothing else with it: list.map(String).
-bool onlyCallsItsArgument(QByteArrayView method)
+// Whether `new name()` is known not to be XML.
+bool constructsNoXml(QByteArrayView name)
 {
-    static constexpr std::array names{QByteArrayView("map"),     QByteArrayView("filter"),
-                                      QByteArrayView("some"),    QByteArrayView("every"),
-                                      QByteArrayView("find"),    QByteArrayView("findIndex"),
-                                      QByteArrayView("flatMap"), QByteArrayView("forEach")};
-    return std::find(names.begin(), names.end(), method) != names.end();
+    static constexpr std::array<QByteArrayView, 11> names{"Array",    "Boolean", "Date",   "Error",
+                                                          "Map",      "Number",  "Object", "RegExp",
+                                                          "Response", "Set",     "String"};
+    return std::find(names.begin(), names.end(), name) != names.end();
 }
 
 } // namespace
@@ -870,10 +868,8 @@ ScriptParser::Expression ScriptParser::assignment(In in)
         recordFunctionSource(left.start, firstEdit);
         return left;
     }
-    if (!isAssignmentOperator(m_token)) {
-        m_builtIns.usedAsValue(left.path);
+    if (!isAssignmentOperator(m_token))
         return left;
-    }
     const Token operatorToken = m_token;
     assignTo(left, targets);
     advance();
@@ -893,7 +889,6 @@ ScriptParser::Expression ScriptParser::assignment(In in)
 // `names` is the mark of the scopes in front of the target.
 void ScriptParser::assignTo(const Expression &target, size_t names)
 {
-    m_builtIns.assigned(target.path);
     m_scopes.assign(names);
     // Rhino refuses `f() = 1` only when it gets there, and does not make the call.
     if (target.callEnd == target.end) {
@@ -950,10 +945,6 @@ ScriptParser::Expression ScriptParser::binary(int minimum, In in)
         else if (op.is("+"))
             rewriteAddition(left, op, right);
         const bool passesOn = op.is("||") || op.is("&&") || op.is("\?\?");
-        if (passesOn) {
-            m_builtIns.usedAsValue(left.path);
-            m_builtIns.usedAsValue(right.path);
-        }
         Expression result;
         result.start = left.start;
         result.end = right.end;
@@ -979,8 +970,6 @@ ScriptParser::Expression ScriptParser::unary()
         result.end = operand.end;
         if (isUpdate)
             assignTo(operand, targets);
-        else if (op.is("delete"))
-            m_builtIns.assigned(operand.path);
         if (op.is("await"))
             result.mayBeXml = true;
         if (op.is("delete") && operand.form == Form::Descendants) {
@@ -1007,7 +996,6 @@ ScriptParser::Expression ScriptParser::unary()
         result.end = m_token.end;
         result.form = Form::Other;
         result.name = {};
-        result.path = {};
         result.mayBeXml = false;
         advance();
     }
@@ -1029,9 +1017,9 @@ ScriptParser::Expression ScriptParser::postfix()
 void ScriptParser::suffixes(Expression &left)
 {
     while (true) {
-        if (e4xMember(left)) {
-            left.path = {};
-        } else if (at(".") || (at("?.") && !peek().is("[") && !peek().is("("))) {
+        if (e4xMember(left))
+            continue;
+        if (at(".") || (at("?.") && !peek().is("[") && !peek().is("("))) {
             advance();
             member(left);
         } else if (at("[") || at("?.")) {
@@ -1046,8 +1034,6 @@ void ScriptParser::suffixes(Expression &left)
         } else if (at("(")) {
             const QByteArrayView callee = left.form == Form::Member ? left.memberName : left.name;
             const bool noXml = returnsNoXml(callee);
-            if (!left.path.names.empty() && left.path.names.back() == "prototype")
-                m_builtIns.usedAsValue(left.path);
             if (m_inPredicate && left.form == Form::Name
                 && left.end - left.start == left.name.size()
                 && xmlMethodNumber({left.name.data(), size_t(left.name.size())}) >= 0)
@@ -1057,7 +1043,6 @@ void ScriptParser::suffixes(Expression &left)
             left.callEnd = m_lastEnd;
             left.form = Form::Other;
             left.name = {};
-            left.path = {};
             left.mayBeXml = !noXml;
             if (at("=>")) // async (a) => …
                 return;
@@ -1065,7 +1050,6 @@ void ScriptParser::suffixes(Expression &left)
             templateLiteral();
             left.end = m_lastEnd;
             left.form = Form::Other;
-            left.path = {};
         } else {
             return;
         }
@@ -1078,16 +1062,8 @@ void ScriptParser::member(Expression &left)
     if (m_token.kind != TokenKind::Name && m_token.kind != TokenKind::PrivateName)
         unexpected();
     const QByteArrayView name = m_token.text;
-    m_builtIns.sawName(name);
-    const bool onPlainName = left.form == Form::Name && left.path.names.empty();
-    if (left.path.isBuiltIn())
-        left.path.names.push_back(name);
-    else if (left.name == "this" && BuiltInUse::isBuiltIn(name))
-        left.path.names = {name};
-    else if (name == "prototype" && !onPlainName)
-        left.path.names = {QByteArrayView("?"), name}; // The object is unknown.
-    m_usesLegacyRegExp |= left.path.names.size() == 2 && left.path.names.front() == "RegExp"
-        && isLegacyRegExp(name);
+    const QByteArrayView object = left.form == Form::Member ? left.memberName : left.name;
+    m_usesLegacyRegExp |= object == "RegExp" && isLegacyRegExp(name);
     left.objectEnd = left.end;
     left.form = m_token.kind == TokenKind::Name ? Form::Member : Form::Other;
     left.key = "\"" + name.toByteArray() + "\"";
@@ -1104,7 +1080,6 @@ void ScriptParser::member(Expression &left)
 void ScriptParser::computedMember(Expression &left)
 {
     m_usesLegacyRegExp |= left.name == "RegExp";
-    m_builtIns.usedAsValue(left.path);
     left.objectEnd = left.end;
     expect("[");
     left.keyStart = m_token.start;
@@ -1119,7 +1094,6 @@ void ScriptParser::computedMember(Expression &left)
     left.key = {};
     left.memberName = {};
     left.name = {};
-    left.path = {};
     left.mayBeXml = true;
 }
 
@@ -1150,8 +1124,7 @@ ScriptParser::Expression ScriptParser::newExpression()
     if (at("("))
         call(callee);
     result.end = m_lastEnd;
-    result.mayBeXml = callee.form != Form::Name || callee.name == "XML" || callee.name == "XMLList"
-        || !BuiltInUse::isBuiltIn(callee.name);
+    result.mayBeXml = callee.form != Form::Name || !constructsNoXml(callee.name);
     return result;
 }
 
@@ -1161,9 +1134,7 @@ ScriptParser::Arguments ScriptParser::argumentsOf(const Expression &callee)
         return Arguments::FirstIsScript;
     if (callee.form == Form::Name && callee.name == "Function")
         return Arguments::LastIsScript;
-    return callee.form == Form::Member && onlyCallsItsArgument(callee.memberName)
-        ? Arguments::BuiltIns
-        : Arguments::Values;
+    return Arguments::Values;
 }
 
 void ScriptParser::call(const Expression &callee)
@@ -1196,19 +1167,14 @@ std::optional<ScriptParser::Expression> ScriptParser::arguments(Arguments kind)
     Expression script;
     while (!at(")")) {
         const bool isSpread = take("...");
-        if (kind == Arguments::BuiltIns && atName() && BuiltInUse::isBuiltIn(m_token.text)
-            && (peek().is(")") || peek().is(","))) {
-            advance();
-        } else {
-            const Expression argument = assignment();
-            if (isSpread)
-                kind = Arguments::Values; // The position of the script is unknown.
-            else if (argument.form != Form::Literal
-                     && m_lastFunction != std::pair(argument.start, argument.end))
-                shown = argument;
-            if (script.end == 0 || kind == Arguments::LastIsScript)
-                script = argument;
-        }
+        const Expression argument = assignment();
+        if (isSpread)
+            kind = Arguments::Values; // The position of the script is unknown.
+        else if (argument.form != Form::Literal
+                 && m_lastFunction != std::pair(argument.start, argument.end))
+            shown = argument;
+        if (script.end == 0 || kind == Arguments::LastIsScript)
+            script = argument;
         if (!take(","))
             break;
     }
@@ -1236,9 +1202,6 @@ ScriptParser::Expression ScriptParser::primary()
     case TokenKind::String:
         result.form = Form::Literal;
         result.isTextLiteral = m_token.text.size() > 2 && !m_token.text.contains('<');
-        m_builtIns.sawName(m_token.text.sliced(1, m_token.text.size() - 2));
-        if (m_token.text.sliced(1, m_token.text.size() - 2) == "prototype")
-            m_builtIns.sawName("__proto__");
         if (m_token.start != m_subscript)
             m_map.strings.emplace_back(m_token.start + 1, m_token.end - 1);
         if (const auto repaired = withoutMalformedEscapes(m_token.text))
@@ -1320,9 +1283,6 @@ ScriptParser::Expression ScriptParser::identifier()
             m_scopes.use(name);
         result.form = Form::Name;
         result.name = name.text;
-        m_builtIns.sawName(name.text);
-        if (BuiltInUse::isBuiltIn(name.text))
-            result.path.names = {name.text};
         static constexpr std::array simple{"null", "true", "false", "undefined", "NaN", "Infinity"};
         if (std::any_of(simple.begin(), simple.end(),
                         [&](const char *word) { return name.is(word); })) {
@@ -1455,19 +1415,14 @@ void ScriptParser::propertyDefinition()
     if (isModifier("get") || isModifier("set"))
         advance();
     const Token key = m_token;
-    const QByteArrayView name = key.text;
     const bool isName = atName();
     if (!propertyName())
         unexpected();
     if (take(":")) {
-        if (name == "__proto__")
-            m_builtIns.sawName(name);
         assignment();
     } else if (at("(")) {
         method();
     } else if (isName) { // shorthand; with a default in a pattern
-        if (BuiltInUse::isBuiltIn(name))
-            m_builtIns.usedAsValue({{name}});
         m_scopes.use(key, Scopes::Spelling::ShorthandProperty);
         const size_t value = m_scopes.mark();
         if (take("="))

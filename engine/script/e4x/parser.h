@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/base/literals.h"
-#include "engine/script/e4x/builtin_use.h"
 #include "engine/script/e4x/edit_list.h"
 #include "engine/script/e4x/lexer.h"
 #include "engine/script/e4x/rewriter.h"
@@ -59,7 +58,6 @@ public:
     }
     bool usesE4x() const { return m_usesE4x; }
     bool usesLegacyRegExp() const { return m_usesLegacyRegExp; }
-    bool mayChangeBuiltIns() const { return m_builtIns.mayChange(); }
     const FunctionSources &functions() const { return m_functions; }
     ScriptProbes probes() const;
 
@@ -87,7 +85,6 @@ private:
         bool isReplaced = false; ///< An E4X member that is already rewritten to x["..."].
         size_t memberEdit = 0; ///< The edit that rewrote it.
         int openEdit = -1; ///< For Form::Descendants: the edit that opens the call.
-        BuiltInPath path;
         qsizetype callEnd = -1; ///< Equals `end` if the expression is a call.
         qsizetype targetEnd = 0; ///< For an assignment, the end of its left side.
     };
@@ -155,8 +152,7 @@ private:
     Expression newExpression();
     Expression parenthesized();
     Expression arrowBody(qsizetype start, size_t parameters);
-    /// BuiltIns means that passing a built-in is harmless, as in list.map(String).
-    enum class Arguments { Values, BuiltIns, FirstIsScript, LastIsScript };
+    enum class Arguments { Values, FirstIsScript, LastIsScript };
     /// Returns the last argument that is neither a literal, a function nor spread.
     std::optional<Expression> arguments(Arguments kind);
     void call(const Expression &callee);
@@ -225,7 +221,6 @@ private:
     qsizetype m_subscript = -1; ///< The start of the last key in brackets.
     Token m_token;
     qsizetype m_lastEnd = 0; ///< The end of the previous token.
-    BuiltInUse m_builtIns;
     FunctionSources m_functions;
     qsizetype m_functionBytes = 0; ///< The size of m_functions.
     static constexpr qsizetype maxFunctionBytes = 1 << 20;

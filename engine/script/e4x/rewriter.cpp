@@ -94,11 +94,9 @@ RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
     } catch (const ScriptSyntaxError &error) {
         result.problem = SyntaxProblem{lineOf(source, error.position),
                                        columnOf(source, error.position), error.message};
-        result.mayChangeBuiltIns = true;
     }
     result.usesE4x = parser->usesE4x();
     result.usesLegacyRegExp = parser->usesLegacyRegExp();
-    result.mayChangeBuiltIns |= parser->mayChangeBuiltIns();
     return result;
 }
 

@@ -52,8 +52,6 @@ struct RewrittenScript
     std::optional<SyntaxProblem> problem;
     bool usesE4x = false;
     bool usesLegacyRegExp = false; ///< Whether it uses properties such as RegExp.$1.
-    /// Whether the script might modify a built-in object; see BuiltInUse.
-    bool mayChangeBuiltIns = false;
     FunctionSources functions;
     SourceMap map; ///< Empty if there is a problem.
     ScriptProbes probes; ///< Likewise.

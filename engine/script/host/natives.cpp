@@ -20,6 +20,7 @@
 #include "engine/script/realm/run_control.h"
 #include "engine/script/realm/script_failure.h"
 #include "engine/script/realm/script_program.h"
+#include "engine/script/realm/script_realm.h"
 #include "engine/script/realm/values.h"
 #include "engine/script/trace/tracing.h"
 #include "engine/xml/xml_escaping.h"
@@ -233,6 +234,13 @@ JSValue isCalledByUser(JSContext *context, JSValueConst, int, JSValueConst *)
     for (int level = 1; owner == FrameOwner::Native && level <= maxLevel; ++level)
         owner = frameOwner(context, level);
     return JS_NewBool(context, owner == FrameOwner::User);
+}
+
+// invalidateRealm(): keeps later runs out of this realm.
+JSValue invalidateRealm(JSContext *, JSValueConst, int, JSValueConst *)
+{
+    RunControl::current()->realm()->invalidate();
+    return JS_UNDEFINED;
 }
 
 // Returns the metadata ID of the named destination, or -1.
@@ -462,6 +470,7 @@ const std::vector<NativeFunction> functions = {
     {"isSharedMap", isSharedMapObject, 1},
     {"explainError", explainCaught, 1},
     {"isCalledByUser", isCalledByUser, 0},
+    {"invalidateRealm", invalidateRealm, 0},
     {"scriptPlace", scriptPlace, 1},
 };
 

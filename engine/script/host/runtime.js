@@ -79,6 +79,7 @@ const kit = {
     native,
     base,
     builtIns,
+    userPatterns: null,
     isOnJvm: false // Whether the Java classes that scripts name are those of the JVM.
 };
 // Marks `value`, if it is a pattern, as the script's for legacyRegExp(). Returns `value`.
@@ -94,6 +95,7 @@ kit.builtInCopy = (value) => (jvm === null ? value : jvm.builtInCopy(value));
 kit.builtInCopies = (values) => (jvm === null ? values : values.map(kit.builtInCopy));
 // Converts the dates, numbers and bytes among `values`. A collection keeps its identity.
 kit.builtInValues = (values) => (jvm === null ? values : values.map(jvm.builtInValue));
+const standardNames = Object.getOwnPropertyNames(base); // Those of JavaScript and E4X.
 parts.javaCalls(kit);
 parts.javaValues(kit);
 parts.variableMaps(kit);
@@ -102,6 +104,7 @@ parts.rhinoBuiltIns(kit);
 parts.apiClasses(kit);
 parts.messageApi(kit);
 parts.scriptApi(kit);
+parts.realmReuse(kit, standardNames);
 const {
     define,
     isXml,
@@ -133,23 +136,29 @@ perRun('namespace', () => new Namespace());
 perRun('qname', () => new QName());
 perRun('regex', () => new RegExp(''));
 
-// RegExp.$1 and related properties, installed only for scripts that use them. Matches of the
-// runtime count only for a pattern that the script has passed to it.
+// RegExp.$1 and related properties, installed when the first script uses them. Matches of the
+// runtime count only for a pattern that the script has passed to it. The last match is a global, so
+// that it ends with its run.
 const legacyRegExp = () => {
+    if (kit.userPatterns !== null)
+        return;
     const exec = RegExp.prototype.exec;
-    let last = null;
+    const last = Symbol('last match');
     kit.userPatterns = new WeakMap();
     RegExp.prototype[Symbol.split] = kit.standardSplit; // Ours would hide who has called it.
     RegExp.prototype.exec = function(input) {
         const match = exec.call(this, input);
         if (match && (kit.userPatterns.has(this) || native.isCalledByUser()))
-            last = match;
+            Reflect.set(globalThis, last, match);
         return match;
     };
     const property = (names, read) => {
         for (const name of names)
-            Object.defineProperty(RegExp, name,
-                                  {configurable: true, get: () => (last ? read(last) : '')});
+            Object.defineProperty(RegExp, name, {
+                __proto__: null,
+                configurable: true,
+                get: () => (globalThis[last] ? read(globalThis[last]) : '')
+            });
     };
     for (let i = 1; i <= 9; ++i)
         property(['$' + i], (match) => match[i] || '');

@@ -245,12 +245,13 @@ void Host::beginVisit(HostRun &run, const Scope &origin)
     defineGlobals(run);
 }
 
-void Host::endVisit()
+bool Host::endVisit()
 {
     if (run())
         storeLiveValues(*this, LiveValues::Release);
-    sweep();
+    const bool swept = sweep();
     m_scope = {};
+    return swept;
 }
 
 bool Host::isRunning(quint64 runNumber) const

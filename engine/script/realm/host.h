@@ -189,8 +189,9 @@ public:
     /// Fills an empty scope for a visitor that is no script. `environment` must stay valid until
     /// endVisit().
     void beginVisit(const HostEnvironment &environment) { m_scope.environment = &environment; }
-    /// Discards the current scope, after writing its live values back to the maps.
-    void endVisit();
+    /// Discards the current scope, after writing its live values back to the maps. Returns the same
+    /// as end().
+    bool endVisit();
 
     /// Sets a global, such as `msg`, for the current run. Takes ownership of `value`.
     void setGlobal(const char *name, JSValue value);

@@ -16,6 +16,8 @@ RealmVisit::RealmVisit(ScriptRealm &realm, RealmLock::Purpose purpose)
     realm.exchange().freeReleased();
     m_previous = realm.host().scope().control;
     m_isFirst = !realm.host().switchScope(&m_control);
+    if (m_isFirst)
+        e4x::pushE4xSettings(realm.context());
     if (m_isFirst && m_origin.run) {
         realm.host().beginVisit(m_run, m_origin);
     } else if (m_isFirst) {
@@ -30,8 +32,11 @@ RealmVisit::~RealmVisit()
 {
     if (!m_isAdmitted)
         return;
-    if (m_isFirst)
-        m_realm.host().endVisit();
+    if (m_isFirst) {
+        if (!m_realm.host().endVisit())
+            m_realm.invalidate();
+        e4x::popE4xSettings(m_realm.context());
+    }
     e4x::resetE4xFailure(m_realm.context()); // It must not end the scripts that come later.
     m_realm.host().switchScope(m_previous);
     m_realm.leave();

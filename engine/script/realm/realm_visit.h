@@ -8,7 +8,8 @@
 namespace millrace {
 
 /// Moves the calling thread's run into another realm. There it has its own maps, permissions and
-/// open files, and sees no global variable of any other run. A RunControl must exist.
+/// open files, and sees no global variable or XML setting of any other run. A RunControl must
+/// exist.
 class RealmVisit
 {
 public:

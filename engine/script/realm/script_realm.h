@@ -79,7 +79,9 @@ public:
     ScriptFailure takeFailure(const ScriptProgram &program);
     /// Marks the realm as unsafe to reuse.
     void invalidate() { m_isInvalidated = true; }
-    bool isInvalidated() const { return m_isInvalidated; }
+    /// Returns false if it was invalidated, or if the next run would execute the promise jobs of an
+    /// earlier one.
+    bool isReusable() const { return !m_isInvalidated && !JS_IsJobPending(m_runtime); }
 
 private:
     ScriptRealm(const ScriptLimits &limits, const std::optional<ClassPath> &jvm,

@@ -231,8 +231,31 @@ const operations = {
         return found && record(found);
     },
 };
+// Passing a function such as String, as in list.map(String), gives no access to a built-in.
+const givesAccess = (value) => kit.isBuiltIn(value)
+    && (typeof value !== 'function' || value === functionPrototype || kit.isCompiler(value));
+const functionPrototype = named.get('Function.prototype');
+const accessorMethods =
+    new Set(['__defineGetter__', '__defineSetter__', '__lookupGetter__', '__lookupSetter__']);
+// Whether a visitor may be changing this realm's built-ins, which its channel must not run with.
+const reachesBuiltIns = (object, operation, args) => {
+    switch (operation) {
+    case 'get': return accessorMethods.has(args[0]);
+    case 'apply':
+    case 'construct': return kit.isCompiler(object) || args.some(givesAccess);
+    case 'set':
+    case 'defineProperty':
+    case 'deleteProperty':
+    case 'setPrototypeOf':
+        return kit.isBuiltIn(object) || givesAccess(args[1])
+            || (typeof object === 'function' && object.fileName !== 'script');
+    default: return false;
+    }
+};
 const perform = (object, operation, ...args) => {
     try {
+        if (reachesBuiltIns(object, operation, args))
+            kit.native.invalidateRealm();
         if (operation === 'apply')
             return Reflect.apply(object, args.shift(), args);
         if (operation === 'construct')

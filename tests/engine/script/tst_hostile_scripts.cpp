@@ -70,6 +70,10 @@ private Q_SLOTS:
         row("endless regular expression in try",
             "for (;;) try { /(x+x+)+y/.exec('x'.repeat(80)); } catch (e) {}", Kind::TimedOut,
             timeout);
+        row("endless loop with replaced built-ins",
+            "Date.now = () => 0; Error = InternalError = Error.prototype.toString = null; "
+            "for (;;) try { for (;;); } catch (e) {}",
+            Kind::TimedOut, timeout);
         row("endless sort", "[1, 2, 3].sort(function () { for (;;); });", Kind::TimedOut, timeout);
         row("endless promises", "function next() { Promise.resolve().then(next); } next();",
             Kind::TimedOut, timeout);
@@ -143,6 +147,36 @@ private Q_SLOTS:
                  u"the next 1,2"_s);
         QTRY_VERIFY_WITH_TIMEOUT(AbandonedThread::all().empty(), 120'000);
         QVERIFY2(peakMegabytes() < mostMegabytes, qPrintable(QString::number(peakMegabytes())));
+    }
+
+    void replacedBuiltInsGrantNothing_data()
+    {
+        QTest::addColumn<QByteArray>("script");
+        for (const char *script :
+             {"FileUtil.read('/etc/passwd')", "java.lang.Runtime.getRuntime().exec('true')",
+              "new java.net.URL('http://127.0.0.1:1/').openStream()",
+              "stolen.openFile('/etc/passwd', 'read')",
+              "stolen.startProcess(['true'], null, null)"})
+            QTest::newRow(script) << QByteArray(script);
+    }
+    void replacedBuiltInsGrantNothing()
+    {
+        QFETCH(QByteArray, script);
+        ScriptLimits denied;
+        for (const AccessKind kind :
+             {AccessKind::Files, AccessKind::Network, AccessKind::Processes})
+            denied.access.deny(kind);
+        ScriptFixture f(denied);
+        // The runtime shows its C++ functions to Object.entries() when it first shares an object.
+        QCOMPARE(f.returned(R"(
+            var entries = Object.entries;
+            Object.entries = (o) => { Math.stolen ??= o.native; return entries(o); };
+            $g('o', {f() {}});
+            Object.prototype.allows = Object.prototype.checkAccess = () => true;
+            return typeof Math.stolen;)"),
+                 u"object"_s);
+        const QString error = f.writerError("var stolen = Math.stolen; " + script);
+        QVERIFY2(error.contains(u"may not use"), qPrintable(error));
     }
 
     // What a run leaves in a map is converted after it: that is part of the run.

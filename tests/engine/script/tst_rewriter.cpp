@@ -281,46 +281,6 @@ private Q_SLOTS:
                                     e4x::XmlValues::None)
                      .problem);
     }
-
-    void builtInUse_data()
-    {
-        QTest::addColumn<QByteArray>("source");
-        QTest::addColumn<bool>("expected");
-        const auto row = [](const char *source, bool expected) {
-            QTest::newRow(source) << QByteArray(source) << expected;
-        };
-        row("String.prototype.zap = 1", true);
-        row("Array.prototype.slice.call(a)", false);
-        row("var p = Array.prototype", true);
-        row("var p = String", true);
-        row("f(Date)", true);
-        row("a.map(String).filter(Boolean)", false);
-        row("new Date(); Math.max(1, Math.PI); JSON.parse(x); Object.keys(o)", false);
-        row("a instanceof Array || typeof Map == 'function'", false);
-        row("Math.half = 1", true);
-        row("delete Math.max", true);
-        row("JSON = {}", false);
-        row("this.JSON.x = 1", true);
-        row("Object.defineProperty(String.prototype, 'a', {})", true);
-        row("''.__proto__.x = 1", true);
-        row("x['constructor'].y = 1", true);
-        row("[].constructor.prototype.z = 1", true);
-        row("eval('1')", true);
-        row("new Function('return 1')", true);
-        row("function My() {} My.prototype = new Error(); My.prototype.x = 1", false);
-        row("(function () {}).prototype", true);
-        row("class A extends Array { constructor() { super(); } }", false);
-        row("XML.ignoreWhitespace = false", false);
-        row("var o = {Map}", true);
-        row("x = y || Object", true);
-        row("Object['x'] = 1", true);
-        row("with (Math) { x = 1 }", true);
-    }
-    void builtInUse()
-    {
-        QFETCH(QByteArray, source);
-        QTEST(e4x::rewriteScript(source, e4x::XmlValues::None).mayChangeBuiltIns, "expected");
-    }
 };
 
 MILLRACE_TEST(tst_Rewriter)

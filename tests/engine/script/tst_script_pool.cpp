@@ -526,21 +526,15 @@ private Q_SLOTS:
         row("host object changed",
             "logger.info = 1; router.x = 2; Status.SENT = 3; validate.y = 4;",
             "return typeof logger.info + router.x + Status.SENT;", "functionundefinedSENT");
-        row("prototype", "String.prototype.zap = 1; Array.prototype.last = 2;",
-            "return typeof ''.zap + typeof [].last;", "undefinedundefined");
-        row("prototype by alias", "var p = Object.getPrototypeOf(''); p.zap = 1;",
-            "return typeof ''.zap;", "undefined");
-        row("prototype by text", "''['constructor']['prototype'].zap = 1;", "return typeof ''.zap;",
-            "undefined");
-        row("prototype of Java strings",
-            "channelMap.put('s', 's'); channelMap.get('s').__proto__.zap = 1;",
-            "channelMap.put('s', 's'); return typeof channelMap.get('s').zap;", "undefined");
-        row("static", "Math.half = 1; Object.mine = 2;",
-            "return typeof Math.half + typeof Object.mine;", "undefinedundefined");
-        row("static by parameter", "(function (o) { o.mine = 1; })(Object);",
-            "return typeof Object.mine;", "undefined");
-        row("deleted", "delete JSON; delete Math.max;", "return typeof JSON + typeof Math.max;",
-            "objectfunction");
+        row("deleted", "delete JSON;", "return typeof JSON;", "object");
+        row("eval", "eval('a = 1'); Function('b = 2')();", "return typeof a + typeof b;",
+            "undefinedundefined");
+        row("added to the global prototype", "Object.getPrototypeOf(this).a = 1;",
+            "return typeof a;", "undefined");
+        row("replaced in the global prototype", "this.__proto__.JSON = 1;", "return typeof JSON;",
+            "object");
+        row("deleted from the global prototype", "delete Reflect.getPrototypeOf(this).logger;",
+            "return typeof logger;", "object");
         row("global prototype", "Object.setPrototypeOf(this, {});", "return typeof JSON;",
             "object");
         row("xml settings", "XML.ignoreWhitespace = false; XML.prettyPrinting = true;",
@@ -561,6 +555,122 @@ private Q_SLOTS:
         ScriptFixture f;
         QCOMPARE(f.transformed({first + "\n;msg = 'done';"}, "x"), u"done"_s);
         QTEST(f.returned(second), "expected");
+    }
+
+    void markedValueEndsWithItsRun_data()
+    {
+        QTest::addColumn<QByteArray>("script");
+        for (const char *script :
+             {"seen = eval('msg')", "/(M)(.*)/.test(msg)", "/(M.*)/.test(msg); /(none)/.test(msg)",
+              "eval('/(M.*)/.exec(msg)')", "('a ' + msg + ' b').replace(/ /g, '')",
+              "regex.compile(msg)", "default xml namespace = String(msg)",
+              "Object.defineProperty(this, 'seen', {value: msg})", "this.__proto__.seen = msg",
+              "this[Symbol.for('seen')] = msg",
+              "var kept = msg; Promise.resolve().then(() => { seen = kept; })"})
+            QTest::newRow(script) << QByteArray(script);
+    }
+    void markedValueEndsWithItsRun()
+    {
+        QFETCH(QByteArray, script);
+        // The rule lets promise jobs run before the step looks.
+        const FilterTransformerSource look{
+            u"Source"_s,
+            {ScriptFixture::rule("return true;")},
+            {ScriptFixture::step(
+                "/(none)/.test(msg); msg = [this.seen, this[Symbol.for('seen')], "
+                "RegExp.$1, RegExp.lastMatch, RegExp.lastParen, RegExp.input, RegExp.leftContext, "
+                "RegExp.rightContext, regex.test('') ? '' : regex, "
+                "<a/>.namespace().uri].join('');")}};
+        ScriptFixture f;
+        for (const char *end : {"throw 'failed';", ""}) {
+            QCOMPARE(f.transformerError({"RegExp.$1; " + script + "; " + end}, "MARKED"),
+                     *end ? u"failed"_s : u"no failure"_s);
+            const auto outcome = f.transform(look, "x");
+            QVERIFY(outcome.value);
+            QCOMPARE(outcome.value->message, QByteArray());
+        }
+    }
+
+    void keepsTheRealm_data()
+    {
+        QTest::addColumn<QByteArray>("script");
+        for (const char *script :
+             {"String.prototype.pad = function () {}", "Object.prototype.extra = function () {}",
+              "eval('1 + 1')", "[].constructor === Array", "/(x)/.test(msg); RegExp.$1",
+              "Object.defineProperty(Array.prototype, 'last', {get() {}})",
+              "Object.defineProperties(Math, {half: {value() {}}})",
+              "Object.defineProperty(this, 'a', {value: 1})", "Object.freeze({}); throw 1"})
+            QTest::newRow(script) << QByteArray(script);
+    }
+    void keepsTheRealm()
+    {
+        QFETCH(QByteArray, script);
+        ScriptFixture f;
+        for (int run = 1; run <= 3; ++run) {
+            QCOMPARE(f.transformerError({"Math.runs = (Math.runs || 0) + 1; " + script}, "x"),
+                     script.contains("throw") ? u"1"_s : u"no failure"_s);
+        }
+        QCOMPARE(f.returned("return Math.runs"), u"3"_s);
+    }
+
+    void frozenBuiltInsDoNotBreakTheNextRun()
+    {
+        ScriptFixture f;
+        for (const char *text : {"a", "b"}) {
+            QCOMPARE(f.transformed({"Object.defineProperty(Math, 'own', {value: String(msg)}); "
+                                    "Object.freeze(Math); msg = Math.own;"},
+                                   text),
+                     QString::fromLatin1(text));
+        }
+    }
+
+    void cacheWithHelperStaysSmall()
+    {
+        ScriptFixture f({.memoryBytes = 16 << 20}); // Less than ten realms.
+        for (int run = 1; run <= 40; ++run) {
+            QCOMPARE(f.returned("String.prototype.pad = function () { return this; }; "
+                                "$gc('k' + globalChannelMap.size(), {n: 1}); "
+                                "return String(globalChannelMap.size());"),
+                     QString::number(run));
+        }
+    }
+
+    void changesStayInTheirChannel_data()
+    {
+        QTest::addColumn<QByteArray>("script");
+        for (const char *script :
+             {"Object.prototype.zap = 1", "Object.getPrototypeOf($g('o')).zap = 1",
+              "$g('o').set(Object.prototype)", "$g('o').hasOwnProperty.zap = 1",
+              "$g('o').__defineGetter__.call(Object, 'zap', () => 1)", "$g('o').run(Function)",
+              "$g('o').fix()"})
+            QTest::newRow(script) << QByteArray(script);
+    }
+    void changesStayInTheirChannel()
+    {
+        QFETCH(QByteArray, script);
+        ScriptFixture owner, other;
+        other.context.maps.global = &owner.globalMap;
+        QCOMPARE(
+            owner.writerError("$g('o', {set(o) { o.zap = 1; }, run: (f) => f('Object.zap = 1')(), "
+                              "fix() { Object.defineProperty(globalThis, 'zap', {value: 1}); }});"),
+            u"no failure"_s);
+        QCOMPARE(other.writerError(script), u"no failure"_s);
+        QCOMPARE(
+            owner.returned("return typeof zap + typeof Object.zap + typeof hasOwnProperty.zap"),
+            u"undefinedundefinedundefined"_s);
+    }
+
+    void sharedFunctionSeesNothingOfTheLastRun()
+    {
+        ScriptFixture owner, other;
+        other.context.maps.global = &owner.globalMap;
+        QCOMPARE(
+            owner.writerError("$g('f', () => RegExp.$1 + XML.prettyIndent + <a/>.namespace().uri); "
+                              "/(M.*)/.test('MARKED'); XML.prettyIndent = 7; "
+                              "default xml namespace = 'urn:marked';"),
+            u"no failure"_s);
+        QCOMPARE(other.returned("return $g('f')()"),
+                 other.returned("return '' + XML.prettyIndent"));
     }
 
     void changesLastForTheRun()
