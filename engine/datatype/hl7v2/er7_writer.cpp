@@ -52,6 +52,7 @@ public:
 private:
     void startSegment(QByteArrayView name);
     void startField(QByteArrayView name, int number);
+    void separateField();
     void startPart(int &last, int number, QByteArrayView delimiter);
 
     const QByteArrayView m_segmentDelimiter;
@@ -64,6 +65,8 @@ private:
     int m_depth = 0; // The number of open elements.
     bool m_wholeMessage = false; // the root is HL7Message: segments end with their delimiter
     int m_openSegments = 0;
+    int m_segmentDepth = 0; // That of the outermost open segment, or 0.
+    QByteArray m_segmentText; // Text directly in that segment, which waits for the next field.
     bool m_fieldWritten = false; // in this segment
     std::string m_fieldName; // The name of the last field in this segment.
     int m_field = 0; // The last position written, or 0.
@@ -89,7 +92,13 @@ bool Er7Writer::startElement(QByteArrayView name, const PartName &part)
         return true;
     if (part.dots == 1) {
         startField(name, part.number);
-    } else if (part.dots == 2) {
+        return true;
+    }
+    if (m_openSegments > 0 && !m_fieldWritten) { // A part without a field is in the first one.
+        separateField();
+        m_field = 1;
+    }
+    if (part.dots == 2) {
         startPart(m_component, part.number, m_componentDelimiter);
         m_subcomponent = 0;
     } else if (part.dots == 3) {
@@ -101,7 +110,9 @@ bool Er7Writer::startElement(QByteArrayView name, const PartName &part)
 void Er7Writer::startSegment(QByteArrayView name)
 {
     if (m_openSegments++ > 0)
-        m_out.append(m_fieldDelimiter);
+        separateField();
+    else
+        m_segmentDepth = m_depth;
     m_out.append(name);
     m_fieldWritten = false;
     m_fieldName.clear();
@@ -120,12 +131,24 @@ void Er7Writer::startField(QByteArrayView name, int number)
     } else if (name == QByteArrayView(m_fieldName)) {
         m_out.append(m_repetitionDelimiter);
     } else {
-        m_out.repeat(m_fieldDelimiter, std::max(1, number - m_field));
+        separateField();
+        m_out.repeat(m_fieldDelimiter, std::max(0, number - m_field - 1));
     }
     m_fieldWritten = true;
     m_fieldName.assign(name.data(), size_t(name.size()));
     m_field = number;
     m_component = m_subcomponent = 0;
+}
+
+// Text that is directly in a segment begins the next field, so it moves no other value.
+void Er7Writer::separateField()
+{
+    m_out.append(m_fieldDelimiter);
+    if (!m_segmentText.isEmpty()) {
+        m_out.append(m_segmentText);
+        m_segmentText.clear();
+    }
+    m_fieldWritten = true;
 }
 
 void Er7Writer::startPart(int &last, int number, QByteArrayView delimiter)
@@ -148,9 +171,10 @@ void Er7Writer::endElement(QByteArrayView name)
     }
     if (dots > 0 || (isRoot && m_wholeMessage))
         return;
-    --m_openSegments;
-    m_out.repeat(m_fieldDelimiter, m_fieldWritten ? 0 : 1);
-    m_fieldWritten = true;
+    if (--m_openSegments == 0)
+        m_segmentDepth = 0;
+    if (!m_fieldWritten || !m_segmentText.isEmpty())
+        separateField();
     if (m_wholeMessage)
         m_out.append(m_segmentDelimiter);
 }
@@ -161,7 +185,10 @@ void Er7Writer::text(QByteArrayView text)
         return; // startField wrote it
     if (m_wholeMessage && m_depth == 1)
         return; // ER7 cannot hold text between segments. OIE drops it too.
-    m_out.append(text);
+    if (m_depth == m_segmentDepth)
+        m_segmentText.append(text);
+    else
+        m_out.append(text);
 }
 
 void Er7Writer::adoptDelimiters(QByteArrayView encodingCharacters)

@@ -71,6 +71,8 @@ private Q_SLOTS:
             "PID|1||7||Last\rOBX|1|2|3||5||||||11\r");
         row("p['PID.3'][1] = <PID.3><PID.3.1>8</PID.3.1></PID.3>",
             "PID|1||7||Last|8\r" + descending("PID.3 follows PID.5"));
+        row("msg.appendChild(new XML('<ZPI>1|a</ZPI>'))", "PID|1||7||Last\rZPI|1|a\r");
+        row("p.setChildren('1|a')", "PID|1|a\r");
         row("p['PID.3'][1] = '8'", "PID|1||7~8||Last\r");
         row("createSegment('PID.3', p, 1)['PID.3.1'] = '8'", "PID|1||7~8||Last\r");
         row("p['PID.8'] = 'F'; p['PID.6'] = <PID.6><PID.6.1>M</PID.6.1></PID.6>",

@@ -154,7 +154,16 @@ void TestEr7::writes_data()
     QTest::newRow("white space in a leaf")
         << message("\n <NTE>\n <NTE.1> \n </NTE.1>\n </NTE>\n ") << msh + "NTE| \n \r";
     QTest::newRow("text between segments")
-        << message("<NTE>a</NTE>text at root") << msh + "NTEa|\r";
+        << message("<NTE>a</NTE>text at root") << msh + "NTE|a\r";
+    QTest::newRow("text in a segment")
+        << message("<ZPI>1|a&amp;<![CDATA[b]]></ZPI><ZPI>|1</ZPI>") << msh + "ZPI|1|a&b\rZPI||1\r";
+    QTest::newRow("text beside fields")
+        << message("<ZPI>a<ZPI.3>b</ZPI.3>c<ZPI.3>d</ZPI.3><ZPI.5>e</ZPI.5>f</ZPI>")
+        << msh + "ZPI|a||b~d|c|e|f\r";
+    QTest::newRow("text in a segment fragment")
+        << QByteArray("<ZPI>1</ZPI>") << QByteArray("ZPI|1");
+    QTest::newRow("component without a field")
+        << message("<ZPI><ZPI.1.2>a</ZPI.1.2><ZPI.2>b</ZPI.2></ZPI>") << msh + "ZPI|^a|b\r";
     QTest::newRow("attributes") << message("<NTE a='1' b=\"&lt;\"><NTE.1 c = \"\">x</NTE.1 ></NTE>")
                                 << msh + "NTE|x\r";
     QTest::newRow("no MSH.1") << QByteArray(
@@ -175,7 +184,7 @@ void TestEr7::writes_data()
     QTest::newRow("line ends") << message("<NTE><NTE.1>a\r\nb\rc&#13;d</NTE.1></NTE>")
                                << msh + "NTE|a\nb\nc\rd\r";
     QTest::newRow("deeper than four")
-        << message("<NTE><NTE.1.1.1.1>x</NTE.1.1.1.1></NTE>") << msh + "NTEx|\r";
+        << message("<NTE><NTE.1.1.1.1>x</NTE.1.1.1.1></NTE>") << msh + "NTE|x\r";
 }
 
 void TestEr7::writes()
