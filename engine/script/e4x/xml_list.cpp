@@ -459,7 +459,13 @@ std::string plainText(const XmlValue &value)
 
 bool listHasSimpleContent(XmlList &list)
 {
-    return list.size() == 0 || (list.size() == 1 && hasSimpleContent(*list.at(0)));
+    if (list.size() == 1)
+        return hasSimpleContent(*list.at(0));
+    for (qsizetype i = 0; i < list.size(); ++i) {
+        if (list.at(i)->isElement())
+            return false;
+    }
+    return true;
 }
 
 std::string listText(XmlList &list, const XmlSettings &settings)
@@ -467,8 +473,10 @@ std::string listText(XmlList &list, const XmlSettings &settings)
     if (!listHasSimpleContent(list))
         return listMarkup(list, settings);
     std::string text;
-    if (list.size())
-        appendPlainText(*list.at(0), text);
+    for (qsizetype i = 0; i < list.size(); ++i) {
+        if (hasSimpleContent(*list.at(i))) // Skips comments and processing instructions.
+            appendPlainText(*list.at(i), text);
+    }
     return text;
 }
 

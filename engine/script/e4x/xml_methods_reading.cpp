@@ -167,13 +167,7 @@ JSValue copy(XmlMethodCall &call)
 
 bool hasSimple(const XmlMethodCall &call)
 {
-    if (call.node)
-        return hasSimpleContent(*call.node);
-    for (qsizetype i = 0; i < call.list->size(); ++i) {
-        if (call.list->at(i)->isElement())
-            return false;
-    }
-    return true;
+    return call.node ? hasSimpleContent(*call.node) : listHasSimpleContent(*call.list);
 }
 
 JSValue hasSimpleContentMethod(XmlMethodCall &call)

@@ -176,6 +176,17 @@ private Q_SLOTS:
             R"(<dicom><tag00100020 len="2" tag="00100020" vr="LO">XX</tag00100020></dicom>)");
         QVERIFY2(QByteArray::fromBase64(file).contains("P4711X"), file);
     }
+
+    void aListOfTextsIsNotMarkup()
+    {
+        const auto text = [this](const QByteArray &expression) {
+            return transformed(u"XML"_s, "<a><t x='&lt;' y='2'>a&amp;b<br/>&lt;2</t></a>",
+                               "tmp = " + expression, u"RAW"_s, "x");
+        };
+        QCOMPARE(text("String(msg.t.text())"), "a&b<2");
+        QCOMPARE(text("'' + msg.t.attributes()"), "<2");
+        QCOMPARE(text("(msg.@n = msg.t.text(), String(msg.@n))"), "a&b<2");
+    }
 };
 
 MILLRACE_TEST(tst_TransformedValues)
