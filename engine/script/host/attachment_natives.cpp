@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/script/host/natives.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
@@ -170,7 +171,7 @@ JSValue decodeBase64(JSContext *context, JSValueConst, int argc, JSValueConst *a
     const auto bytes = argc > 0 ? bytesFromScript(context, argv[0]) : std::nullopt;
     if (!bytes)
         return JS_ThrowTypeError(context, "only bytes can be decoded");
-    return bytesToScript(Host::of(context), QByteArray::fromBase64(*bytes));
+    return bytesToScript(Host::of(context), decodeLenientBase64(*bytes));
 }
 
 struct Function

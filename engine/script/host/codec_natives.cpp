@@ -8,6 +8,9 @@
 #include "engine/script/realm/values.h"
 #include "engine/text/base64.h"
 
+#include <limits>
+#include <openssl/evp.h>
+
 namespace millrace {
 
 namespace {
@@ -38,7 +41,41 @@ JSValue rtfText(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return js::newString(context, rtfToPlainText(text));
 }
 
+// Equals QByteArray::fromBase64() for text without padding. OpenSSL is several times faster, but
+// takes only whole groups of the alphabet.
+QByteArray decodeUnpadded(const QByteArray &text)
+{
+    const qsizetype whole = text.size() / 4 * 4;
+    if (whole > std::numeric_limits<int>::max())
+        return QByteArray::fromBase64(text);
+    QByteArray bytes;
+    bytes.reserve(whole / 4 * 3 + 2);
+    bytes.resize(whole / 4 * 3);
+    const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char *>(bytes.data()),
+                                     reinterpret_cast<const unsigned char *>(text.data()),
+                                     int(whole));
+    if (size != bytes.size())
+        return QByteArray::fromBase64(text);
+    bytes += QByteArray::fromBase64(text.sliced(whole));
+    return bytes;
+}
+
 } // namespace
+
+QByteArray decodeLenientBase64(QByteArray text)
+{
+    if (text.contains('-') || text.contains('_')) // Searching is much faster than replacing.
+        text.replace('-', '+').replace('_', '/');
+    QByteArray bytes;
+    for (qsizetype start = 0; start < text.size();) {
+        const qsizetype padding = text.indexOf('=', start);
+        const qsizetype end = padding < 0 ? text.size() : padding;
+        if (end > start)
+            bytes += decodeUnpadded(QByteArray::fromRawData(text.constData() + start, end - start));
+        start = end + 1;
+    }
+    return bytes;
+}
 
 void addCodecFunctions(JSContext *context, JSValueConst native)
 {

@@ -28,4 +28,8 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native);
 /// exception on failure.
 std::optional<TextPairs> textPairsFromScript(JSContext *context, JSValueConst flat);
 
+/// Decodes Base64 in either alphabet, and skips other characters. A new group starts after padding,
+/// so parts that were encoded separately can be joined.
+QByteArray decodeLenientBase64(QByteArray text);
+
 } // namespace millrace

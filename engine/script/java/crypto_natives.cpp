@@ -2,6 +2,7 @@
 // Digests, message authentication codes and ciphers by OpenSSL, and Base64.
 #include "engine/base/literals.h"
 #include "engine/script/host/native_arguments.h"
+#include "engine/script/host/natives.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
 
@@ -202,35 +203,11 @@ JSValue base64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return js::newUtf8(context, lines);
 }
 
-// Equals QByteArray::fromBase64(). OpenSSL is several times faster, but takes only whole groups of
-// the alphabet.
-QByteArray decodeBase64(const QByteArray &text)
-{
-    const qsizetype padding = text.indexOf('=');
-    const qsizetype whole = (padding < 0 ? text.size() : padding) / 4 * 4;
-    if (whole > std::numeric_limits<int>::max())
-        return QByteArray::fromBase64(text);
-    QByteArray bytes;
-    bytes.reserve(whole / 4 * 3 + 2);
-    bytes.resize(whole / 4 * 3);
-    const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char *>(bytes.data()),
-                                     reinterpret_cast<const unsigned char *>(text.data()),
-                                     int(whole));
-    if (size != bytes.size())
-        return QByteArray::fromBase64(text);
-    bytes += QByteArray::fromBase64(text.sliced(whole));
-    return bytes;
-}
-
-// bytesOfBase64(text): accepts both alphabets and skips other characters.
+// bytesOfBase64(text)
 JSValue bytesOfBase64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    auto text = NativeArguments(context, argc, argv).utf8(0);
-    if (!text)
-        return JS_EXCEPTION;
-    if (text->contains('-') || text->contains('_')) // Searching is much faster than replacing.
-        text->replace('-', '+').replace('_', '/');
-    return bytesToScript(Host::of(context), decodeBase64(*text));
+    const auto text = NativeArguments(context, argc, argv).utf8(0);
+    return text ? bytesToScript(Host::of(context), decodeLenientBase64(*text)) : JS_EXCEPTION;
 }
 
 } // namespace

@@ -165,6 +165,16 @@ private Q_SLOTS:
         ids.sort();
         QCOMPARE(ids.join(u' '), u"first second"_s);
     }
+
+    void anAttachmentOfJoinedBase64IsDecoded()
+    {
+        h->config.source.transformer.steps = {
+            PipelineHarness::script("var id = addAttachment(msg, 'text/plain').getId();"
+                                    "$c('r', getAttachment(id, true).getContentString());")};
+        QVERIFY(h->deploy());
+        const ConnectorMessage source = h->process("QQ==Qj8_").connectorMessages.front();
+        QCOMPARE(source.channelMap.value(u"r"_s).toText(), u"AB??"_s);
+    }
 };
 
 MILLRACE_TEST(tst_ScriptRouting)

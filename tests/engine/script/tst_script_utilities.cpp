@@ -129,6 +129,8 @@ private Q_SLOTS:
             "\n");
         row("decode Base64", "return new java.lang.String(FileUtil.decode('w6k='), 'UTF-8');",
             "\xC3\xA9");
+        row("decode joined Base64",
+            "return new java.lang.String(FileUtil.decode('QQ==QkM=\\r\\nREVGRw'));", "ABCDEFG");
         row("rich text",
             "return FileUtil.rtfToPlainText('{\\\\rtf1\\\\ansi{\\\\fonttbl{\\\\f0 Arial;}}Hello "
             "{\\\\b bold}\\\\par caf\\\\\\'e9 \\\\u8364?', '|');",
