@@ -51,6 +51,15 @@ private Q_SLOTS:
         QVERIFY(filled(u""_s).warnings.isEmpty());
         QVERIFY(filled(Value(ValueList(1, Value(u""_s)))).warnings.isEmpty());
     }
+
+    void warnsOfNul()
+    {
+        ConnectorMessage message;
+        message.channelMap.insert(u"t"_s, QString::fromLatin1("a\0b", 3));
+        fillMetaDataColumns(message, {{u"TEXT"_s, MetaDataColumnType::String, u"t"_s}}, {});
+        QCOMPARE(message.metaData.value(u"TEXT"_s).toText(), u"ab"_s);
+        QVERIFY(message.warnings.value(0).contains(u"NUL"));
+    }
 };
 
 MILLRACE_TEST(TestMetaDataColumns)
