@@ -9,6 +9,7 @@
 #include "engine/model/script_array.h"
 #include "engine/model/sql_date_value.h"
 #include "engine/model/stored_object.h"
+#include "engine/text/byte_order_mark.h"
 #include "engine/text/java/java_double.h"
 #include "engine/text/json_text.h"
 #include "engine/text/json_tokenizer.h"
@@ -323,25 +324,26 @@ const ValueList *Value::list() const
 
 QString Value::toText() const
 {
-    return std::visit(
-        Overloaded{
-            [](std::monostate) { return u"null"_s; },
-            [](bool v) { return v ? u"true"_s : u"false"_s; },
-            [](qint32 v) { return QString::number(v); },
-            [](qint64 v) { return QString::number(v); },
-            [](double v) { return javaDoubleText(v); },
-            [](const QString &v) { return v; },
-            [](const QByteArray &v) { return QString::fromLatin1(v.toBase64()); },
-            [](DateValue v) { return dateText(v); },
-            [](const std::shared_ptr<const Response> &v) { return QString::fromUtf8(v->message); },
-            [](const std::shared_ptr<const ScriptObject> &v) { return v->text(); },
-            [this](const auto &) {
-                QByteArray json;
-                appendJson(json, *this);
-                return QString::fromUtf8(json);
-            },
-        },
-        m_v);
+    return std::visit(Overloaded{
+                          [](std::monostate) { return u"null"_s; },
+                          [](bool v) { return v ? u"true"_s : u"false"_s; },
+                          [](qint32 v) { return QString::number(v); },
+                          [](qint64 v) { return QString::number(v); },
+                          [](double v) { return javaDoubleText(v); },
+                          [](const QString &v) { return v; },
+                          [](const QByteArray &v) { return QString::fromLatin1(v.toBase64()); },
+                          [](DateValue v) { return dateText(v); },
+                          [](const std::shared_ptr<const Response> &v) {
+                              return stringWithByteOrderMark(v->message);
+                          },
+                          [](const std::shared_ptr<const ScriptObject> &v) { return v->text(); },
+                          [this](const auto &) {
+                              QByteArray json;
+                              appendJson(json, *this);
+                              return QString::fromUtf8(json);
+                          },
+                      },
+                      m_v);
 }
 
 qint64 Value::memoryUse() const

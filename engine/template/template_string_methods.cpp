@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/text/byte_order_mark.h"
 #include "engine/text/charset.h"
 #include "engine/text/java/java_regex_cache.h"
 
@@ -26,7 +27,7 @@ constexpr auto done = &TemplateCall::done;
 
 QString textAt(const TemplateArguments &arguments, size_t i)
 {
-    return QString::fromUtf8(arguments[i].text());
+    return stringWithByteOrderMark(arguments[i].text());
 }
 
 // Reads an index or count argument.
@@ -345,7 +346,7 @@ TemplateCall callString(const QByteArray &text, const QByteArray &method,
         return method == "equalsIgnoreCase" ? done(false)
                                             : TemplateCall::failed(u"an argument is null"_s);
     const Budget::Scope scope; // The renderer charges the result.
-    return found->call(QString::fromUtf8(text), arguments);
+    return found->call(stringWithByteOrderMark(text), arguments);
 }
 
 } // namespace millrace

@@ -24,6 +24,15 @@ inline QByteArray withoutByteOrderMark(const QByteArray &text)
     return text.mid(byteOrderMarkSize(text));
 }
 
+/// Like QString::fromUtf8(), but keeps a leading mark.
+inline QString stringWithByteOrderMark(QByteArrayView utf8)
+{
+    QString text = QString::fromUtf8(utf8);
+    if (utf8.startsWith(byteOrderMark))
+        text.prepend(QChar(QChar::ByteOrderMark));
+    return text;
+}
+
 /// Reads another source without its leading mark. Fails only if that source fails. Not thread-safe.
 class ByteOrderMarkFilter final : public ByteSource
 {

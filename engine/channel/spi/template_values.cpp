@@ -14,6 +14,7 @@
 #include "engine/script/callable_object.h"
 #include "engine/template/template_methods.h"
 #include "engine/template/template_tools.h"
+#include "engine/text/byte_order_mark.h"
 #include "engine/text/java/java_hash_order.h"
 
 #include <algorithm>
@@ -189,7 +190,7 @@ private:
     {
         using Argument = std::optional<Value>;
         Argument operator()(std::monostate) const { return Value(); }
-        Argument operator()(const QByteArray &v) const { return Value(QString::fromUtf8(v)); }
+        Argument operator()(const QByteArray &v) const { return Value(stringWithByteOrderMark(v)); }
         Argument operator()(TemplateDate v) const { return Value(DateValue{v.time}); }
         Argument operator()(const std::shared_ptr<TemplateList> &) const { return std::nullopt; }
         Argument operator()(const std::shared_ptr<TemplateMap> &) const { return std::nullopt; }

@@ -4,6 +4,7 @@
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
+#include "engine/text/byte_order_mark.h"
 
 #include <array>
 
@@ -111,12 +112,12 @@ bool assignField(JSContext *context, Response &response, int field, JSValueConst
     case FieldStatusMessage:
         if (!assignText(context, text, value))
             return false;
-        response.statusMessage = QString::fromUtf8(text);
+        response.statusMessage = stringWithByteOrderMark(text);
         return true;
     default:
         if (!assignText(context, text, value))
             return false;
-        response.error = QString::fromUtf8(text);
+        response.error = stringWithByteOrderMark(text);
         return true;
     }
 }

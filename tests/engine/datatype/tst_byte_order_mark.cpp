@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
+#include "engine/model/response.h"
+#include "engine/model/value.h"
 #include "engine/text/byte_order_mark.h"
 #include "tests/support/test_main.h"
 
@@ -69,6 +71,13 @@ private Q_SLOTS:
         QCOMPARE(filtered(mark.first(2)), mark.first(2));
         const QByteArray text = QByteArray(100'000, 'a') + mark;
         QCOMPARE(filtered(mark + text), text);
+    }
+
+    void staysInTheTextOfAResponse()
+    {
+        Response response;
+        response.message = "\uFEFFx";
+        QCOMPARE(Value(response).toText().toUtf8(), response.message);
     }
 };
 

@@ -162,6 +162,7 @@ void TestVelocityTemplate::methods_data()
         "2 x y y mv mv 1");
     row("${num.intValue()} ${num.toString()} ${dec.doubleValue()} ${dec.longValue()}",
         "5 5.0 2.5 2");
+    row("#set($b = '\uFEFFx')$b.length() ${str.concat($b).length()} $b.trim()", "2 6 \uFEFFx");
     row("${str.trim().toUpperCase().concat(\"!\")}", "TEXT!");
     row("${str.concat($num.toString())} ${str.concat(\"$str\")} ${str.concat('$str')}",
         "text5.0 texttext text$str");
