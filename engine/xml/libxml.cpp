@@ -8,6 +8,7 @@
 #include <QDir>
 #include <QUrl>
 
+#include <libxml/HTMLparser.h>
 #include <libxml/SAX2.h>
 #include <libxml/globals.h>
 #include <libxml/parserInternals.h>
@@ -292,6 +293,12 @@ QByteArray qualifiedName(const xmlNs *ns, const xmlChar *name)
     if (ns && ns->prefix)
         result.append(view(ns->prefix)).append(':');
     return result.append(view(name));
+}
+
+const char *htmlEntityName(char16_t character)
+{
+    const htmlEntityDesc *entity = htmlEntityValueLookup(character);
+    return entity ? entity->name : nullptr;
 }
 
 } // namespace millrace::libxml

@@ -165,4 +165,7 @@ inline const xmlChar *chars(const QByteArray &text)
 /// Returns "prefix:name", or just the name if `ns` is null or has no prefix.
 QByteArray qualifiedName(const xmlNs *ns, const xmlChar *name);
 
+/// Returns the name that HTML 4 has for a character, such as "eacute", or null.
+const char *htmlEntityName(char16_t character);
+
 } // namespace millrace::libxml

@@ -2,7 +2,11 @@
 #include "engine/script/host/xml_output.h"
 
 #include "engine/base/budget.h"
+#include "engine/text/byte_order_mark.h"
+#include "engine/text/charset.h"
 #include "engine/xml/xml_escaping.h"
+
+#include <QHash>
 
 #include <utility>
 
@@ -27,7 +31,10 @@ bool isText(const xmlNode *node)
 class TreeWriter
 {
 public:
-    explicit TreeWriter(bool indents) : m_indents(indents) {}
+    explicit TreeWriter(const XmlLayout &layout)
+        : m_indents(layout.indent),
+          m_charset(Charset::find(QString::fromUtf8(layout.encoding)).value_or(Charset()))
+    {}
 
     void node(const xmlNode *node, int depth)
     {
@@ -37,7 +44,7 @@ public:
         case XML_TEXT_NODE: return text(libxml::view(node->content));
         case XML_CDATA_SECTION_NODE:
             out += "<![CDATA[";
-            out += libxml::view(node->content);
+            encodable(libxml::view(node->content).toByteArray(), "]]>", "<![CDATA[");
             out += "]]>";
             return;
         case XML_COMMENT_NODE:
@@ -138,10 +145,39 @@ private:
         out += QByteArray(qsizetype(depth) * indentWidth, ' ');
     }
 
-    void text(QByteArrayView content) { xmlTextEscaper.append(out, content); }
-    void attributeText(QByteArrayView content) { xmlAttributeEscaper.append(out, content); }
+    void text(QByteArrayView content) { encodable(xmlTextEscaper.escaped(content)); }
+    void attributeText(QByteArrayView content) { encodable(xmlAttributeEscaper.escaped(content)); }
+
+    // Writes each character that the encoding lacks as a reference between `before` and `after`.
+    void encodable(const QByteArray &utf8, const char *before = "", const char *after = "")
+    {
+        for (qsizetype at = 0; at < utf8.size();) {
+            if (uchar(utf8[at]) < 0x80) {
+                out += utf8[at++];
+                continue;
+            }
+            const qsizetype start = at++;
+            while (at < utf8.size() && (uchar(utf8[at]) & 0xc0) == 0x80)
+                ++at;
+            const QByteArray character = utf8.sliced(start, at - start);
+            auto lacking = m_lacking.find(character);
+            if (lacking == m_lacking.end()) {
+                qsizetype count = 0;
+                m_charset.fromUtf8(character, &count);
+                lacking = m_lacking.insert(character, count > 0);
+            }
+            if (*lacking) {
+                const uint code = stringWithByteOrderMark(character).toUcs4().value(0);
+                out += before + ("&#" + QByteArray::number(code) + ';') + after;
+            } else {
+                out += character;
+            }
+        }
+    }
 
     const bool m_indents;
+    const Charset m_charset;
+    QHash<QByteArray, bool> m_lacking; // Whether m_charset lacks a character.
     qsizetype m_charged = 0;
 };
 
@@ -149,7 +185,7 @@ private:
 
 QByteArray writeXmlTree(const xmlDoc *document, const XmlLayout &layout)
 {
-    TreeWriter writer(layout.indent);
+    TreeWriter writer(layout);
     if (layout.declaration) {
         writer.out += "<?xml version=\"1.0\" encoding=\"" + layout.encoding + '"';
         if (!layout.standalone.isEmpty())

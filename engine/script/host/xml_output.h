@@ -13,7 +13,8 @@ struct XmlLayout
     bool indent = false;
     bool declaration = true;
     QByteArray standalone; ///< "yes" or "no"; omitted if empty.
-    QByteArray encoding = "UTF-8"; ///< Only declared; the output is always UTF-8.
+    /// The output is always UTF-8, but has references for the characters that this lacks.
+    QByteArray encoding = "UTF-8";
 };
 
 /// Serializes `document` as Java's XML serializer does: no line break after the declaration, and

@@ -5,8 +5,10 @@
 #include "engine/base/literals.h"
 #include "engine/script/host/xml_output.h"
 #include "engine/script/host/xslt_values.h"
+#include "engine/text/charset.h"
 #include "engine/xml/libxml.h"
 
+#include <QRegularExpression>
 #include <QString>
 
 #include <libexslt/exslt.h>
@@ -124,6 +126,28 @@ XmlLayout layoutFor(const XsltRequest &request, const xsltStylesheet *stylesheet
     return layout;
 }
 
+// The JDK names the characters of Latin-1 and the symbols, but no other letters. Comments, scripts
+// and styles cannot have references.
+QByteArray withHtmlEntities(const QByteArray &utf8)
+{
+    static const QRegularExpression candidate(
+        uR"(<!--.*?-->|<(script|style)\b.*?</\1>|[\x{a0}-\x{ff}\x{2002}-\x{2666}])"_s,
+        QRegularExpression::DotMatchesEverythingOption | QRegularExpression::CaseInsensitiveOption);
+    const QString html = QString::fromUtf8(utf8);
+    QByteArray out;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch &match : candidate.globalMatch(html)) {
+        const char16_t code = match.capturedView().front().unicode();
+        const bool isNamed = code >= 0xa0 && (code <= 0xff || code >= 0x2002);
+        if (const char *name = isNamed ? libxml::htmlEntityName(code) : nullptr) {
+            out += QStringView(html).sliced(copied, match.capturedStart() - copied).toUtf8();
+            out += '&' + QByteArray(name) + ';';
+            copied = match.capturedEnd();
+        }
+    }
+    return out + QStringView(html).sliced(copied).toUtf8();
+}
+
 // Serializes the result with the stylesheet's output method.
 Result<QByteArray> written(const XsltRequest &request, xmlDoc *result, xsltStylesheet *stylesheet)
 {
@@ -139,9 +163,14 @@ Result<QByteArray> written(const XsltRequest &request, xmlDoc *result, xsltStyle
     int length = 0;
     if (xsltSaveResultToString(&text, &length, result, stylesheet) < 0)
         return Error{ErrorCode::Invalid, u"The result cannot be written"_s};
-    const QByteArray output(reinterpret_cast<const char *>(text), length);
+    QByteArray output(reinterpret_cast<const char *>(text), length);
     xmlFree(text);
-    return output;
+    const xmlChar *encoding = nullptr;
+    XSLT_GET_IMPORT_PTR(encoding, stylesheet, encoding)
+    if (const auto charset = encoding ? Charset::find(QString::fromUtf8(libxml::view(encoding)))
+                                      : std::nullopt)
+        output = charset->toUtf8(output);
+    return method == "html" ? withHtmlEntities(output) : output;
 }
 
 Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,

@@ -263,6 +263,25 @@ private Q_SLOTS:
             thread.join();
         QVERIFY(std::all_of(right.begin(), right.end(), [](bool r) { return r; }));
     }
+
+    // The expected references are those of the JDK.
+    void writesCharacterReferences()
+    {
+        const auto output = [](const QByteArray &attributes) {
+            XsltRequest request;
+            request.source = "<a>é€α</a>";
+            request.stylesheet = sheet(
+                "<xsl:output omit-xml-declaration='yes' indent='no' " + attributes
+                + "/><xsl:template match='/'><p t='{.}'><xsl:value-of select='.'/></p>"
+                  "</xsl:template>");
+            return transformed(request).trimmed();
+        };
+        QCOMPARE(output(""), "<p t=\"é€α\">é€α</p>");
+        QCOMPARE(output("encoding='ISO-8859-1'"), "<p t=\"é&#8364;&#945;\">é&#8364;&#945;</p>");
+        QCOMPARE(output("method='text' encoding='ISO-8859-1'"), "é&#8364;&#945;");
+        QVERIFY(output("method='html'").contains(">&eacute;&euro;"));
+        QVERIFY(output("method='html' encoding='ISO-8859-1'").contains(">&eacute;"));
+    }
 };
 
 MILLRACE_TEST(tst_Xslt)
