@@ -7,10 +7,12 @@
 #include "engine/channel/split_segments.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/datatype/part_order.h"
+#include "engine/model/live_object.h"
 #include "engine/xml/original_value.h"
 #include "engine/xml/xml_reader.h"
 
 #include <QRegularExpression>
+#include <QScopeGuard>
 
 #include <algorithm>
 
@@ -73,21 +75,42 @@ QString descendingPartWarning(const DescendingPart &part)
     return what + u", so values were written in other positions than their names say."_s;
 }
 
-// Adds the warnings about values that the transformer changes as OIE does. `lazy` may be null, and
-// otherwise replaces `output`.
-void warnOfChangedValues(ConnectorMessage &message, const FilterTransformerInput &input,
-                         const QByteArray &output, const LazyXml *lazy, const QByteArray &encoded,
-                         const DataType &outbound)
+// Runs the script, and adds the numbers that its calls of JSON.parse() round to `rounded`.
+auto runCollecting(ScriptPool &scripts, ScriptId script, ScriptContext &context,
+                   const FilterTransformerInput &input, RoundedJsonNumbers &rounded)
+{
+    auto previous = std::exchange(context.parsedJson,
+                                  std::bind_front(&RoundedJsonNumbers::collect, &rounded));
+    const auto restore = qScopeGuard([&] { context.parsedJson = std::move(previous); });
+    return scripts.runFilterTransformer(script, context, input);
+}
+
+// Warns if a rounded number of the input or of `rounded` is in `encoded` or in the message's maps.
+void warnOfRoundedNumbers(ConnectorMessage &message, const FilterTransformerInput &input,
+                          RoundedJsonNumbers &rounded, const QByteArray &encoded)
+{
+    if (input.form == MessageForm::Json)
+        rounded.collect(input.message);
+    if (input.outboundTemplate && input.outboundForm == MessageForm::Json)
+        rounded.collect(*input.outboundTemplate);
+    if (rounded.isEmpty())
+        return;
+    bool isUsed = rounded.occurIn(encoded);
+    for (const ValueMap *map : {&message.connectorMap, &message.channelMap, &message.responseMap}) {
+        for (const Value &value : *map)
+            isUsed = isUsed || rounded.occurIn(LiveObject::dataOf(value).toText().toUtf8());
+    }
+    if (isUsed)
+        message.addWarning(roundedNumberWarning());
+}
+
+// `lazy` may be null, and otherwise replaces `output`.
+void warnOfDescendingPart(ConnectorMessage &message, const QByteArray &output, const LazyXml *lazy,
+                          const DataType &outbound)
 {
     if (outbound.writesPartsInDocumentOrder()) {
         if (const auto part = lazy ? findDescendingPart(*lazy) : findDescendingPart(output))
             message.addWarning(scriptWarning(descendingPartWarning(*part)));
-    }
-    if ((input.form == MessageForm::Json && hasRoundedJsonNumber(input.message, encoded))
-        || (input.outboundTemplate && input.outboundForm == MessageForm::Json
-            && hasRoundedJsonNumber(*input.outboundTemplate, encoded))) {
-        message.addWarning(scriptWarning(
-            u"A JSON number has more digits than a script holds, and was rounded."_s));
     }
 }
 
@@ -236,7 +259,8 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
             setTransformed(message, serializedContent(input.message, *m_inbound));
     }
 
-    auto outcome = m_scripts->runFilterTransformer(m_script, context, input);
+    RoundedJsonNumbers rounded;
+    auto outcome = runCollecting(*m_scripts, m_script, context, input, rounded);
     if (outcome.failure) {
         const bool inFilter = outcome.failure->inFilter;
         message.setError(ErrorKind::Processing,
@@ -270,8 +294,9 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
         context.reportError(ErrorEventType::Serializer, message.processingError);
         return Verdict::Failed;
     }
-    warnOfChangedValues(message, input, outcome.value->message, lazy.get(), *encoded,
-                        m_strictOutbound ? *m_strictOutbound : *m_outbound);
+    warnOfDescendingPart(message, outcome.value->message, lazy.get(),
+                         m_strictOutbound ? *m_strictOutbound : *m_outbound);
+    warnOfRoundedNumbers(message, input, rounded, *encoded);
     warnOfSplitSegment(message, m_splitCheck.get(), content, *encoded);
     message.encoded = Content{std::move(*encoded), m_outbound->name()};
     return Verdict::Accepted;
@@ -334,7 +359,8 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     QString statusText;
     input.response = &response;
     input.responseStatusText = &statusText;
-    auto outcome = m_scripts->runFilterTransformer(m_script, context, input);
+    RoundedJsonNumbers rounded;
+    auto outcome = runCollecting(*m_scripts, m_script, context, input, rounded);
     if (outcome.failure) {
         const QString text = outcome.failure->text(u"Response Transformer"_s);
         if (outcome.failure->kind != ScriptFailure::Kind::Stopped)
@@ -348,8 +374,9 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     auto encoded = encode(outcome.value->message, message);
     if (!encoded)
         return fail(serializerError(*m_outbound, encoded.error()));
-    warnOfChangedValues(message, input, outcome.value->message, nullptr, *encoded,
-                        m_strictOutbound ? *m_strictOutbound : *m_outbound);
+    warnOfDescendingPart(message, outcome.value->message, nullptr,
+                         m_strictOutbound ? *m_strictOutbound : *m_outbound);
+    warnOfRoundedNumbers(message, input, rounded, *encoded);
     warnOfSplitSegment(message, m_splitCheck.get(), response.message, *encoded);
     response.message = std::move(*encoded);
     if (!statusText.isEmpty()) {

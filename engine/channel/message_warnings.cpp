@@ -37,6 +37,11 @@ QString scriptWarning(const QString &text)
     return scriptWarningPrefix + text;
 }
 
+QString roundedNumberWarning()
+{
+    return scriptWarning(u"A JSON number has more digits than a script holds, and was rounded."_s);
+}
+
 bool isScriptWarning(const QString &warning)
 {
     return warning.startsWith(scriptWarningPrefix);

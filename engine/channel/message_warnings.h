@@ -20,6 +20,8 @@ bool hasUndecodableBytes(const QByteArray &text);
 QStringList inputWarnings(const RawMessage &raw);
 /// Returns `text` as a warning that arose while a script ran.
 QString scriptWarning(const QString &text);
+/// Returns the warning that a script has rounded a JSON number.
+QString roundedNumberWarning();
 /// Returns whether `warning` is a result of scriptWarning().
 bool isScriptWarning(const QString &warning);
 /// Fails with Invalid if `policy` does not let a message with these warnings be sent.

@@ -9,6 +9,7 @@
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/datatype/json/json_numbers.h"
 
 #include <QRegularExpression>
 
@@ -160,6 +161,13 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                                                                &message, &pending, processing.stop);
     context.replacer = std::bind_front(replaceValuesAndWarn, std::ref(message));
     context.warn = [&message](const QString &text) { message.addWarning(scriptWarning(text)); };
+    // Only a transformer has a result that shows whether the number was used.
+    context.parsedJson = [&message](const QByteArray &json) {
+        RoundedJsonNumbers rounded;
+        rounded.collect(json);
+        if (!rounded.isEmpty())
+            message.addWarning(roundedNumberWarning());
+    };
     context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
         publishError(compiled, message, type, error);
     };

@@ -173,6 +173,8 @@ struct ScriptContext
     /// If set, receives the reason when the script is abandoned. A halt must then not leave the
     /// message for recovery, where it would hang again.
     QString *abandonment = nullptr;
+    /// Receives each text that the script has read with `JSON.parse()`. May be null.
+    std::function<void(const QByteArray &)> parsedJson = {};
 
     void reportError(ErrorEventType type, const QString &error) const
     {

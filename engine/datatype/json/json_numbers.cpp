@@ -11,11 +11,10 @@
 
 namespace millrace {
 
-bool hasRoundedJsonNumber(const QByteArray &json, const QByteArray &output)
+void RoundedJsonNumbers::collect(const QByteArray &json)
 {
     // A double holds any 15 digits. Each search reads the output, so their number is limited.
-    constexpr qsizetype safeLength = 15;
-    int searchesLeft = 100;
+    constexpr qsizetype safeLength = 15, maxTexts = 200;
     JsonTokenizer tokens(json);
     for (JsonTokenizer::Token token; (token = tokens.next()) != JsonTokenizer::Token::EndOfInput;) {
         Budget::spend(1);
@@ -28,16 +27,32 @@ bool hasRoundedJsonNumber(const QByteArray &json, const QByteArray &output)
         QByteArray rounded = QByteArray::number(value, 'e', QLocale::FloatingPointShortest);
         if (significantDigits(rounded) == significantDigits(number))
             continue;
-        if (value == 0 || std::isinf(value) || --searchesLeft < 0)
-            return true;
+        if (value == 0 || std::isinf(value) || m_texts.size() >= maxTexts) {
+            m_matchesAll = true;
+            return;
+        }
         if (value >= 1e-6 && value < 1e21) // As in Number.prototype.toString().
             rounded = QByteArray::number(value, 'f', QLocale::FloatingPointShortest);
         else
             rounded.truncate(rounded.indexOf('e') + 2);
-        if (output.contains(rounded))
-            return true;
+        if (!m_texts.contains(rounded))
+            m_texts << rounded << javaDoubleText(value).toLatin1();
     }
-    return false;
+}
+
+bool RoundedJsonNumbers::occurIn(const QByteArray &output) const
+{
+    const auto isDigitAt = [&output](qsizetype at) {
+        return at >= 0 && at < output.size() && output[at] >= '0' && output[at] <= '9';
+    };
+    for (const QByteArray &text : m_texts) {
+        for (qsizetype at = 0; (at = output.indexOf(text, at)) >= 0; ++at) {
+            // 0.1 is not in 0.10000000000000001. A text that ends in a sign lacks its exponent.
+            if (const qsizetype end = at + text.size(); !isDigitAt(end - 1) || !isDigitAt(end))
+                return true;
+        }
+    }
+    return m_matchesAll;
 }
 
 } // namespace millrace

@@ -440,7 +440,21 @@ JSValue warn(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return JS_UNDEFINED;
 }
 
+// parsedJson(text): see ScriptContext::parsedJson.
+JSValue parsedJson(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const HostRun *run = Host::of(context).run();
+    if (argc < 1 || !run || !run->context || !run->context->parsedJson)
+        return JS_UNDEFINED;
+    QByteArray json;
+    if (!js::toUtf8(context, argv[0], json))
+        return JS_EXCEPTION;
+    run->context->parsedJson(json);
+    return JS_UNDEFINED;
+}
+
 const std::vector<NativeFunction> functions = {
+    {"parsedJson", parsedJson, 1},
     {"isXml", isXml, 1},
     {"isJava", isJava, 1},
     {"kindOfJava", kindOfJava, 1},

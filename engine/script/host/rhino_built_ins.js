@@ -43,7 +43,9 @@ define(JSON, {
     parse(source, reviver) {
         const json = `${source}`;
         try {
-            return parse(json, reviver);
+            const value = parse(json, reviver);
+            native.parsedJson(json);
+            return value;
         } catch (error) {
             if (error instanceof SyntaxError)
                 error.message = text().jsonProblem(json) ?? error.message;

@@ -175,6 +175,20 @@ private Q_SLOTS:
         const ConnectorMessage source = h->process("QQ==Qj8_").connectorMessages.front();
         QCOMPARE(source.channelMap.value(u"r"_s).toText(), u"AB??"_s);
     }
+
+    void aRoundedNumberWarnsIfItLeavesTheScript()
+    {
+        h->config.source.transformer.steps = {PipelineHarness::script(
+            "var o = JSON.parse(msg); $c('v', o[o.map]); if (o.msg) msg = String(o.n);")};
+        QVERIFY(h->deploy());
+        const auto warnings = [this](const QByteArray &members) {
+            const Message message = h->process("{\"n\":9007199254740993," + members + '}');
+            return message.connectorMessages.front().warnings.filter(u"rounded"_s).size();
+        };
+        QCOMPARE(warnings(R"("map":"n")"), 1);
+        QCOMPARE(warnings(R"("map":"map","msg":true)"), 1);
+        QCOMPARE(warnings(R"("map":"map")"), 0);
+    }
 };
 
 MILLRACE_TEST(tst_ScriptRouting)
