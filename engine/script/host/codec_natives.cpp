@@ -7,6 +7,7 @@
 #include "engine/script/realm/java_errors.h"
 #include "engine/script/realm/values.h"
 #include "engine/text/base64.h"
+#include "engine/text/charset.h"
 
 #include <limits>
 #include <openssl/evp.h>
@@ -73,6 +74,18 @@ QByteArray decodeLenientBase64(QByteArray text)
         if (end > start)
             bytes += decodeUnpadded(QByteArray::fromRawData(text.constData() + start, end - start));
         start = end + 1;
+    }
+    return bytes;
+}
+
+QByteArray encodeForScript(JSContext *context, const Charset &charset, const QByteArray &utf8)
+{
+    qsizetype replacedCount = 0;
+    QByteArray bytes = charset.fromUtf8(utf8, &replacedCount);
+    const HostRun *run = Host::of(context).run();
+    if (replacedCount > 0 && run && run->context && run->context->warn) {
+        run->context->warn(u"Characters that %1 lacks were replaced by \"?\"."_s.arg(
+            QString::fromLatin1(charset.name())));
     }
     return bytes;
 }

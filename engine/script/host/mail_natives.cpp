@@ -77,12 +77,13 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
     const std::optional<Charset> charset = Charset::find(fields->value(5));
     if (!charset)
         return throwMailFailure(context, u"unknown character set %1"_s.arg(fields->value(5)));
-    const Mail mail{.from = fields->value(0),
-                    .to = fields->value(1),
-                    .cc = fields->value(2),
-                    .subject = fields->value(3),
-                    .body = {charset->fromUtf8(withMailLineBreaks(fields->value(4).toUtf8())),
-                             "text/plain; charset=" + charset->name()}};
+    const Mail mail{
+        .from = fields->value(0),
+        .to = fields->value(1),
+        .cc = fields->value(2),
+        .subject = fields->value(3),
+        .body = {encodeForScript(context, *charset, withMailLineBreaks(fields->value(4).toUtf8())),
+                 "text/plain; charset=" + charset->name()}};
     const Result<QByteArray> sent = withRealmUnlocked(
         [&] { return sendMail(*server, mail, {.poll = RunControl::shouldStop}); });
     return sent ? JS_UNDEFINED : throwMailFailure(context, sent.error().message);

@@ -13,6 +13,8 @@
 
 namespace millrace {
 
+class Charset;
+
 /// Adds the core functions, such as logging and routing, and all groups below.
 void addNativeFunctions(JSContext *context, JSValueConst native);
 void addCheckedCallFunctions(JSContext *context, JSValueConst native);
@@ -31,5 +33,8 @@ std::optional<TextPairs> textPairsFromScript(JSContext *context, JSValueConst fl
 /// Decodes Base64 in either alphabet, and skips other characters. A new group starts after padding,
 /// so parts that were encoded separately can be joined.
 QByteArray decodeLenientBase64(QByteArray text);
+
+/// Encodes `utf8`, and adds a warning to the script's message if characters become '?'.
+QByteArray encodeForScript(JSContext *context, const Charset &charset, const QByteArray &utf8);
 
 } // namespace millrace

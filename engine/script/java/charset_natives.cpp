@@ -2,6 +2,7 @@
 // Exposes Charset to java.lang.String, java.io and java.nio.charset.
 #include "engine/model/script_array.h"
 #include "engine/script/host/native_arguments.h"
+#include "engine/script/host/natives.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
 #include "engine/text/charset.h"
@@ -33,13 +34,17 @@ JSValue charsetName(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     return charset ? js::newUtf8(context, charset->name()) : JS_NULL;
 }
 
-// bytes(text, charset)
+// bytes(text, charset, isTrial): a trial does not warn of replaced characters.
 JSValue bytesOfText(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
     const auto charset = charsetArgument(context, arguments, 1);
     const auto text = charset ? arguments.utf8(0) : std::nullopt;
-    return text ? bytesToScript(Host::of(context), charset->fromUtf8(*text)) : JS_EXCEPTION;
+    if (!text)
+        return JS_EXCEPTION;
+    return bytesToScript(Host::of(context),
+                         arguments.isAbsent(2) ? encodeForScript(context, *charset, *text)
+                                               : charset->fromUtf8(*text));
 }
 
 // textOfBytes(bytes, charset): accepts a byte[] or an array of numbers.

@@ -241,7 +241,7 @@ class Files {
     static readString(path, charset) {
         const bytes = readAll(path), name = String(charset ?? 'UTF-8'),
               text = native.textOfBytes(bytes, name);
-        if (text.includes('\ufffd') && String(native.bytes(text, name)) !== String(bytes))
+        if (text.includes('\ufffd') && String(native.bytes(text, name, true)) !== String(bytes))
             fail('java.nio.charset.MalformedInputException', 'Input length = 1');
         return text;
     }

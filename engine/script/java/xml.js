@@ -138,7 +138,7 @@ const write = (result, text, encoding) => {
     if (java.isA(target, 'java.io.Writer'))
         return target.write(text);
     const name = encoding ?? /^<\?xml[^>]*encoding="([^"]+)/.exec(text)?.[1] ?? 'UTF-8';
-    const bytes = native.bytes(text, name);
+    const bytes = native.bytes(text, name, true);
     if (native.textOfBytes(bytes, name) !== text)
         refuse('the result has characters that its encoding lacks');
     if (java.isA(target, 'java.io.OutputStream'))

@@ -189,6 +189,16 @@ private Q_SLOTS:
         QCOMPARE(warnings(R"("map":"map","msg":true)"), 1);
         QCOMPARE(warnings(R"("map":"map")"), 0);
     }
+
+    void replacedCharactersAreAWarning()
+    {
+        h->config.source.transformer.steps = {
+            PipelineHarness::script("new java.lang.String(String(msg)).getBytes('ISO-8859-1');")};
+        QVERIFY(h->deploy());
+        QCOMPARE(h->process("é?").connectorMessages.front().warnings, QStringList());
+        QCOMPARE(h->process("€").connectorMessages.front().warnings,
+                 {u"Script: Characters that ISO-8859-1 lacks were replaced by \"?\"."_s});
+    }
 };
 
 MILLRACE_TEST(tst_ScriptRouting)
