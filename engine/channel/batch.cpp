@@ -61,11 +61,11 @@ DispatchResult answerOf(const CompiledChannel &compiled, const DispatchResult &r
     answer.merged = result.merged;
     answer.delivered = [](const QString &) {}; // As in OIE, this delivery is not recorded.
     answer.notDelivered = [] {};
-    answer.warn = [id = result.messageId, channel = compiled.config.name](const QString &warning) {
-        Log::warning(
-            "channel", u"The reply to a batch has a warning"_s,
-            {{"channel", channel}, {"message", QString::number(id)}, {"warning", warning}});
+    const auto log = [channel = compiled.config.name](const QString &warning) {
+        Log::warning("channel", u"The reply to a batch has a warning"_s,
+                     {{"channel", channel}, {"warning", warning}});
     };
+    answer.warn = result.warn ? result.warn : log; // A refusal has no message.
     return answer;
 }
 

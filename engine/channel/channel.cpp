@@ -871,12 +871,10 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     if (turn.route == Route::Queue)
         turn.permit.release(); // With a source queue, the permit covers only storing.
     result.permit = std::move(turn.permit);
-    const auto replyWarnings = std::make_shared<QStringList>();
-    result.warn = [replyWarnings](const QString &warning) { replyWarnings->append(warning); };
+    result.warn = [path](const QString &warning) { path->storeReplyWarning(warning); };
     // Capturing `visit` keeps the dispatch active until the reply has been delivered.
-    result.delivered = [this, path, visit, replyWarnings](const QString &deliveryError) {
-        PendingCommits commits = path->storeDelivery(
-            {.attempted = true, .error = deliveryError, .warnings = *replyWarnings});
+    result.delivered = [this, path, visit](const QString &deliveryError) {
+        PendingCommits commits = path->storeDelivery({.attempted = true, .error = deliveryError});
         const std::lock_guard guard(m_mutex);
         m_deliveryCommits.emplace_back(path->source().messageId, std::move(commits));
     };

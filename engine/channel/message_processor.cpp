@@ -779,6 +779,17 @@ void MessageProcessor::storeUnsentResponse()
     m_response.reset();
 }
 
+void MessageProcessor::storeReplyWarning(const QString &warning)
+{
+    const QStringList known = m_source.warnings;
+    m_source.addWarning(warning);
+    if (m_source.warnings == known)
+        return;
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Delivery);
+    storeNewWarnings(batch, known);
+    m_pending.submit(std::move(batch), m_processing.durability);
+}
+
 PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
 {
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Delivery);

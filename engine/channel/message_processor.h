@@ -68,6 +68,8 @@ public:
     ConnectorMessage mergedMessage() const;
     const ConnectorMessage &source() const { return m_source; }
 
+    /// Adds a warning to the stored message. Does not wait for the commit.
+    void storeReplyWarning(const QString &warning);
     /// Records the delivery of the reply. The caller must wait for the returned commits.
     PendingCommits storeDelivery(const Delivery &delivery);
 

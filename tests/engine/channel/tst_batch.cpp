@@ -548,6 +548,17 @@ private Q_SLOTS:
                  u"Source, Process Batch: HL7 v2 property batchProperties/splitType: "
                  "\"Junk\" is not known"_s);
     }
+
+    void aWarningAboutTheReplyIsStored()
+    {
+        BatchChannel b;
+        QVERIFY(b.h.deploy());
+        const auto result = b.dispatch(three);
+        QVERIFY(result);
+        result->warn(u"doubtful"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(b.h.load(3).connectorMessages.front().warnings,
+                                  QStringList{u"doubtful"_s}, pollTimeoutMs);
+    }
 };
 
 MILLRACE_TEST(tst_Batch)
