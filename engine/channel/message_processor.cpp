@@ -741,15 +741,23 @@ void MessageProcessor::reply()
 {
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
     Result<std::optional<Response>> selected = std::optional<Response>();
+    QStringList warnings;
     // A halt does not interrupt this, because the sender of an accepted message should be told so.
     const auto done = withinBudget(
         m_compiled.budget, m_source.raw ? m_source.raw->data.size() : 0, {}, [&] {
-            selected = selectResponse(m_compiled, m_source, destinationMessages(), mergedMessage());
+            selected = selectResponse(m_compiled, m_source, destinationMessages(), mergedMessage(),
+                                      warnings);
         });
     if (!done)
         selected = done.error();
     if (selected) {
         m_response = std::move(*selected);
+        for (const QString &warning : std::as_const(warnings)) {
+            if (m_finished)
+                storeReplyWarning(warning);
+            else
+                m_source.addWarning(warning);
+        }
         return;
     }
     // Without a response, the source would take the message for a success or leave the sender

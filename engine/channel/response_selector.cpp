@@ -69,7 +69,8 @@ bool answersSender(const SourceSettings &settings, const ConnectorMessage &sourc
 
 Result<std::optional<Response>> selectResponse(
     const CompiledChannel &compiled, const ConnectorMessage &source,
-    const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged)
+    const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged,
+    QStringList &warnings)
 {
     if (!sendsResponses(compiled.sourceSettings))
         return std::optional<Response>();
@@ -80,6 +81,8 @@ Result<std::optional<Response>> selectResponse(
         const QByteArray content = source.raw ? source.raw->data : QByteArray();
         Result<std::optional<Response>> response = compiled.sourceInbound->acknowledge(
             content, status, std::bind_front(&TemplateSeries::expand, &templates));
+        if (response && *response)
+            warnings = templates.takeReplyWarnings();
         if (templates.error())
             response = *templates.error();
         return response;

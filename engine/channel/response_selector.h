@@ -29,10 +29,11 @@ ResponseKind responseKind(const SourceSettings &settings);
 bool answersSender(const SourceSettings &settings, const ConnectorMessage &source);
 
 /// Returns the response, or nothing if none is to be sent. `source` holds the merged response map,
-/// and `merged` the maps for acknowledgment templates. Fails if the data type cannot generate the
-/// acknowledgment.
+/// and `merged` the maps for acknowledgment templates, whose unset variables are reported in
+/// `warnings`. Fails if the data type cannot generate the acknowledgment.
 Result<std::optional<Response>> selectResponse(
     const CompiledChannel &compiled, const ConnectorMessage &source,
-    const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged);
+    const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged,
+    QStringList &warnings);
 
 } // namespace millrace

@@ -189,6 +189,20 @@ def warnings_of(box, name):
 
 
 @check
+def an_unset_variable_in_a_reply_warns(box):
+    port = reserve_port()
+    source = listener(port, responseStatusCode="${code}", responseContentType="text/${nope}")
+    box.serve(box.channel("c", source))
+    expect(post(port), 200)
+    box.engine.stop()
+    [message] = box.json("messages", "--channel", "c")
+    expect(
+        message["connectorMessages"][0]["warnings"],
+        ["${nope} has no value and was left as text in the reply."],
+    )
+
+
+@check
 def empty_results_and_unset_variables_of_scripts_warn(box):
     empty, replace = (
         "$c('pdf', '');",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
 
 namespace millrace {
@@ -26,17 +27,30 @@ public:
     }
     /// Returns the first failure, if any.
     const std::optional<Error> &error() const { return m_error; }
+    /// Returns a warning for each variable that was left as text since the last call.
+    QStringList takeReplyWarnings()
+    {
+        QStringList warnings;
+        for (const QByteArray &reference : std::exchange(m_missing, {})) {
+            warnings += u"%1 has no value and was left as text in the reply."_s.arg(
+                QString::fromUtf8(reference));
+        }
+        return warnings;
+    }
 
 private:
     QByteArray take(const Result<RenderedText> &rendered)
     {
         if (!rendered && !m_error)
             m_error = rendered.error();
+        if (rendered)
+            m_missing += rendered->missingValues();
         return rendered ? rendered->text : QByteArray();
     }
 
     const TemplateScope m_scope;
     std::optional<Error> m_error;
+    QByteArrayList m_missing;
 };
 
 } // namespace millrace

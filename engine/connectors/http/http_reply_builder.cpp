@@ -52,6 +52,7 @@ Result<HttpReply> HttpReplyBuilder::build(const DispatchResult &result) const
 
     HttpReply reply;
     reply.statusCode = replyStatusCode(templates.render(m_statusCode).trimmed(), result.response);
+    templates.takeReplyWarnings(); // An unset status code selects the default, and is not sent.
     if (reply.statusCode < 200 || reply.statusCode > 999)
         return Error{ErrorCode::Invalid, u"the response status code is not from 200 to 999"_s};
     if (m_headersVariable)
@@ -64,6 +65,10 @@ Result<HttpReply> HttpReplyBuilder::build(const DispatchResult &result) const
         : templates.render(m_contentType).trimmed();
     if (templates.error())
         return *templates.error();
+    for (const QString &warning : templates.takeReplyWarnings()) {
+        if (result.warn)
+            result.warn(warning);
+    }
     if (typeText.isEmpty())
         typeText = "text/plain";
     const QByteArray text = result.response ? result.response->message : QByteArray();

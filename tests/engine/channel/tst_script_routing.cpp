@@ -199,6 +199,26 @@ private Q_SLOTS:
         QCOMPARE(h->process("€").connectorMessages.front().warnings,
                  {u"Script: Characters that ISO-8859-1 lacks were replaced by \"?\"."_s});
     }
+
+    void anUnsetVariableInAnAcknowledgmentIsAWarning()
+    {
+        for (const char *respondsAfterProcessing : {"true", "false"}) {
+            PipelineHarness hl7;
+            TransformerConfig &transformer = hl7.config.source.transformer;
+            transformer.inbound.name = transformer.outbound.name = u"HL7V2"_s;
+            transformer.inbound.properties.set("responseGenerationProperties/successfulACKMessage",
+                                               "${channelName} $5 ${nope}");
+            PropertyTree &source = hl7.config.source.properties;
+            source.set("sourceConnectorProperties/responseVariable",
+                       "Auto-generate (Before processing)");
+            source.set("sourceConnectorProperties/respondAfterProcessing", respondsAfterProcessing);
+            QVERIFY(hl7.deploy());
+            QVERIFY(hl7.dispatch("MSH|^~\\&|A|B|C|D|||ADT^A01|1|P|2.5\r"));
+            QVERIFY(hl7.waitForQueues());
+            QCOMPARE(hl7.load(1).connectorMessages.front().warnings,
+                     {u"${nope} has no value and was left as text in the reply."_s});
+        }
+    }
 };
 
 MILLRACE_TEST(tst_ScriptRouting)
