@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/message_warnings.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_splitter.h"
 #include "engine/text/byte_order_mark.h"
@@ -16,11 +17,12 @@ namespace {
 
 std::unique_ptr<BatchSplitter> makeSplitter(const CompiledChannel &compiled,
                                             const RawMessage &envelope, const SplitterInput &input,
-                                            const std::stop_token &halted)
+                                            const std::stop_token &halted,
+                                            ConnectorMessage &unstored)
 {
     if (compiled.batching->format.createSplitter)
         return compiled.batching->format.createSplitter(input);
-    return std::make_unique<ScriptSplitter>(compiled, envelope, input, halted);
+    return std::make_unique<ScriptSplitter>(compiled, envelope, input, halted, unstored);
 }
 
 // Gives each call of another splitter its own budget.
@@ -181,9 +183,11 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     const QString inputId = std::exchange(envelope.inputId, {});
     SkippableSource input(payload);
     ByteOrderMarkFilter text(input);
-    BudgetedSplitter splitter(
-        makeSplitter(compiled, envelope, {text, options.origin, options.maxMessageBytes}, halted),
-        compiled.budget, halted);
+    ConnectorMessage unstored; // Receives the warnings of a batch script.
+    BudgetedSplitter splitter(makeSplitter(compiled, envelope,
+                                           {text, options.origin, options.maxMessageBytes}, halted,
+                                           unstored),
+                              compiled.budget, halted);
     DispatchResult answer = answerOf(compiled, {});
 
     const Result<BatchPosition> first = skipAccepted(
@@ -223,15 +227,20 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     };
     std::deque<RawMessage> held;
     qint64 heldBytes = 0;
+    unstored.warnings.clear(); // The skipped messages have theirs.
     auto content = splitter.next();
     const QByteArray firstMessage = content ? content->value_or(QByteArray()) : QByteArray();
     while (content && *content) {
+        addInputWarnings(envelope, std::exchange(unstored.warnings, {}));
         auto following = splitter.next();
+        if (!following || !*following) // That run has no message of its own.
+            addInputWarnings(envelope, unstored.warnings);
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
         envelope.content = std::move(**content);
         place.bytes += envelope.content.size();
         heldBytes += heldBytesOf(held.emplace_back(envelope));
+        envelope.sourceMap.remove(inputWarningsKey);
         if (options.onSplit)
             options.onSplit(heldBytes + (following && *following ? (*following)->size() : 0));
         const bool isReplyWaiting = reply ? reply->response.has_value() : answer.messageId != 0;

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel.h"
+#include "engine/channel/message_warnings.h"
 #include "engine/channel/script_contexts.h"
 
 #include <cassert>
@@ -85,11 +86,15 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
     ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
     if (!script.valid())
         return std::vector<RawMessage>();
-    ScriptContext scope = readerScriptContext(channel().compiled(), channel().haltToken());
+    ConnectorMessage unstored;
+    ScriptContext scope = readerScriptContext(channel().compiled(), channel().haltToken(),
+                                              &unstored);
     auto outcome = channel().compiled().scripts->runReader(script, scope);
-    if (!outcome.failure)
-        return std::move(*outcome.value);
-    return sourceScriptError(*outcome.failure);
+    if (outcome.failure)
+        return sourceScriptError(*outcome.failure);
+    if (!outcome.value->empty())
+        addInputWarnings(outcome.value->front(), unstored.warnings);
+    return std::move(*outcome.value);
 }
 
 Result<ScriptVerdict> ChannelConnectorContext::runAuthenticationScript(const QByteArray &key,

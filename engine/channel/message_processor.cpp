@@ -228,6 +228,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.receivedDate = wallClockTime();
     m_source.warnings = inputWarnings(raw);
     m_source.sourceMap = std::move(raw.sourceMap);
+    m_source.sourceMap.remove(inputWarningsKey);
     if (raw.batch) {
         m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(*id));
         m_source.sourceMap.insert(MapKey::batchSequenceId, qint32(raw.batch->sequenceId));

@@ -14,6 +14,12 @@ bool isRequestWithoutBody(const RawMessage &raw)
     return method == u"GET" || method == u"HEAD" || method == u"DELETE" || method == u"OPTIONS";
 }
 
+QStringList carriedWarnings(const RawMessage &raw)
+{
+    const Value lines = raw.sourceMap.value(inputWarningsKey);
+    return lines.isNull() ? QStringList() : lines.toText().split(u'\n');
+}
+
 } // namespace
 
 bool hasUndecodableBytes(const QByteArray &text)
@@ -23,13 +29,23 @@ bool hasUndecodableBytes(const QByteArray &text)
         || (text.startsWith('<') && text.contains("&#65533;"));
 }
 
+void addInputWarnings(RawMessage &raw, const QStringList &warnings)
+{
+    if (warnings.isEmpty())
+        return;
+    QStringList all = carriedWarnings(raw) + warnings;
+    all.removeDuplicates();
+    raw.sourceMap.insert(inputWarningsKey, all.join(u'\n'));
+}
+
 QStringList inputWarnings(const RawMessage &raw)
 {
+    QStringList warnings = carriedWarnings(raw);
     if (raw.content.isEmpty() && raw.attachments.empty() && !isRequestWithoutBody(raw))
-        return {u"The message is empty."_s};
-    if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))
-        return {u"The message has bytes that are invalid in the source's encoding (U+FFFD)."_s};
-    return {};
+        warnings += u"The message is empty."_s;
+    else if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))
+        warnings += u"The message has bytes that are invalid in the source's encoding (U+FFFD)."_s;
+    return warnings;
 }
 
 QString scriptWarning(const QString &text)

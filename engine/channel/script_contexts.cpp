@@ -48,10 +48,12 @@ Response routingFailed(const Sender &sender, const QString &target, const Error 
         // between. Recovery routes its message again.
         sender.scripts.requestStop();
     } else {
-        Log::error(
-            "channel", warning,
-            {{"channel", sender.channelName},
-             {"message", sender.message ? QString::number(sender.message->messageId) : QString()}});
+        Log::error("channel", warning,
+                   {{"channel", sender.channelName},
+                    {"message",
+                     sender.message && sender.message->messageId != 0
+                         ? QString::number(sender.message->messageId)
+                         : QString()}});
         if (sender.message)
             sender.message->addWarning(scriptWarning(warning));
     }
@@ -93,6 +95,15 @@ Result<QByteArray> replaceValuesAndWarn(ConnectorMessage &current, const QByteAr
             first.contains(plainName) ? first : u"A variable"_s)));
     }
     return std::move(replaced.text);
+}
+
+// Only a transformer has a result that shows whether the number was used.
+void warnOfRoundedJson(ConnectorMessage &message, const QByteArray &json)
+{
+    RoundedJsonNumbers rounded;
+    rounded.collect(json);
+    if (!rounded.isEmpty())
+        message.addWarning(roundedNumberWarning());
 }
 
 bool syncForScript(const CompiledChannel &compiled, PendingCommits &pending)
@@ -161,13 +172,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                                                                &message, &pending, processing.stop);
     context.replacer = std::bind_front(replaceValuesAndWarn, std::ref(message));
     context.warn = [&message](const QString &text) { message.addWarning(scriptWarning(text)); };
-    // Only a transformer has a result that shows whether the number was used.
-    context.parsedJson = [&message](const QByteArray &json) {
-        RoundedJsonNumbers rounded;
-        rounded.collect(json);
-        if (!rounded.isEmpty())
-            message.addWarning(roundedNumberWarning());
-    };
+    context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(message));
     context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
         publishError(compiled, message, type, error);
     };
@@ -204,9 +209,12 @@ ScriptContext scriptContext(const CompiledChannel &compiled,
     context.warn = [&compiled, unstored](const QString &text) {
         if (unstored)
             unstored->addWarning(scriptWarning(text));
-        else if (compiled.loggedWarnings->admit(sourceMetaDataId, text))
+        const bool mayGetNoMessage = !unstored || unstored->messageId == 0;
+        if (mayGetNoMessage && compiled.loggedWarnings->admit(sourceMetaDataId, text))
             Log::warning("channel", text, {{"channel", compiled.config.name}});
     };
+    if (unstored)
+        context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(*unstored));
     // Only attachment and batch scripts have such a trail.
     if (sender->defersSync || (sender->previous && sender->previous->defersSync)) {
         const auto pending = std::make_shared<PendingCommits>(compiled, sender->halted);
@@ -221,10 +229,12 @@ ScriptContext scriptContext(const CompiledChannel &compiled,
     return context;
 }
 
-ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted)
+ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted,
+                                  ConnectorMessage *unstored)
 {
     return scriptContext(
-        compiled, std::make_shared<MessageTrail>(MessageTrail{compiled.config.id, 0, halted}));
+        compiled, std::make_shared<MessageTrail>(MessageTrail{compiled.config.id, 0, halted}),
+        unstored);
 }
 
 ScriptContext lifecycleScriptContext(const CompiledChannel &compiled, const std::stop_token &halted)

@@ -15,13 +15,15 @@ namespace millrace {
 /// first, because routing is an external effect.
 ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &message,
                             const ProcessingContext &processing, PendingCommits &pending);
-/// Returns the context for a source connector's script, which has no message yet.
-ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted);
+/// Returns the context for a source connector's script, which has no message yet. Its warnings are
+/// logged, and added to `unstored`.
+ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted,
+                                  ConnectorMessage *unstored = nullptr);
 /// Returns the context for the deploy and undeploy scripts.
 ScriptContext lifecycleScriptContext(const CompiledChannel &compiled,
                                      const std::stop_token &halted);
 /// Returns the context for a script that runs before a message is stored, such as a batch script.
-/// Its warnings are added to `unstored`, or logged if there is no message yet.
+/// Its warnings are added to `unstored`, and logged unless that has a message ID.
 ScriptContext scriptContext(const CompiledChannel &compiled,
                             std::shared_ptr<const MessageTrail> sender,
                             ConnectorMessage *unstored = nullptr);

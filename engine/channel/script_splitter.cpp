@@ -8,7 +8,7 @@ namespace millrace {
 
 Result<std::optional<QByteArray>> ScriptSplitter::next()
 {
-    ScriptContext context = scriptContext(m_compiled, m_trail);
+    ScriptContext context = scriptContext(m_compiled, m_trail, &m_unstored);
     context.maps.source = &m_sourceMap;
     if (m_compiled.batching->format.scriptVariables)
         context.variables = m_compiled.batching->format.scriptVariables(m_runs++);

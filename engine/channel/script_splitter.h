@@ -13,13 +13,15 @@ namespace millrace {
 class ScriptSplitter final : public BatchSplitter
 {
 public:
-    /// `compiled.batching` must be set and hold a batch script; this is not checked. `compiled` and
-    /// `input.payload` must outlive the splitter.
+    /// `compiled.batching` must be set and hold a batch script; this is not checked. The script's
+    /// warnings are added to `unstored`. That, `compiled` and `input.payload` must outlive the
+    /// splitter.
     ScriptSplitter(const CompiledChannel &compiled, const RawMessage &envelope,
-                   const SplitterInput &input, const std::stop_token &halted)
+                   const SplitterInput &input, const std::stop_token &halted,
+                   ConnectorMessage &unstored)
         : m_compiled(compiled), m_trail(std::make_shared<MessageTrail>(MessageTrail{
                                     compiled.config.id, 0, halted, {}, envelope.trail})),
-          m_sourceMap(envelope.sourceMap), m_reader(input.payload)
+          m_sourceMap(envelope.sourceMap), m_reader(input.payload), m_unstored(unstored)
     {}
 
     Result<std::optional<QByteArray>> next() override;
@@ -29,6 +31,7 @@ private:
     const std::shared_ptr<const MessageTrail> m_trail;
     ValueMap m_sourceMap;
     TextReader m_reader;
+    ConnectorMessage &m_unstored;
     qint64 m_runs = 0;
 };
 

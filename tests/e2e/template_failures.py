@@ -203,6 +203,17 @@ def an_unset_variable_in_a_reply_warns(box):
 
 
 @check
+def a_failed_route_of_a_reader_warns(box):
+    script = """if ($g('done')) return;
+        $g('done', true); router.routeMessage('nowhere', 'x'); return ['a', 'b'];"""
+    settings = {"script": script, "pollOnStart": True}
+    box.serve(box.channel("c", ("JavaScript Reader", "JavaScriptReceiver", settings)))
+    box.wait_for("c", sent=2)
+    sources = [message["connectorMessages"][0] for message in box.engine.messages("c")]
+    expect([len(source.get("warnings", [])) for source in sources], [1, 0])
+
+
+@check
 def empty_results_and_unset_variables_of_scripts_warn(box):
     empty, replace = (
         "$c('pdf', '');",

@@ -2,6 +2,7 @@
 // Tests the router of scripts that run before a message is stored, and how its failures show.
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/message_warnings.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 
@@ -217,6 +218,28 @@ private Q_SLOTS:
             QVERIFY(hl7.waitForQueues());
             QCOMPARE(hl7.load(1).connectorMessages.front().warnings,
                      {u"${nope} has no value and was left as text in the reply."_s});
+        }
+    }
+
+    void aFailureInABatchScriptIsAWarningOfItsMessage()
+    {
+        h->route = [](const auto &, const auto &) -> Result<std::optional<Response>> {
+            return Error{ErrorCode::Stopped, u"stopped"_s};
+        };
+        DataTypeConfig &inbound = h->config.source.transformer.inbound;
+        inbound.properties.set("batchProperties/splitType", "JavaScript");
+        inbound.properties.set("batchProperties/batchScript",
+                               "var line = reader.readLine(); if (line === null || line == 'b') "
+                               "router.routeMessage('Lab', 'm'); return line;");
+        h->config.source.properties.set("sourceConnectorProperties/processBatch", "true");
+        QVERIFY(h->deploy());
+        RawMessage raw;
+        raw.content = "a\nb\nc\nd";
+        QVERIFY(h->channel().dispatchPayload(raw, Channel::Admission::Normal));
+        for (MessageId id = 1; id <= 4; ++id) {
+            const ConnectorMessage source = h->load(id).connectorMessages.front();
+            QCOMPARE(source.warnings.size(), id % 2 == 0 ? 1 : 0);
+            QVERIFY(!source.sourceMap.contains(inputWarningsKey));
         }
     }
 };
