@@ -125,7 +125,12 @@ const millisecondsOf = (value) => {
     const [all, day = '1970-01-01', clock = '00:00', fraction = '', utc = '', hours, minutes] =
         timePattern.exec(textOf(value)) ?? [];
     const zone = hours ? `${hours}:${minutes ?? '00'}` : utc;
-    return all ? Date.parse(`${day}T${clock}${fraction && fraction.padEnd(4, '0')}${zone}`) : NaN;
+    const time =
+        all ? Date.parse(`${day}T${clock}${fraction && fraction.padEnd(4, '0')}${zone}`) : NaN;
+    if (zone || Number.isNaN(time))
+        return time;
+    // Of two equal local times, JavaScript takes the first and Java the second.
+    return native.sqlDate(`${day} ${clock.padEnd(8, ':00')}${fraction}`)?.[2] ?? time;
 };
 class Time extends JavaDate {
     #literal; // It can have more digits than the time.

@@ -433,8 +433,10 @@ const readTime = (pattern, value, name) => {
              name + ' format must be yyyy-mm-dd'
                  + (name === 'Timestamp' ? ' hh:mm:ss[.fffffffff]' : ''));
     const text = String(value).replace(/-(\d)\b/g, '-0$1');
-    return Date.parse(text.replace(' ', 'T').replace(/(\.\d{3})\d+$/, '$1')
-                      + (text.length > 10 ? '' : 'T00:00:00'));
+    const time = Date.parse(text.replace(' ', 'T').replace(/(\.\d{3})\d+$/, '$1')
+                            + (text.length > 10 ? '' : 'T00:00:00'));
+    // Of two equal local times, JavaScript takes the first and Java the second.
+    return Number.isNaN(time) ? time : native.sqlDate(text)?.[2] ?? time;
 };
 class Timestamp extends JavaDate {
     // The literal of a SqlDateValue, which has all digits. It applies until the time is changed.

@@ -12,6 +12,7 @@
 #include <QJsonDocument>
 #include <QTemporaryDir>
 
+#include <ctime>
 #include <future>
 
 namespace tst_script_database {
@@ -50,6 +51,21 @@ private Q_SLOTS:
                 "r.wasNull());"
                 "r.close(); return out.join();"),
             u"2,2,1,Ann,1.5,false,2,O'Hara,0,true"_s);
+    }
+
+    void aRepeatedLocalTimeIsTheSecondOne()
+    {
+        qputenv("TZ", "Europe/Berlin");
+        tzset();
+        const auto restore = qScopeGuard([] {
+            qputenv("TZ", "UTC");
+            tzset();
+        });
+        QCOMPARE(returned("var text = '2026-10-25 02:30:00';"
+                          "var r = db.executeCachedQuery('SELECT ?', [text]); r.next();"
+                          "return [java.sql.Timestamp.valueOf(text).getTime(), "
+                          "r.getTimestamp(1).getTime()].join();"),
+                 u"1792891800000,1792891800000"_s);
     }
 
     void aRowSetHasBeanProperties()
