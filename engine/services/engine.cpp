@@ -137,21 +137,6 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
     return open(DatabaseAccess::ReadOnly);
 }
 
-// Qt and the C library use UTC in place of a zone that they cannot find, and do not say so.
-void reportMissingTimeZone()
-{
-    const Result<QTimeZone> zone = installedDefaultTimeZone();
-    const QString name = QString::fromUtf8(defaultTimeZoneId());
-    // Only a name such as Europe/Berlin is judged: TZ can also be a path, which Qt does not read.
-    const bool isUnknown = zone.ok() && !zone->isValid() && name.indexOf(u'/') > 0;
-    if (zone.ok() && !isUnknown)
-        return;
-    Log::error("engine",
-               u"The time zone was not found, so local times are in UTC. Correct the variable TZ "
-               "or the system's setting, or install or update the package tzdata"_s,
-               {{"zone", name}});
-}
-
 } // namespace
 
 // Members depend on those above them and are destroyed in reverse order.
@@ -429,6 +414,8 @@ struct Engine::Components
 Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
 {
     const bool runs = options.access == EngineOptions::Access::Run;
+    if (runs && options.lifetime != EngineOptions::Lifetime::Maintenance)
+        RETURN_IF_ERROR(checkDefaultTimeZone()); // Channels would write wrong times into messages.
     std::unique_ptr<FolderLock> lock;
     if (runs) {
         DiskReserve(options.dataDir).releaseIfLow();
@@ -501,7 +488,6 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         components->lateFailures.start(components->repository, components->router);
         components->notifier.start();
         if (options.lifetime == EngineOptions::Lifetime::Session) {
-            reportMissingTimeZone();
             components->pruner.start();
             components->storeMonitor.start(components->diskMonitor
                                                ? std::optional(DiskReserve(options.dataDir))

@@ -194,6 +194,24 @@ Result<QTimeZone> installedDefaultTimeZone()
     return zone.isValid() ? zone : installedTimeZone(defaultTimeZoneId());
 }
 
+Result<void> checkDefaultTimeZone()
+{
+    // Only names are judged. TZ can also be a path, or a POSIX rule, which has an offset.
+    static const QRegularExpression word(uR"(\A:?(?!(?:utc?|gmt|z|localtime)\z)([a-z_ ]+)\z)"_s,
+                                         QRegularExpression::CaseInsensitiveOption);
+    const Result<QTimeZone> zone = installedDefaultTimeZone();
+    const QByteArray single = word.match(qEnvironmentVariable("TZ")).captured(1).toUtf8();
+    const QByteArray id = single.isEmpty() ? defaultTimeZoneId() : single;
+    const bool isUnknown = single.isEmpty() ? zone.ok() && !zone->isValid() && id.indexOf('/') > 0
+            && !id.contains(',') && !id.startsWith(":/")
+                                            : canonicalZoneId(id).isEmpty();
+    if (zone.ok() && !isUnknown)
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"The time zone %1 was not found. Correct the variable TZ or the system's "
+                 "setting, or install or update the package tzdata"_s.arg(QString::fromUtf8(id))};
+}
+
 Result<void> checkZoneName(QByteArrayView zoneId, int letters, QByteArrayView locale)
 {
     // Only the abbreviation of UTC is the same in all languages.

@@ -25,6 +25,9 @@ QTimeZone javaTimeZone(const QByteArray &id);
 Result<QTimeZone> installedTimeZone(const QByteArray &id);
 /// Like defaultTimeZone(), but fails as installedTimeZone() does.
 Result<QTimeZone> installedDefaultTimeZone();
+/// Fails with Invalid if the default zone is misspelled or not installed. Qt and the C library use
+/// UTC in its place, and do not say so.
+Result<void> checkDefaultTimeZone();
 
 /// Returns the instant at which the clocks of `zone` show `localMillis`, a local time encoded as
 /// if it were UTC. As in java.time, a skipped time moves forward by the length of the gap, and a
