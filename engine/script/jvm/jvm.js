@@ -204,6 +204,12 @@ const callWithLocalPath = (member, args, call) => {
     const file = kit.java().use('java.io.File')(path);
     return member.startsWith('java.nio.') ? file.toPath() : file;
 };
+// As with the built-in File, false is no failure if the folder exists or the file is gone already.
+const fileFailures = new Map([
+    ['mkdir', (file) => !invoke(file, 'isDirectory', [])],
+    ['mkdirs', (file) => !invoke(file, 'isDirectory', [])],
+    ['delete', (file) => invoke(file, 'exists', [])], ['renameTo', () => true]
+]);
 const invoke = (target, name, args) => {
     const makesPath = name === 'getPath' && args.length > 0
         && perform('hasInstance', jdk('nio.file.FileSystem'), target);
@@ -211,8 +217,13 @@ const invoke = (target, name, args) => {
     const member = makesPath ? 'java.nio.file.Paths.get' : type && type + '.' + name;
     const copiedBytes = [];
     const request = ['invoke', handleOf(target) ?? encode(target, copiedBytes), name];
-    return member ? callWithLocalPath(member, args, (local) => send(request, local, copiedBytes))
-                  : send(request, args, copiedBytes);
+    const result = member
+        ? callWithLocalPath(member, args, (local) => send(request, local, copiedBytes))
+        : send(request, args, copiedBytes);
+    if (result === false && fileFailures.has(name) && hasHandle(target)
+        && perform('hasInstance', jdk('io.File'), target) && fileFailures.get(name)(target))
+        native.warn(`File.${name}() failed.`);
+    return result;
 };
 
 const callerOf = (name) => function(...args) { return invoke(this, name, args); };

@@ -44,6 +44,18 @@ private Q_SLOTS:
             u"02true"_s);
     }
 
+    void onlyRealFailuresOfFilesAreWarnings()
+    {
+        JvmFixture f;
+        QStringList warnings;
+        f.context.warn = [&](const QString &text) { warnings << text; };
+        QCOMPARE(f.returned("var File = java.io.File, missing = new File('/dev/null/a');"
+                            "return [new File('/').mkdir(), missing.delete(), missing.mkdirs(),"
+                            "missing.renameTo(missing)].join();"),
+                 u"false,false,false,false"_s);
+        QCOMPARE(warnings, QStringList({u"File.mkdirs() failed."_s, u"File.renameTo() failed."_s}));
+    }
+
     void matchesOie_data()
     {
         QTest::addColumn<QString>("script");
