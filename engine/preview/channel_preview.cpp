@@ -180,7 +180,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
                  {}});
         }
     }
-    services.scriptPool = {real.scriptPool.runtimeCode, m_trace};
+    services.scriptPool = {.trace = m_trace};
     ChannelServices globalServices = services;
     blockSideEffects(services.scriptLimits.access, java, setup.allowed | setup.recorded);
     blockSideEffects(globalServices.scriptLimits.access, globalJava,

@@ -17,11 +17,10 @@ namespace {
 
 std::unique_ptr<ScriptPool> createIsolatedPool()
 {
-    static const auto runtimeCode = std::make_shared<RuntimeCode>();
     ScriptLimits limits;
     for (const AccessKind kind : {AccessKind::Files, AccessKind::Network, AccessKind::Processes})
         limits.access.deny(kind);
-    return ScriptPool::create(u"Java classes"_s, limits, {}, {}, {runtimeCode});
+    return ScriptPool::create(u"Java classes"_s, limits, {});
 }
 
 // Returns nullopt if the script fails.

@@ -26,8 +26,6 @@ std::unique_ptr<ScriptPool> ScriptPool::create(const QString &channelName,
                                                std::optional<ClassPath> jvm,
                                                ScriptPoolOptions options)
 {
-    if (!options.runtimeCode)
-        options.runtimeCode = std::make_shared<RuntimeCode>();
     return std::make_unique<QuickJsPool>(channelName, limits, std::move(templates), std::move(jvm),
                                          std::move(options));
 }

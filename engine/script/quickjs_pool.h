@@ -103,7 +103,7 @@ private:
     const ScriptLimits m_limits;
     const std::vector<CodeTemplate> m_templates;
     const std::optional<ClassPath> m_jvm;
-    const ScriptPoolOptions m_options; ///< Its runtime code is set.
+    const ScriptPoolOptions m_options;
     /// Shared with the runs, because an abandoned one outlives the pool.
     const std::shared_ptr<std::atomic<bool>> m_stop = std::make_shared<std::atomic<bool>>();
     mutable std::mutex m_mutex;

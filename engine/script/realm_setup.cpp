@@ -9,6 +9,7 @@
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/jvm_bridge.h"
 #include "engine/script/realm/run_control.h"
+#include "engine/script/realm/runtime_code.h"
 #include "engine/script/realm/script_realm.h"
 #include "engine/script/trace/tracing.h"
 
@@ -42,7 +43,7 @@ std::shared_ptr<ScriptRealm> newRealm(const ScriptLimits &limits,
                                       const std::optional<ClassPath> &jvm,
                                       const ScriptPoolOptions &options)
 {
-    std::shared_ptr<ScriptRealm> realm = ScriptRealm::create(limits, jvm, options.runtimeCode);
+    std::shared_ptr<ScriptRealm> realm = ScriptRealm::create(limits, jvm, RuntimeCode::shared());
     if (!realm || !installApi(realm->host()))
         return nullptr;
     realm->host().setEnvironment({RunControl::shouldStop,

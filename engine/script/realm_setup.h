@@ -11,8 +11,7 @@ namespace millrace {
 class ScriptRealm;
 
 /// Creates a realm with the user API, the Java classes and, in a preview, the probes, and enters it
-/// for the calling thread's RunControl. Returns null if the memory limit is too small. The runtime
-/// code of `options` must be set.
+/// for the calling thread's RunControl. Returns null if the memory limit is too small.
 std::shared_ptr<ScriptRealm> newRealm(const ScriptLimits &limits,
                                       const std::optional<ClassPath> &jvm,
                                       const ScriptPoolOptions &options);

@@ -22,7 +22,6 @@
 
 namespace millrace {
 
-class RuntimeCode;
 class ScriptTrace;
 
 /// Describes why a script run produced no result.
@@ -54,11 +53,9 @@ struct ScriptLimits
     BudgetLimits message = {};
 };
 
-/// What a ScriptPool shares with others. Each member may be null.
+/// Who observes the scripts of a ScriptPool. Each member may be null.
 struct ScriptPoolOptions
 {
-    /// Saves the pool from compiling the script API, which takes longer than most scripts do.
-    std::shared_ptr<RuntimeCode> runtimeCode = {};
     std::shared_ptr<ScriptTrace> trace = {}; ///< Set for a preview.
     /// Called by the caller of a script that was abandoned, with the script's name and the reason.
     std::function<void(const ScriptContext &, const ScriptFailure &)> onAbandoned = {};

@@ -42,7 +42,6 @@
 #include "engine/runtime/pending_changes.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/runtime/script_channels.h"
-#include "engine/script/realm/runtime_code.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "engine/services/change_notifier.h"
 #include "engine/services/damaged_items.h"
@@ -237,8 +236,7 @@ struct Engine::Components
                 .scriptServices = scriptServices(),
                 .waits = waits,
                 .attempts = &attempts,
-                .scriptPool = {.runtimeCode = std::make_shared<RuntimeCode>(),
-                               .onAbandoned = reportAbandonedScriptsTo(events)}};
+                .scriptPool = {.onAbandoned = reportAbandonedScriptsTo(events)}};
     }
 
     const EngineOptions options;

@@ -10,6 +10,12 @@
 
 namespace millrace {
 
+std::shared_ptr<RuntimeCode> RuntimeCode::shared()
+{
+    static const auto code = std::make_shared<RuntimeCode>();
+    return code;
+}
+
 const QByteArray &RuntimeCode::compiled(const QByteArray &name, const char *source, size_t size)
 {
     const std::lock_guard lock(m_mutex);

@@ -5,15 +5,20 @@
 #include <QStringList>
 
 #include <map>
+#include <memory>
 #include <mutex>
 
 namespace millrace {
 
-/// Compiles the embedded JavaScript runtime to QuickJS bytecode on first use and caches it. Script
-/// pools can share it. Thread-safe; returned references stay valid as long as this object.
+/// Compiles the embedded JavaScript runtime to QuickJS bytecode on first use and caches it.
+/// Thread-safe; returned references stay valid as long as this object.
 class RuntimeCode
 {
 public:
+    /// Returns the instance that all realms use. Compiling takes longer than most scripts do, and
+    /// its result depends only on the program.
+    static std::shared_ptr<RuntimeCode> shared();
+
     /// Returns runtime.js and the files that every context needs. Empty if compiling runs out of
     /// memory.
     const QByteArray &startup();

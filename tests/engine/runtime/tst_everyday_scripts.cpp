@@ -2,7 +2,6 @@
 // Runs scripts that were written from users' questions, with the Java that Automatic chooses. The
 // results are those of Rhino 1.7.14 with OIE's XML settings, unless a row's note says otherwise.
 #include "engine/channel/java/java_plan.h"
-#include "engine/script/realm/runtime_code.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -40,14 +39,11 @@ private Q_SLOTS:
         const JavaPlan plan = planGlobalJava(findJavaNeeds({}, script, CodeContext::None, {}), {},
                                              {});
         ScriptFixture f;
-        f.pool = ScriptPool::create({}, {}, {}, plan.jvm, {m_runtimeCode});
+        f.pool = ScriptPool::create({}, {}, {}, plan.jvm);
         f.message.raw->data = dataFile("everyday_message.xml");
         QCOMPARE(f.returned("var msg = new XML(connectorMessage.getRawData()); " + script.toUtf8()),
                  expected);
     }
-
-private:
-    const std::shared_ptr<RuntimeCode> m_runtimeCode = std::make_shared<RuntimeCode>();
 };
 
 MILLRACE_TEST(TestEverydayScripts)
