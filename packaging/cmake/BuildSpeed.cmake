@@ -69,14 +69,28 @@ endfunction()
 
 # Makes <program> use the fully optimized copy of each template and inline function. Many modules
 # contain a copy of QList<QString>::append(), for example, and the linker keeps the first that it sees.
-# Libraries are linked from the highest layer down, so that would be a copy from the UI.
+# That would be a copy from a test or from the UI. Call this after linking the program's libraries.
 function(millrace_link_optimized_code_first program)
-    if(MILLRACE_COLD_OPTIMIZATION)
-        get_property(modules GLOBAL PROPERTY MILLRACE_OPTIMIZED_MODULES)
-        foreach(module IN LISTS modules)
-            target_sources(${program} PRIVATE $<TARGET_OBJECTS:${module}>)
-        endforeach()
+    if(NOT MILLRACE_UI_OPTIMIZATION)
+        return()
     endif()
+    get_property(optimized GLOBAL PROPERTY MILLRACE_OPTIMIZED_MODULES)
+    set(pending ${program})
+    set(linked)
+    while(pending)
+        list(POP_FRONT pending target)
+        if(TARGET "${target}" AND NOT target IN_LIST linked)
+            list(APPEND linked ${target})
+            get_property(libraries TARGET ${target} PROPERTY LINK_LIBRARIES)
+            list(APPEND pending ${libraries})
+        endif()
+    endwhile()
+    foreach(module IN LISTS optimized)
+        if(module IN_LIST linked)
+            # Unlike sources, options precede the program's own objects.
+            target_link_options(${program} PRIVATE $<TARGET_OBJECTS:${module}>)
+        endif()
+    endforeach()
 endfunction()
 
 # Compiles <target> with the selected precompiled header, if there is one.

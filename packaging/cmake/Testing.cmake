@@ -62,6 +62,7 @@ function(millrace_add_test_tool target)
     add_executable(${target} ${ARG_SOURCES})
     target_link_libraries(${target} PRIVATE millrace_test_support ${ARG_DEPENDS})
     millrace_precompile(${target})
+    millrace_link_optimized_code_first(${target})
 endfunction()
 
 # millrace_add_module_tests(<target> [FOLDERS <folder>...] [DEPENDS <library>...]
