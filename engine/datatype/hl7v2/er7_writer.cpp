@@ -26,9 +26,10 @@ QByteArray firstTextOf(QByteArrayView document, QByteArrayView name)
     return reader.next() == XmlReader::Token::Text ? reader.text().toByteArray() : QByteArray();
 }
 
-// Element names determine the structure regardless of nesting: "PID" is a segment, "PID.3" a field,
-// "PID.3.1" a component and "PID.3.1.2" a subcomponent. Skipped numbers are filled with separators,
-// and nothing is reordered.
+// "PID" is a segment, "PID.3" a field, "PID.3.1" a component and "PID.3.1.2" a subcomponent. As in
+// OIE, the separator before an element is that of its previous sibling, so an element at the wrong
+// level begins in the position where it was put. Skipped numbers are filled with separators, and
+// nothing is reordered.
 class Er7Writer
 {
 public:
@@ -53,7 +54,9 @@ private:
     void startSegment(QByteArrayView name);
     void startField(QByteArrayView name, int number);
     void separateField();
-    void startPart(int &last, int number, QByteArrayView delimiter);
+    void startPart(int &last, const PartName &part);
+    void separate(int dots, int skipped);
+    QByteArrayView delimiterOf(int dots) const;
 
     const QByteArrayView m_segmentDelimiter;
     QByteArray m_fieldDelimiter = "|";
@@ -68,6 +71,8 @@ private:
     int m_segmentDepth = 0; // That of the outermost open segment, or 0.
     QByteArray m_segmentText; // Text directly in that segment, which waits for the next field.
     bool m_fieldWritten = false; // in this segment
+    int m_pending = 0; // The level, in dots, of the separator before the next element, or 0.
+    bool m_afterPart = false; // The last element that ended was not a segment.
     std::string m_fieldName; // The name of the last field in this segment.
     int m_field = 0; // The last position written, or 0.
     int m_component = 0;
@@ -92,31 +97,31 @@ bool Er7Writer::startElement(QByteArrayView name, const PartName &part)
         return true;
     if (part.dots == 1) {
         startField(name, part.number);
-        return true;
-    }
-    if (m_openSegments > 0 && !m_fieldWritten) { // A part without a field is in the first one.
-        separateField();
-        m_field = 1;
-    }
-    if (part.dots == 2) {
-        startPart(m_component, part.number, m_componentDelimiter);
+    } else if (part.dots == 2) {
+        startPart(m_component, part);
         m_subcomponent = 0;
     } else if (part.dots == 3) {
-        startPart(m_subcomponent, part.number, m_subcomponentDelimiter);
+        startPart(m_subcomponent, part);
+    } else {
+        separate(part.dots, 0);
     }
     return true;
 }
 
 void Er7Writer::startSegment(QByteArrayView name)
 {
-    if (m_openSegments++ > 0)
-        separateField();
-    else
+    if (m_openSegments++ > 0) {
+        separate(0, 0);
+    } else {
         m_segmentDepth = m_depth;
+        if (m_pending > 0) // OIE joins the segment to a part that is outside of any segment.
+            m_out.append(m_segmentDelimiter);
+    }
     m_out.append(name);
     m_fieldWritten = false;
+    m_pending = 1;
     m_fieldName.clear();
-    m_field = m_component = m_subcomponent = 0;
+    m_field = 0;
 }
 
 void Er7Writer::startField(QByteArrayView name, int number)
@@ -131,10 +136,10 @@ void Er7Writer::startField(QByteArrayView name, int number)
     } else if (name == QByteArrayView(m_fieldName)) {
         m_out.append(m_repetitionDelimiter);
     } else {
-        separateField();
-        m_out.repeat(m_fieldDelimiter, std::max(0, number - m_field - 1));
+        separate(1, number - m_field - 1);
     }
     m_fieldWritten = true;
+    m_pending = 0;
     m_fieldName.assign(name.data(), size_t(name.size()));
     m_field = number;
     m_component = m_subcomponent = 0;
@@ -151,30 +156,62 @@ void Er7Writer::separateField()
     m_fieldWritten = true;
 }
 
-void Er7Writer::startPart(int &last, int number, QByteArrayView delimiter)
+void Er7Writer::startPart(int &last, const PartName &part)
 {
-    m_out.repeat(delimiter, last == 0 ? number - 1 : std::max(1, number - last));
-    last = std::max(1, number);
+    separate(part.dots, part.number - last - 1);
+    last = std::max(1, part.number);
+}
+
+// Writes the separators before an element that has `dots` in its name and skips `skipped` numbers.
+// If a smaller part has taken a skipped position, their separators are enough to end it.
+void Er7Writer::separate(int dots, int skipped)
+{
+    if (m_pending == 1)
+        separateField();
+    else if (m_pending > 1 && (m_pending <= dots || skipped <= 0))
+        m_out.append(delimiterOf(m_pending));
+    m_pending = 0;
+    if (skipped > 0)
+        m_out.repeat(delimiterOf(dots), skipped);
+}
+
+QByteArrayView Er7Writer::delimiterOf(int dots) const
+{
+    switch (dots) {
+    case 1: return m_fieldDelimiter;
+    case 2: return m_componentDelimiter;
+    case 3: return m_subcomponentDelimiter;
+    default: return "";
+    }
 }
 
 void Er7Writer::endElement(QByteArrayView name)
 {
     const bool isRoot = --m_depth == 0;
-    const auto dots = std::count(name.begin(), name.end(), '.');
-    if (dots > 1)
-        return;
+    const int dots = int(std::count(name.begin(), name.end(), '.'));
     if (dots == 1) {
         m_inSeparatorField = false;
         if (m_encodingStart)
             adoptDelimiters(m_out.view().sliced(*m_encodingStart));
         m_encodingStart.reset();
     }
-    if (dots > 0 || (isRoot && m_wholeMessage))
+    if (dots > 0) {
+        m_pending = dots;
+        m_afterPart = true;
         return;
+    }
+    if (isRoot && m_wholeMessage) {
+        separate(0, 0); // As in OIE, a part after the last segment keeps its separator.
+        return;
+    }
     if (--m_openSegments == 0)
         m_segmentDepth = 0;
-    if (!m_fieldWritten || !m_segmentText.isEmpty())
+    // As in OIE, an empty segment gets a field separator unless it follows a part.
+    if ((!m_fieldWritten && !m_afterPart) || !m_segmentText.isEmpty())
         separateField();
+    m_fieldWritten = true;
+    m_afterPart = false;
+    m_pending = m_wholeMessage ? 0 : 1;
     if (m_wholeMessage)
         m_out.append(m_segmentDelimiter);
 }
@@ -185,10 +222,13 @@ void Er7Writer::text(QByteArrayView text)
         return; // startField wrote it
     if (m_wholeMessage && m_depth == 1)
         return; // ER7 cannot hold text between segments. OIE drops it too.
-    if (m_depth == m_segmentDepth)
+    if (m_depth == m_segmentDepth) {
         m_segmentText.append(text);
-    else
-        m_out.append(text);
+        return;
+    }
+    if (m_openSegments > 1 && !m_fieldWritten) // The text follows the name of a nested segment.
+        separate(0, 0);
+    m_out.append(text);
 }
 
 void Er7Writer::adoptDelimiters(QByteArrayView encodingCharacters)

@@ -93,6 +93,44 @@ private Q_SLOTS:
                  header + expected);
     }
 
+    void hl7ElementsAtTheWrongLevel_data()
+    {
+        QTest::addColumn<QByteArray>("step");
+        QTest::addColumn<QByteArray>("expected");
+        const auto row = [](const char *title, const QByteArray &step, const QByteArray &expected) {
+            QTest::newRow(title) << step << expected;
+        };
+        const QByteArray pid = "PID|1||1||a^b||19700101|F";
+        const QByteArray nte = "NTE|1||n\r";
+        // These follow OIE's results for the seeds of tests/tools/generated_steps.
+        row("component as the last field, seed 1942", "p['PID.8'] = p['PID.3']['PID.3.1']",
+            "PID|1||1||a^b||19700101|1\r" + nte);
+        row("field as a segment, seed 1413", "p['PID.5'].setName('ZPI')",
+            "PID|1||1||ZPI|a^b\r||||||19700101|F\r" + nte);
+        row("segment after a field, seed 800", "p[0].appendChild(createSegment('ZPI'))",
+            pid + "|ZPI\r\r" + nte);
+        row("field after the last segment, seed 722", "msg.appendChild(p['PID.5'])",
+            pid + '\r' + nte + "|a^b|");
+        // Here OIE moves the later values, or joins the next segment to the field.
+        row("component as a field", "p['PID.5'] = p['PID.5']['PID.5.1']",
+            "PID|1||1||a||19700101|F\r" + nte);
+        row("component in a component", "p['PID.5']['PID.5.1'].setChildren(p['PID.8']['PID.8.1'])",
+            "PID|1||1||F^b||19700101|F\r" + nte);
+        row("subcomponent as a component", "p['PID.5']['PID.5.2'] = <PID.5.2.1>c</PID.5.2.1>",
+            "PID|1||1||a^c||19700101|F\r" + nte);
+        row("field between segments", "msg.insertChildAfter(p[0], <PID.9>x</PID.9>)",
+            pid + "\rx\r" + nte);
+    }
+    void hl7ElementsAtTheWrongLevel()
+    {
+        QFETCH(QByteArray, step);
+        QFETCH(QByteArray, expected);
+        const QByteArray header = "MSH|^~\\&|A|||||||1\r";
+        QCOMPARE(transformed(u"HL7V2"_s, header + "PID|1||1||a^b||19700101|F\rNTE|1||n\r",
+                             "var p = msg.PID;" + step),
+                 header + expected);
+    }
+
     void anIteratorThatSplitsSegmentsGetsAWarning()
     {
         PropertyTree builder{
