@@ -67,6 +67,15 @@ QVarLengthArray<XmlRef, 4> nodesOf(XmlPool &pool, const XmlValue &value)
     return nodes;
 }
 
+// Returns whether the node at `index` of nodesOf(value) stands for an attribute.
+bool isAttributeAt(const XmlValue &value, qsizetype index)
+{
+    if (const XmlListRef *list = std::get_if<XmlListRef>(&value))
+        return index < (*list)->size() && (*list)->at(index)->isAttribute();
+    const XmlRef *node = std::get_if<XmlRef>(&value);
+    return node && (*node)->isAttribute();
+}
+
 Result<void> insertCopy(XmlNode &parent, const XmlNode &node, XmlNode *before)
 {
     const int levels = node.isElement() ? node.height() + 1 : 0;
@@ -188,11 +197,15 @@ Result<void> putXml(XmlNode &node, const XmlKey &key, const XmlValue &value)
     for (qsizetype i = 1; i < matches->size(); ++i)
         matches->at(i)->remove();
     XmlNode *first = matches->size() ? matches->at(0) : nullptr;
-    const XmlRef *valueNode = std::get_if<XmlRef>(&value);
     Result<void> done;
-    if (!std::holds_alternative<std::string>(value)
-        && !(valueNode && (*valueNode)->isAttribute())) {
-        for (const XmlRef &added : nodesOf(pool, value)) {
+    if (!std::holds_alternative<std::string>(value)) {
+        qsizetype index = 0;
+        for (XmlRef added : nodesOf(pool, value)) {
+            if (isAttributeAt(value, index++)) { // As in OIE, each becomes an element.
+                if (!first)
+                    RETURN_IF_ERROR(checkName(key));
+                added = XmlRef(newElement(pool, key, added->text()));
+            }
             if (done)
                 done = insertCopy(node, *added, first ? first : placeFor(node, key, *added));
         }
@@ -344,7 +357,9 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         // In a list such as msg.PID.children() or msg..a, OIE replaces the element with the text.
         // That is followed only for empty text, because other text would lose its place.
         const bool removes = text && text->empty() && item->isElement() && !keepsEmptiedItems();
-        if ((text && !removes) || item->isAttribute()) {
+        // OIE fails for an attribute as the value. Here it is assigned like its text.
+        if ((text && !removes) || item->isAttribute()
+            || (item->isElement() && isAttributeAt(value, 0))) {
             if (item->isElement())
                 return setXmlChildren(*item, value);
             item->setText(plainText(value));

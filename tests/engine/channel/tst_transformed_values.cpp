@@ -225,6 +225,18 @@ private Q_SLOTS:
         QCOMPARE(text("'' + msg.t.attributes()"), "<2");
         QCOMPARE(text("(msg.@n = msg.t.text(), String(msg.@n))"), "a&b<2");
     }
+
+    void anAssignedAttributeKeepsTheElement()
+    {
+        const auto xml = [this](const QByteArray &step) {
+            return transformed(u"XML"_s, "<d><id root='a'/><name><family/></name></d>", step);
+        };
+        const QByteArray expected = R"(<d><id root="a"/><name><family>a</family></name></d>)";
+        QCOMPARE(xml("msg.name.family = msg.id.@root"), expected); // As in OIE, seed 2169.
+        QCOMPARE(xml("msg.name.family = msg.id.@root[0]"), expected);
+        QCOMPARE(xml("delete msg.name.family; msg.name.family = msg.id.@root"), expected);
+        QCOMPARE(xml("msg.name.family[0] = msg.id.@root"), expected); // OIE fails, seed 2686.
+    }
 };
 
 MILLRACE_TEST(tst_TransformedValues)
