@@ -60,8 +60,12 @@ function createSegment(name, message, index) {
     message[name][at] = newSegment(name);
     return message[name][at];
 }
+const isPartName = (name) => /^[A-Z][A-Z0-9]{1,2}(\.\d+)+$/.test(name);
 function createSegmentAfter(name, segment) {
-    const before = segment[0];
+    let before = segment[0];
+    // A field or component stands for its segment. OIE returns an unrelated segment instead.
+    while (!isPartName(name) && isPartName(before.localName()) && before.parent().parent())
+        before = before.parent();
     const parent = before.parent();
     const created = newSegment(name);
     parent.insertChildAfter(before, created);

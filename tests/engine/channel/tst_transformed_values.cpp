@@ -73,6 +73,10 @@ private Q_SLOTS:
             "PID|1||7||Last|8\r" + descending("PID.3 follows PID.5"));
         row("msg.appendChild(new XML('<ZPI>1|a</ZPI>'))", "PID|1||7||Last\rZPI|1|a\r");
         row("p.setChildren('1|a')", "PID|1|a\r");
+        row("createSegmentAfter('NTE', p['PID.3'][0])['NTE.3']['NTE.3.1'] = 'n'",
+            "PID|1||7||Last\rNTE|||n\r");
+        row("createSegmentAfter('NTE', p['PID.3']['PID.3.1'])['NTE.1'] = 'n'",
+            "PID|1||7||Last\rNTE|n\r");
         row("p['PID.3'][1] = '8'", "PID|1||7~8||Last\r");
         row("createSegment('PID.3', p, 1)['PID.3.1'] = '8'", "PID|1||7~8||Last\r");
         row("p['PID.8'] = 'F'; p['PID.6'] = <PID.6><PID.6.1>M</PID.6.1></PID.6>",
