@@ -77,7 +77,8 @@ JSValue setChildren(XmlMethodCall &call)
                    : JS_EXCEPTION;
 }
 
-// replace(index, value), replace(name, value): a child that is not there changes nothing.
+// replace(index, value), replace(name, value). As in OIE, the value is added if no child has the
+// name, unless the call may be meant for the string method: the value or the element is text.
 JSValue replace(XmlMethodCall &call)
 {
     const std::optional<XmlValue> content = toXmlValue(call.ctx, call.arg(1));
@@ -101,8 +102,11 @@ JSValue replace(XmlMethodCall &call)
         return JS_EXCEPTION;
     return changeNode(call, [&] {
         const XmlListRef found = XmlList::find(call.state.pool(), XmlRef(call.node), *key);
-        return found->size() == 0 && !key->isAnything() ? Result<void>()
-                                                        : putXml(*call.node, *key, *content);
+        const bool isText = std::holds_alternative<std::string>(*content)
+            || (hasSimpleContent(*call.node) && call.node->firstChild());
+        if (isText && found->size() == 0 && !key->isAnything())
+            return Result<void>();
+        return putXml(*call.node, *key, *content);
     });
 }
 

@@ -241,6 +241,17 @@ private Q_SLOTS:
         QCOMPARE(xml("delete msg.name.family; msg.name.family = msg.id.@root"), expected);
         QCOMPARE(xml("msg.name.family[0] = msg.id.@root"), expected); // OIE fails, seed 2686.
     }
+
+    void replaceAddsAMissingElement()
+    {
+        const auto xml = [this](const QByteArray &step) {
+            return transformed(u"XML"_s, "<d><id/><t>b</t></d>", step);
+        };
+        QCOMPARE(xml("msg.id.replace('b', <item>z</item>)"), // As in OIE, seed 2030.
+                 "<d><id><item>z</item></id><t>b</t></d>");
+        QCOMPARE(xml("msg.id.replace('b', 'z'); msg.t.replace('b', msg.id)"),
+                 "<d><id/><t>b</t></d>");
+    }
 };
 
 MILLRACE_TEST(tst_TransformedValues)
