@@ -30,6 +30,4 @@ if(CMAKE_UNITY_BUILD AND NOT MILLRACE_LARGE_UNITS)
     millrace_add_test(large_units LABEL rules
         COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/large_units.py" "${PROJECT_BINARY_DIR}" ${units}
         NEEDS ${modules} millrace_connectors)
-    # It is a long test, but tests/schedule.cmake can only name those that every preset has.
-    set_tests_properties(large_units PROPERTIES TIMEOUT 1500 COST 1000)
 endif()
