@@ -23,12 +23,9 @@ set(MILLRACE_QUICK_TESTS
     tst_citations tst_command_line tst_connector_names tst_includes tst_privacy_rules
     tst_root_documents)
 
-# These keep several cores busy. They count as three jobs, and are otherwise treated as long tests.
-set(MILLRACE_HEAVY_TESTS accounting)
-
 # These start first, so that the run does not end with one of them alone, and have more time.
 set(MILLRACE_LONG_TESTS
-    as4_command attach bad_input bystander cases_prepost_metadata cases_resp_d2
+    accounting as4_command attach bad_input bystander cases_prepost_metadata cases_resp_d2
     cases_resp_dest_completed
     destination_faults doubtful_deliveries durability durability_on_postgres failover
     interop_broker_proton interop_document interop_ftp interop_postgresql interop_sftp

@@ -30,10 +30,7 @@ function(millrace_add_test name)
         TIMEOUT 900
         LABELS "${ARG_LABEL}"
         ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=3600000;LC_ALL=C.UTF-8;TZ=UTC")
-    if(name IN_LIST MILLRACE_HEAVY_TESTS)
-        # Once smaller tests have started, they take each job that becomes free.
-        set_tests_properties(${name} PROPERTIES TIMEOUT 1500 COST 2000 PROCESSORS 3)
-    elseif(name IN_LIST MILLRACE_LONG_TESTS)
+    if(name IN_LIST MILLRACE_LONG_TESTS)
         set_tests_properties(${name} PROPERTIES TIMEOUT 1500 COST 1000)
     endif()
 endfunction()
@@ -41,7 +38,7 @@ endfunction()
 # Fails if tests/schedule.cmake names a test that has not been added.
 function(millrace_check_test_schedule)
     get_property(known GLOBAL PROPERTY MILLRACE_TEST_NAMES)
-    set(unknown ${MILLRACE_QUICK_TESTS} ${MILLRACE_HEAVY_TESTS} ${MILLRACE_LONG_TESTS})
+    set(unknown ${MILLRACE_QUICK_TESTS} ${MILLRACE_LONG_TESTS})
     list(REMOVE_ITEM unknown ${known})
     if(unknown)
         message(FATAL_ERROR "tests/schedule.cmake names unknown tests: ${unknown}")

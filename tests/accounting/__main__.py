@@ -13,7 +13,7 @@ import subprocess
 import sys
 import tempfile
 
-from driver import Tally
+from driver import NIGHTLY, Tally
 from postgres_server import Server, programs
 
 from .generator import Generator
@@ -36,6 +36,9 @@ def parse_options():
     )
     parser.add_argument(
         "--seeds", required=True, type=seed_list, help="such as 7, 1-500 or 3,10-12"
+    )
+    parser.add_argument(
+        "--nightly-seeds", type=seed_list, help="replaces --seeds if MILLRACE_NIGHTLY is 1"
     )
     parser.add_argument(
         "--repairs", action="store_true", help="play operators who repair, instead of faults"
@@ -119,7 +122,7 @@ def print_findings(by_rule, examples):
 def main():
     options, tally, by_rule = parse_options(), Tally(), collections.defaultdict(list)
     with contextlib.ExitStack() as stack:
-        seeds = options.seeds
+        seeds = (NIGHTLY and options.nightly_seeds) or options.seeds
         needing_postgres = [seed for seed in seeds if scenario_of(options, seed).on_postgres]
         if needing_postgres and programs():
             options.postgres = stack.enter_context(postgres_server())

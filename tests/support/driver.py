@@ -14,6 +14,7 @@ from session import Session
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 NOT_DEPLOYED = 3  # exit code of `millrace serve`
 PATIENCE = 90  # seconds
+NIGHTLY = os.environ.get("MILLRACE_NIGHTLY") == "1"  # asks for further seeds and larger sizes
 _reservations = []
 
 
