@@ -22,7 +22,7 @@ import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port
+from driver import NIGHTLY, Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port
 
 FRAME_LIMIT = 128 << 20  # the default of the frame limit
 DONE, FAILED, USAGE, NOT_DEPLOYED, IN_USE, NOT_RUNNING = range(6)
@@ -61,6 +61,7 @@ class Folder:
         self.data.mkdir()
         self.port = reserve_port()
         self.channel_file, self.channel = load_channel(mode, self.top, self.port)
+        self.last_read = []  # by others()
 
     def edited(self, *replacements, name="bad.xml"):
         """The good channel with something replaced, in a file of its own."""
@@ -343,7 +344,7 @@ class Bystander(threading.Thread):
                     self.trouble = f"message {self.sent} was not acknowledged"
                     return
                 self.sent += 1
-                if self.stop.wait(0.02):
+                if self.stop.wait(0.02 if NIGHTLY else 0.1):
                     return
         except OSError as e:
             self.trouble = f"after {self.sent} messages: {e}"
@@ -362,7 +363,11 @@ def beside_a_bystander(folder, channel=None):
             bystander.join(30)
         expect(not bystander.trouble, f"another connection was disturbed: {bystander.trouble}")
         expect(bystander.sent > 0, "the bystander sent nothing")
-        stored = {control_of(m) for m in folder.messages()}
+        # Large messages are slow to print, so skip what has been read already.
+        seen = [m for m in folder.last_read if control_of(m).startswith("BY")]
+        stored = {
+            control_of(m) for m in seen + folder.messages(seen[-1]["messageId"] if seen else 0)
+        }
         missing = [i for i in range(bystander.sent) if "BY%07d" % i not in stored]
         expect(not missing, f"{len(missing)} messages of another connection are not stored")
 
@@ -376,13 +381,14 @@ def raw_of(message):
 
 
 def control_of(message):
-    fields = raw_of(message).split("\r")[0].split("|")
+    fields = raw_of(message).split("\r", 1)[0].split("|")
     return fields[9] if len(fields) > 9 else ""
 
 
 def others(folder):
     """What is stored besides the bystander's messages."""
-    return [m for m in folder.messages() if not control_of(m).startswith("BY")]
+    folder.last_read = folder.messages()
+    return [m for m in folder.last_read if not control_of(m).startswith("BY")]
 
 
 def frame_not_hl7(folder):
@@ -435,11 +441,12 @@ def frame_in_another_encoding(folder):
     )
 
 
-def frame_of_50_mb(folder):
-    """One observation of 50 MB, as an embedded document is."""
+def frame_of_many_megabytes(folder):
+    """One large observation, as an embedded document is."""
+    megabytes = 50 if NIGHTLY else 20
     with beside_a_bystander(folder):
         connection = Mllp(folder.port, timeout=300)
-        message = adt(b"LARGE", b"QUJD" * (50 * 1000 * 1000 // 4))
+        message = adt(b"LARGE", b"QUJD" * (megabytes * 1000 * 1000 // 4))
         expect(accepted(connection.send(message), b"LARGE"), "it is not acknowledged")
         expect(accepted(connection.send(adt(b"NEXT")), b"NEXT"), "the connection does not go on")
         large, _ = others(folder)
@@ -472,10 +479,15 @@ def frame_of_many_segments(folder):
 
 def script_over_its_memory_limit(folder):
     """The message ends as an error that says so; the next one is processed."""
+    segments = 400_000
+    if not NIGHTLY:  # A quarter of the default limit, and of the message.
+        segments //= 4
+        setting = "--set", "scriptMegabytes=64"
+        expect_exit(run(folder.binary, "settings", *setting, "--data-dir", folder.data), DONE)
     # Only the segments that a script looks into take memory.
     with beside_a_bystander(folder, folder.edited(("<script>", "<script>msg..*.length();"))):
         connection = Mllp(folder.port, timeout=300)
-        reply = connection.send(of_segments(b"HUGE", 400_000))
+        reply = connection.send(of_segments(b"HUGE", segments))
         expect(reply is not None and b"MSA|AE|HUGE" in reply, f"the answer is {reply!r}")
         expect(accepted(connection.send(adt(b"NEXT")), b"NEXT"), "the connection does not go on")
         huge, _ = others(folder)
@@ -632,7 +644,7 @@ CHECKS = [
     command_line,
     frame_not_hl7,
     frame_empty,
-    frame_of_50_mb,
+    frame_of_many_megabytes,
     frame_of_many_segments,
     script_over_its_memory_limit,
     frame_that_never_ends,
