@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A backlog that does not fit into memory: how soon work on it starts, and what memory it takes.
 
-    large_backlog.py --millrace BIN --fill-store BIN [--count 20000] [--bytes 100000] [--memory-mb 300] [--within SECONDS]
+    large_backlog.py --millrace BIN --fill-store BIN [--count 5000] [--bytes 100000] [--memory-mb 300] [--within SECONDS]
                      [--drain]
 
 Fills a channel (Raw mode, source queue on) with received messages, as a stopped engine leaves them, then starts the engine and
@@ -19,7 +19,7 @@ import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import Millrace, Tally, load_channel, reserve_port
+from driver import NIGHTLY, Millrace, Tally, load_channel, reserve_port
 
 STALL_SECONDS = 60  # without progress; the total time depends on the machine
 
@@ -46,7 +46,7 @@ def main():
     )
     p.add_argument("--millrace", required=True)
     p.add_argument("--fill-store", required=True)
-    p.add_argument("--count", type=int, default=20000)
+    p.add_argument("--count", type=int, default=20000 if NIGHTLY else 5000)
     p.add_argument("--bytes", type=int, default=100000)
     p.add_argument("--memory-mb", type=float, default=300)
     p.add_argument("--within", type=float)
