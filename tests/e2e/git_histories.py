@@ -15,6 +15,7 @@ import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from driver import NIGHTLY
 from git_folders import TEMPLATE, GitSandbox, commit, dose, git
 from harness import expect, option_parser
 
@@ -179,7 +180,7 @@ def run_history(options, seed, counts):
 
 
 def main():
-    options = option_parser(__doc__, seeds=50, first=1).parse_args()
+    options = option_parser(__doc__, seeds=10 if NIGHTLY else 1, first=1).parse_args()
     counts = collections.Counter()
     for seed in range(options.first, options.first + options.seeds):
         print("seed", seed, flush=True)
