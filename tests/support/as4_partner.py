@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turns a Sandbox into an AS4 partner that sends the files of one folder and receives into another."""
+import functools
 import hashlib
 import json
 import subprocess
+import tempfile
 import xml.etree.ElementTree as ET
 
 from certificates import Certificate, openssl, tls_plugin
@@ -50,6 +52,15 @@ def rsa_certificate(folder, name):
     return made
 
 
+@functools.cache
+def party_certificate(name):
+    """Returns the same Certificate for each use of a name, because RSA keys are slow to make."""
+    folder = tempfile.TemporaryDirectory(prefix="millrace-")
+    made = rsa_certificate(folder.name, name)
+    made.lifetime = folder  # The folder is removed when its last reference goes.
+    return made
+
+
 def sha256(path):
     with open(path, "rb") as file:
         return hashlib.file_digest(file, "sha256").hexdigest()
@@ -64,7 +75,7 @@ class Partner:
         self.outbox, self.inbox = box.folder / "outbox", box.folder / "inbox"
         self.outbox.mkdir()
         self.inbox.mkdir()
-        self.certificate = rsa_certificate(box.folder, name)
+        self.certificate = party_certificate(name)
         self.certificate.install(box.options.millrace, box.data)
 
     @classmethod
