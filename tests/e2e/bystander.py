@@ -17,6 +17,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from driver import poll, reserve_port, until
 from harness import check, expect, main
 from hostile_peers import Bystander, Victims, in_parallel
+from session import Session
 
 # Caches fill and the allocator keeps a reserve. A pool may have started another thread.
 MAX_GROWTH = {"memory": 100, "threads": 2, "descriptors": 4}
@@ -32,7 +33,8 @@ def another_channel_does_not_notice(box):
     def ask_for_status():
         while not done.wait(0.5):
             start = time.monotonic()
-            box.run("status")
+            with Session(box.data) as session:
+                session.channel(bystander.name)
             status_seconds.append(time.monotonic() - start)
 
     def run(attacks):
@@ -53,6 +55,7 @@ def another_channel_does_not_notice(box):
 
     with bystander.sending(rate=20, large_every=10):
         poll(lambda: bystander.count() > 10)
+        box.engine.statistics(bystander.name)  # Opens the connection that the attacks poll over.
         before = victims.usage()
         in_parallel(attack_all, ask_for_status)
     victims.verify_all_work()

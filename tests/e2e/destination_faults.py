@@ -87,8 +87,7 @@ def queues_wait_for_their_credential(box):
             channels.append(box.channel(name, destination=(*kind, own | settings)))
     box.serve(token_channel(box), *channels)
     for name in peers:
-        box.send(name, b"m1")
-        box.send(name, b"m2")
+        box.send_all(name, ["m1", "m2"])
     box.serve()
     wait_for_queues(box, len(peers), "credential is not set")
     box.send("login", b"x")
@@ -189,8 +188,7 @@ def a_gateway_holds_the_queue(box):
         )
     box.serve(*channels)
     for name in peers:
-        for content in b"m1", b"m2", b"m3":
-            box.send(name, content)
+        box.send_all(name, ["m1", "m2", "m3"])
     wait_for_queues(box, len(peers), "may have the message")
     due = until(
         lambda: re.search(r'"nextAttempt": ?"(.+?)"', box.output("queues")), "the next attempt"

@@ -138,10 +138,11 @@ def halt_fails_a_stuck_message_for_good(box):
     for halt in [box.spawn("halt", "--channel", name) for name in channels]:
         expect(halt.wait(PATIENCE), 0)
     for name in channels:
-        expect((name, status(box, name)["state"]), (name, "STOPPED"))
+        # The abandoned scripts keep spinning, so this loop starts few programs.
+        expect((name, box.engine.session.channel(name)["state"].upper()), (name, "STOPPED"))
         box.run("start", "--channel", name)
-        box.send(name, b"good")
-        until(lambda: status(box, name)["statistics"]["queued"] == 0, "the queue")
+        box.send_all(name, ["good"])
+        box.wait_for(name, queued=0)
         bad, good = stored(box, name)
         assert "did not react to a halt" in bad and '"SENT"' in good, (name, bad, good)
     assert not (box.folder / "reached").exists(), "a stuck message was tried again"

@@ -83,7 +83,10 @@ def outcomes(box, failed_again=0):
     """
     found = {each["messageId"]: each["outcome"] for each in box.engine.messages("lab")}
     for outcome in "failed", "waiting", "resolved", "delivered", "filtered":
-        matches = box.json("messages", "--channel", "lab", "--query", f"outcome:{outcome}")
+        if outcome in found.values():
+            matches = box.json("messages", "--channel", "lab", "--query", f"outcome:{outcome}")
+        else:  # The same search, without starting the program.
+            matches = box.engine.session.summaries("lab", outcomes=[outcome.capitalize()])
         expect([each["messageId"] for each in matches], [i for i in found if found[i] == outcome])
     attention = json.loads(box.output("status"))["attention"]
     for item in attention["items"]:  # The text after the category can quote a message.
