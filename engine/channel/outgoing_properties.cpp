@@ -373,15 +373,17 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         const bool isCredential = isSecuritySetting(setting.spec)
             || (isTableTarget(setting.target) && !each.children.empty()
                 && isCredentialEntry(root.children[each.children.front()]));
-        Result<RenderedText> traced = isCredential ? each.text.traceCredential(scope)
-                                                   : each.text.trace(scope);
-        bool lacksCredential = traced && takeUnsetCredentials(*traced, setting.target);
-        if (!traced && isCredential && !protectsData(setting.spec)) {
-            if (Result<RenderedText> literal = each.text.trace(scope)) {
-                traced = std::move(literal);
-                lacksCredential = true;
-            }
+        // Render only once, because another channel may set a variable at any moment.
+        Result<RenderedText> traced = each.text.trace(scope);
+        bool lacksCredential = false;
+        if (isCredential) {
+            Result<RenderedText> checked = each.text.asCredential(traced);
+            lacksCredential = !checked && traced && !protectsData(setting.spec);
+            if (!lacksCredential)
+                traced = std::move(checked);
         }
+        if (traced && !lacksCredential)
+            lacksCredential = takeUnsetCredentials(*traced, setting.target);
         if (lacksCredential && unsetCredentials && isUsed())
             *unsetCredentials += setting.spec.label;
         if (!traced && isUsed())
@@ -501,14 +503,15 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
             && (stored->text.contains("..") || stored->text.contains('\0'));
         if (!isSuspect && !needsCredentials(*stored, setting.target))
             continue;
-        const Result<PropertyTree> current = renderSetting(setting, scope, nullptr,
-                                                           &unsetCredentials);
+        Result<PropertyTree> current = renderSetting(setting, scope, nullptr, &unsetCredentials);
         const auto isUnresolved = [&scope](const Template &each) {
             return !each.text.traceCredential(scope);
         };
         // A restart empties the global maps, which must not turn a whole queue into errors.
         if (!current && !isSuspect && std::ranges::any_of(setting.templates, isUnresolved))
             return Error{ErrorCode::Busy, current.error().message};
+        if (!current) // The variable may have been set since the first attempt.
+            current = renderSetting(setting, scope, nullptr, &unsetCredentials);
         if (!current)
             return current;
         if (isSuspect)

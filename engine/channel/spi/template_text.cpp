@@ -285,7 +285,11 @@ Result<RenderedText> TemplateText::trace(const TemplateScope &scope) const
 
 Result<RenderedText> TemplateText::traceCredential(const TemplateScope &scope) const
 {
-    Result<RenderedText> rendered = trace(scope);
+    return asCredential(trace(scope));
+}
+
+Result<RenderedText> TemplateText::asCredential(Result<RenderedText> rendered) const
+{
     if (!rendered) // The reason may quote an argument.
         return Error{rendered.error().code,
                      u"the template of a credential or security setting failed"_s};

@@ -47,6 +47,8 @@ public:
     /// Like trace(), for a credential or security setting. Also fails, with Invalid, if a `${…}`
     /// stays unresolved. That error does not quote the text.
     Result<RenderedText> traceCredential(const TemplateScope &scope) const;
+    /// Applies the rules of traceCredential() to a result of trace().
+    Result<RenderedText> asCredential(Result<RenderedText> rendered) const;
     /// Returns the referenced names that are not built in and so must come from a map.
     QByteArrayList variables() const;
 
