@@ -9,6 +9,7 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/channel/channel_writer.h"
 #include "tests/engine/channel/crash_harness.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 
 #include <QtTest>
@@ -251,6 +252,11 @@ void TestCrashes::everyPoint_data()
             for (const ResponseTransformer responses :
                  {ResponseTransformer::No, ResponseTransformer::Yes}) {
                 for (const int chains : {1, 2}) {
+                    // This half of the rows still has every combination of any three settings.
+                    const int parity = int(sourceQueue) + int(queue == QueueMode::OnFailure)
+                        + int(responses == ResponseTransformer::Yes) + chains;
+                    if (parity % 2 == 0 && !isNightly())
+                        continue;
                     QTest::addRow("source queue %s, queue %s, %s, %d chain%s",
                                   sourceQueue ? "on" : "off", queueName,
                                   responses == ResponseTransformer::Yes ? "response transformer"
