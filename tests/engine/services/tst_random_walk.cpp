@@ -7,6 +7,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/engine/store/test_database.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>
@@ -165,10 +166,12 @@ void TestRandomWalk::open()
 void TestRandomWalk::walk()
 {
     const QStringList asked = qEnvironmentVariable("MILLRACE_WALK").split(QLatin1Char(','));
-    const int steps = asked.value(0).isEmpty() ? 200 : asked.value(0).toInt();
+    const int defaultSteps = test::isNightly() ? 200 : 80;
+    const int steps = asked.value(0).isEmpty() ? defaultSteps : asked.value(0).toInt();
     const auto seed = asked.size() > 1 ? asked.value(1).toUInt() : 20261130u;
     m_random.seed(seed);
-    for (int n = 0; n < steps; ++n) {
+    constexpr size_t kindsOfSteps = 13; // Even a short walk takes each of them.
+    for (int n = 0; n < steps || m_steps.size() < kindsOfSteps; ++n) {
         step();
         if (QTest::currentTestFailed()) {
             qWarning("step %d (%s), seed %u", n, qPrintable(m_last), seed);
