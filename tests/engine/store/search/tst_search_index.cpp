@@ -230,6 +230,7 @@ private Q_SLOTS:
         std::mt19937 random(20261226);
         const auto word = [&random] { return "Word" + QByteArray::number(random() % 12) + "text"; };
         need(m_store->enableSearchIndex(channelA));
+        const auto reader = m_store->openReader(); // Connecting takes longer than a search.
         std::set<MessageId> ids;
         for (MessageId step = 1; step <= 120; ++step) {
             const MessageId id = ids.empty() ? 0 : *std::next(ids.begin(), random() % ids.size());
@@ -263,7 +264,10 @@ private Q_SLOTS:
                     query.before = *query.since + random() % 40;
                     query.limit = 1 + int(random() % 3);
                 }
-                QCOMPARE(found(query), found(query, channelB));
+                const Ids withIndex = need(reader->findIds(query));
+                query.channelId = channelB;
+                const Ids withoutIndex = need(reader->findIds(query));
+                QCOMPARE(withIndex, withoutIndex);
             }
         }
         need(m_store->removeMessages({channelA, {ids.begin(), ids.end()}}));
