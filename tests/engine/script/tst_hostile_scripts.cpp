@@ -4,6 +4,7 @@
 #include "engine/base/abandoned_thread.h"
 #include "engine/base/literals.h"
 #include "tests/engine/script/script_fixture.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>
@@ -56,8 +57,16 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("script");
         QTest::addColumn<int>("kind");
         QTest::addColumn<QString>("reason"); // A part of the error message.
-        const auto row = [](const char *name, const char *script, Kind kind, const char *reason) {
-            QTest::newRow(name) << QByteArray(script) << int(kind) << QString::fromUtf8(reason);
+        QTest::addColumn<int>("milliseconds"); // The timeout, or 0 for none.
+        QTest::addColumn<int>("megabytes");
+        const auto limitedRow = [](const char *name, const char *script, Kind kind,
+                                   const char *reason, int milliseconds, int megabytes) {
+            QTest::newRow(name) << QByteArray(script) << int(kind) << QString::fromUtf8(reason)
+                                << milliseconds << megabytes;
+        };
+        const auto row = [&](const char *name, const char *script, Kind kind, const char *reason) {
+            // On a busy machine, a timeout would race the limit that the script is meant to reach.
+            limitedRow(name, script, kind, reason, kind == Kind::TimedOut ? 500 : 0, 256);
         };
         const char *const timeout = "Script timeout";
         const char *const memory = "Script memory limit";
@@ -88,30 +97,35 @@ private Q_SLOTS:
             "26).repeat(1 << 20));",
             Kind::OutOfMemory, memory);
         // The script catches each refused allocation, so only its timeout ends it.
-        row("ten gigabytes of text in try",
+        limitedRow(
+            "ten gigabytes of text in try",
             "var all = []; for (;;) { try { all.push('x'.repeat(1 << 24) + all.length); } catch "
             "(e) {} }",
-            Kind::TimedOut, timeout);
+            Kind::TimedOut, timeout, 2000, 256);
         row("one long text", "var s = 'x'; for (;;) s += s;", Kind::Threw, "string too long");
         row("a huge array", "var a = new Array(5e8).fill(1);", Kind::OutOfMemory, memory);
         row("many objects", "var a = []; for (;;) a.push({a: [1, 2, 3]});", Kind::OutOfMemory,
             memory);
-        row("much XML", "var x = <a/>; for (;;) x.appendChild(<b c='d'>{'t'.repeat(1000)}</b>);",
-            Kind::OutOfMemory, memory);
-        row("much evaluated",
-            "for (var i = 0;; i++) eval('(function () { return <a b=\"' + i + '\">' + "
-            "'t'.repeat(1000) + '</a>; })');",
-            Kind::TimedOut, timeout);
+        limitedRow("much XML",
+                   "var x = <a/>; for (;;) x.appendChild(<b c='d'>{'t'.repeat(1000)}</b>);",
+                   Kind::OutOfMemory, memory, 0, test::isNightly() ? 256 : 32);
+        limitedRow("much evaluated",
+                   "for (var i = 0;; i++) eval('(function () { return <a b=\"' + i + '\">' + "
+                   "'t'.repeat(1000) + '</a>; })');",
+                   Kind::TimedOut, timeout, 2000, 256);
         // Text of this length is evaluated as plain JavaScript, without E4X.
         row("a long text evaluated", "eval('x = <a>{b}</a>;'.repeat(1e6));", Kind::SyntaxError,
             "unexpected token");
         row("deep recursion", "function f() { return f() + 1; } f();", Kind::Threw,
             "stack overflow");
         // Each overflow builds a stack trace, so QuickJS polls for an interruption only after
-        // seconds.
-        row("deep recursion in try",
-            "function f() { try { return f() + 1; } finally { f(); } } f();", Kind::TimedOut,
-            timeout);
+        // seconds. Many variables make the frames large, and so the traces short.
+        QByteArray variables;
+        for (int i = 0; i < (test::isNightly() ? 0 : 500); ++i)
+            variables += "var v" + QByteArray::number(i) + "; ";
+        const QByteArray recursion = "function f() { " + variables
+            + "try { return f() + 1; } finally { f(); } } f();";
+        row("deep recursion in try", recursion.constData(), Kind::TimedOut, timeout);
         row("deep recursion by getters", "var o = {get a() { return this.a; }}; o.a;", Kind::Threw,
             "stack overflow");
         row("deep XML", "new XML('<a>'.repeat(300000) + '</a>'.repeat(300000));", Kind::Threw,
@@ -131,10 +145,11 @@ private Q_SLOTS:
         QFETCH(QByteArray, script);
         QFETCH(int, kind);
         QFETCH(QString, reason);
-        // On a busy machine, a timeout would race the limit that the script is meant to reach.
-        ScriptLimits chosen = limits();
-        if (kind != int(Kind::TimedOut))
-            chosen.timeout = {};
+        QFETCH(int, milliseconds);
+        QFETCH(int, megabytes);
+        ScriptLimits chosen;
+        chosen.timeout = std::chrono::milliseconds(milliseconds);
+        chosen.memoryBytes = size_t(megabytes) << 20;
         ScriptFixture f(chosen);
         const auto outcome = f.transform(
             {u"Source"_s, {}, {ScriptFixture::step(script, u"hostile"_s)}, CodeContext::None}, "x");
