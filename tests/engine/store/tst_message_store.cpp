@@ -32,7 +32,6 @@ private Q_SLOTS:
     void idsAreNotReusedByThreads();
     void messageRoundTrips();
     void noteDescribesFailure();
-    void contentKeepsItsBytes_data();
     void contentKeepsItsBytes();
     void contentIsReplacedAndRemoved();
     void emptiedMapIsRemoved();
@@ -61,7 +60,6 @@ private Q_SLOTS:
     void pagesBackward();
     void findsByStatusAndConnector();
     void findsByDate();
-    void findsText_data();
     void findsText();
     void removingChannelResetsIt();
     void removedChannelIsFreedInSlices();
@@ -269,31 +267,33 @@ void TestMessageStore::noteDescribesFailure()
     QCOMPARE(page->messages[0].note, u"Transformer error: no ward for this patient"_s);
 }
 
-void TestMessageStore::contentKeepsItsBytes_data()
+void TestMessageStore::contentKeepsItsBytes()
 {
-    QTest::addColumn<QByteArray>("content");
     QByteArray noise(100'000, '\0');
     std::mt19937 random(1);
     for (char &byte : noise)
         byte = char(random());
-    QTest::newRow("empty") << QByteArray("");
-    QTest::newRow("zero bytes") << QByteArray("a\0b\0", 4);
-    QTest::newRow("just not compressed") << QByteArray(512, 'a');
-    QTest::newRow("just compressed") << QByteArray(513, 'a');
-    QTest::newRow("does not get smaller") << noise;
-    QTest::newRow("not UTF-8") << QByteArray("\xff\xfe\x80").repeated(1000);
-    QTest::newRow("large") << QByteArray("PID|1||100001^^^ADT1^MR\r").repeated(400'000);
-}
-
-void TestMessageStore::contentKeepsItsBytes()
-{
-    QFETCH(QByteArray, content);
-    QVERIFY_OK(commit(received(1, content)));
-    const Message loaded = load(1);
-    QVERIFY(loaded.connectorMessages[0].raw);
-    QVERIFY(loaded.connectorMessages[0].raw->data == content); // QCOMPARE would print megabytes
-    QCOMPARE(m_store->openReader()->find(everythingOf(channelA))->messages[0].rawSize,
-             content.size());
+    const std::pair<const char *, QByteArray> contents[] = {
+        {"empty", QByteArray("")},
+        {"zero bytes", QByteArray("a\0b\0", 4)},
+        {"just not compressed", QByteArray(512, 'a')},
+        {"just compressed", QByteArray(513, 'a')},
+        {"does not get smaller", noise},
+        {"not UTF-8", QByteArray("\xff\xfe\x80").repeated(1000)},
+        {"large", QByteArray("PID|1||100001^^^ADT1^MR\r").repeated(400'000)},
+    };
+    const auto reader = m_store->openReader();
+    MessageId id = 0;
+    for (const auto &[name, content] : contents) {
+        ++id;
+        QVERIFY_OK(commit(received(id, content)));
+        const Result<Message> loaded = reader->load(channelA, id);
+        QVERIFY_OK(loaded);
+        QVERIFY2(loaded->connectorMessages[0].raw, name);
+        QVERIFY2(loaded->connectorMessages[0].raw->data == content, name);
+        // The newest message comes first.
+        QCOMPARE(reader->find(everythingOf(channelA))->messages[0].rawSize, content.size());
+    }
 }
 
 void TestMessageStore::contentIsReplacedAndRemoved()
@@ -873,22 +873,8 @@ void TestMessageStore::findsByDate()
     QVERIFY(!reader->idsReceived(channelA, 500, {})->has_value());
 }
 
-void TestMessageStore::findsText_data()
-{
-    QTest::addColumn<QString>("text");
-    QTest::addColumn<bool>("isThere");
-    QTest::newRow("in a plain content") << u"smith"_s << true;
-    QTest::newRow("in a compressed one") << u"NEEDLE"_s << true;
-    QTest::newRow("not ASCII") << u"M\u00fcLLER"_s << true;
-    QTest::newRow("in a map") << u"mapped value"_s << true;
-    QTest::newRow("in an error") << u"went wrong"_s << true;
-    QTest::newRow("nowhere") << u"smiths"_s << false;
-}
-
 void TestMessageStore::findsText()
 {
-    QFETCH(QString, text);
-    QFETCH(bool, isThere);
     for (MessageId id = 1; id <= 200; ++id)
         (void)m_store->submit(received(id, "nothing here"), Durability::Relaxed);
     WriteBatch batch(channelA, development());
@@ -902,12 +888,24 @@ void TestMessageStore::findsText()
     batch.storeContent(source, ContentType::Transformed,
                        QByteArray(5000, ' ') + "Needle" + QByteArray(5000, ' '));
     QVERIFY_OK(commit(std::move(batch)));
-    MessageQuery query = everythingOf(channelA);
-    query.contents = {{text}};
-    const Result<MessagePage> found = m_store->openReader()->find(query);
-    QVERIFY_OK(found);
-    QCOMPARE(idsOf(*found), isThere ? std::vector<MessageId>{30} : std::vector<MessageId>{});
-    QVERIFY(!found->more);
+    const std::pair<QString, bool> searches[] = {
+        {u"smith"_s, true}, // in a plain content
+        {u"NEEDLE"_s, true}, // in a compressed one
+        {u"M\u00fcLLER"_s, true}, {u"mapped value"_s, true},
+        {u"went wrong"_s, true},  {u"smiths"_s, false},
+    };
+    const auto reader = m_store->openReader();
+    for (const auto &search : searches) {
+        const QString text = search.first;
+        MessageQuery query = everythingOf(channelA);
+        query.contents = {{text}};
+        const Result<MessagePage> found = reader->find(query);
+        QVERIFY_OK(found);
+        const std::vector<MessageId> expected = search.second ? std::vector<MessageId>{30}
+                                                              : std::vector<MessageId>{};
+        QVERIFY2(idsOf(*found) == expected, qPrintable(text));
+        QVERIFY2(!found->more, qPrintable(text));
+    }
 }
 
 void TestMessageStore::removingChannelResetsIt()
