@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/queue/retry_interval.h"
 #include "tests/support/forwarding_store.h"
+#include "tests/support/nightly.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 
@@ -991,12 +992,13 @@ void TestDestinationQueue::orderPerKeyWithSeveralThreads_data()
     QTest::newRow("rotating") << QByteArray("true");
 }
 
-// 200 keys of 50 messages each, 8 threads, a peer that fails every fifth time, and an orderly
+// Many keys of 50 messages each, 8 threads, a peer that fails every fifth time, and an orderly
 // restart in the middle.
 void TestDestinationQueue::orderPerKeyWithSeveralThreads()
 {
     QFETCH(QByteArray, rotate);
-    constexpr int keys = 200, perKey = 50, senders = 8;
+    constexpr int perKey = 50, senders = 8;
+    const int keys = isNightly() ? 200 : 40;
     Peer peer;
     QueueHarness h;
     std::atomic<unsigned> calls = 0;
@@ -1009,13 +1011,13 @@ void TestDestinationQueue::orderPerKeyWithSeveralThreads()
     h.addQueue(peer,
                {{"threadCount", "8"},
                 {"threadAssignmentVariable", "MRN"},
-                {"queueBufferSize", "100"},
+                {"queueBufferSize", QByteArray::number(keys / 2)},
                 {"rotate", rotate}});
     QVERIFY(h.deploy());
-    const auto sendHalf = [&h](int from, int to) {
+    const auto sendHalf = [&h, keys](int from, int to) {
         std::vector<std::jthread> threads;
         for (int sender = 0; sender < senders; ++sender) {
-            threads.emplace_back([&h, sender, from, to] {
+            threads.emplace_back([&h, keys, sender, from, to] {
                 for (int n = from; n < to; ++n) {
                     for (int key = sender; key < keys; key += senders) {
                         RawMessage raw;
