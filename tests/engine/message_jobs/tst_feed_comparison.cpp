@@ -6,10 +6,13 @@
 #include "engine/message_jobs/field_comparison.h"
 #include "engine/message_jobs/field_counter.h"
 #include "engine/search/field_change_terms.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 
 #include <QDateTime>
 #include <QRandomGenerator>
+
+#include <set>
 
 namespace tst_feed_comparison {
 
@@ -195,12 +198,14 @@ class tst_FeedComparison : public QObject
 private Q_SLOTS:
     void generatedPairs()
     {
-        const quint32 pairs = quint32(
-            std::max(50, qEnvironmentVariableIntValue("MILLRACE_FEED_PAIRS")));
+        const quint32 pairs = quint32(std::max(
+            test::isNightly() ? 50 : 10, qEnvironmentVariableIntValue("MILLRACE_FEED_PAIRS")));
         QStringList missed;
         QStringList invented;
         const auto first = quint32(std::max(1, qEnvironmentVariableIntValue("MILLRACE_FEED_SEED")));
-        for (quint32 seed = first; seed < first + pairs; ++seed) {
+        std::set<QByteArray> planted; // Even a short run tries each change.
+        const size_t plantCount = hl7Plants.size() + jsonPlants.size();
+        for (quint32 seed = first; seed < first + pairs || planted.size() < plantCount; ++seed) {
             const bool isJson = seed % 5 == 0;
             std::vector<Plant> plants = isJson ? jsonPlants : hl7Plants;
             std::shuffle(plants.begin(), plants.end(), QRandomGenerator(seed));
@@ -209,6 +214,7 @@ private Q_SLOTS:
             const QStringList rows = rowsOf(
                 compareFields(before, Feed(seed, 1, plants).statistics(isJson)));
             for (const Plant &plant : plants) {
+                planted.insert(QByteArray(plant.path));
                 if (!rows.mid(0, 5).contains(
                         u"%1 %2"_s.arg(QLatin1String(plant.path), QLatin1String(plant.value))
                             .trimmed()))
