@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 #include "tests/engine/store/store_samples.h"
+#include "tests/support/nightly.h"
 #include "tests/support/power_loss_vfs.h"
 #include "tests/support/test_main.h"
 
@@ -156,6 +157,10 @@ void TestPowerLoss::durableCommitsSurvive()
         }
         std::mt19937 random(20261130);
         for (int cut = 0; cut < 15; ++cut) {
+            if (cut % 3 != 2 && !test::isNightly()) {
+                acknowledged.letSomeHappen(80, 80);
+                continue;
+            }
             const std::vector<MessageId> ids = acknowledged.letSomeHappen(80, 1 + random() % 60);
             const QTemporaryDir after;
             QVERIFY(disk.saveAfterPowerLoss(folder.path(), after.path(), lost,
@@ -183,9 +188,10 @@ void TestPowerLoss::relaxedCommitsMayBeLostInOrder()
     SqlMessageStore &store = **opened;
     QVERIFY_OK(store.openChannel(channelA, {}));
     QVERIFY_OK(store.commit(received(1, rawOf(1)), Durability::Durable));
+    const MessageId cutInterval = test::isNightly() ? 97 : 3 * 97;
     for (MessageId id = 2; id <= 1000; ++id) {
         QVERIFY_OK(store.commit(received(id, rawOf(id)), Durability::Relaxed));
-        if (id % 97 != 0)
+        if (id % cutInterval != 0)
             continue;
         const QTemporaryDir after;
         QVERIFY(disk.saveAfterPowerLoss(folder.path(), after.path(), lost, std::uint32_t(id)));
