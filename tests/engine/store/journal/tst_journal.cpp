@@ -16,11 +16,11 @@
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
+#include <QRandomGenerator>
 #include <QSqlRecord>
 #include <QTemporaryDir>
 
 #include <future>
-#include <random>
 #include <thread>
 
 namespace tst_journal {
@@ -34,10 +34,15 @@ const std::vector<MetaDataColumn> columns{{u"WARD"_s, MetaDataColumnType::String
 
 QByteArray rawOf(MessageId id, qsizetype size = 100)
 {
-    std::mt19937 random{unsigned(id)};
     QByteArray raw = "patient " + QByteArray::number(id) + ' ';
-    while (raw.size() < size)
-        raw += char(random());
+    const qsizetype missing = size - raw.size();
+    if (missing <= 0)
+        return raw;
+    const auto seed = quint32(id);
+    QRandomGenerator random(seed);
+    std::vector<quint32> noise(size_t(missing / 4 + 1));
+    random.fillRange(noise.data(), qsizetype(noise.size()));
+    raw.append(reinterpret_cast<const char *>(noise.data()), missing);
     return raw;
 }
 
