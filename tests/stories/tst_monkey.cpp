@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Sends random commands, clicks and keys to the UI, then reopens the workspace.
-// MILLRACE_MONKEY_STEPS sets the step count (default 300), MILLRACE_MONKEY_SEED the seed and
-// MILLRACE_MONKEY_LOG the log file. MILLRACE_NIGHTLY=1 adds four seeds.
+// MILLRACE_MONKEY_STEPS sets the step count (default 100), MILLRACE_MONKEY_SEED the seed and
+// MILLRACE_MONKEY_LOG the log file. MILLRACE_NIGHTLY=1 takes 300 steps, and adds four seeds.
 #include "engine/api/broker_service.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
@@ -36,6 +36,8 @@ private Q_SLOTS:
 
 private:
     void fill(Workspace &workspace);
+
+    QTemporaryDir m_logs; ///< Has a file for each default walk, named after its seed.
 };
 
 // Links to the desktop's programs lead nowhere.
@@ -112,8 +114,11 @@ void tst_Monkey::walks()
     QFETCH(quint32, seed);
     bool isNumber = false;
     const int given = qEnvironmentVariableIntValue("MILLRACE_MONKEY_STEPS", &isNumber);
-    const int steps = isNumber ? given : 300;
+    const int steps = isNumber ? given : isNightly() ? 300 : 100;
     qInfo("MILLRACE_MONKEY_SEED=%u MILLRACE_MONKEY_STEPS=%d", seed, steps);
+
+    const QString log = qEnvironmentVariable(
+        "MILLRACE_MONKEY_LOG", isNumber ? QString() : m_logs.filePath(QString::number(seed)));
 
     Workspace workspace;
     QTemporaryDir folder; // for what is written to relative paths
@@ -122,7 +127,7 @@ void tst_Monkey::walks()
     const auto goBack = qScopeGuard([&before] { QDir::setCurrent(before); });
     fill(workspace);
     {
-        Monkey monkey(workspace, seed, qEnvironmentVariable("MILLRACE_MONKEY_LOG"));
+        Monkey monkey(workspace, seed, log);
         for (int step = 0; step < steps; ++step)
             monkey.step();
         monkey.leave();
@@ -145,27 +150,37 @@ void tst_Monkey::walks()
     }
 }
 
-// Each walk has a process of its own, and thus other addresses, ports and folders.
+// Each walk has a process of its own, and thus other addresses, ports and folders. If walks() has
+// left its log, that is the first.
 void tst_Monkey::repeatsItsWalk()
 {
-    const QTemporaryDir folder;
-    QList<QByteArray> logs[2];
-    for (QList<QByteArray> &lines : logs) {
-        QFile log(folder.filePath(u"log"_s));
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"MILLRACE_MONKEY_SEED"_s, u"2026"_s);
-        environment.insert(u"MILLRACE_MONKEY_STEPS"_s, isNightly() ? u"300"_s : u"40"_s);
-        environment.insert(u"MILLRACE_MONKEY_LOG"_s, log.fileName());
-        QProcess walk;
-        walk.setProcessEnvironment(environment);
-        walk.setProcessChannelMode(QProcess::MergedChannels);
-        walk.start(QCoreApplication::applicationFilePath(), {u"tst_monkey"_s, u"walks"_s});
-        QVERIFY(walk.waitForFinished(-1)); // CTest watches.
-        QVERIFY2(walk.exitStatus() == QProcess::NormalExit && walk.exitCode() == 0,
-                 walk.readAll().right(2000).constData());
+    const int steps = isNightly() ? 300 : 30;
+    QList<QList<QByteArray>> logs;
+    for (const QString &name : {u"2026"_s, u"again"_s}) {
+        QFile log(m_logs.filePath(name));
+        if (!log.exists()) {
+            QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+            environment.insert(u"MILLRACE_MONKEY_SEED"_s, u"2026"_s);
+            environment.insert(u"MILLRACE_MONKEY_STEPS"_s, QString::number(steps));
+            environment.insert(u"MILLRACE_MONKEY_LOG"_s, log.fileName());
+            QProcess walk;
+            walk.setProcessEnvironment(environment);
+            walk.setProcessChannelMode(QProcess::MergedChannels);
+            walk.start(QCoreApplication::applicationFilePath(), {u"tst_monkey"_s, u"walks"_s});
+            QVERIFY(walk.waitForFinished(-1)); // CTest watches.
+            QVERIFY2(walk.exitStatus() == QProcess::NormalExit && walk.exitCode() == 0,
+                     walk.readAll().right(2000).constData());
+        }
         QVERIFY(log.open(QIODevice::ReadOnly));
-        lines = log.readAll().split('\n');
-        QVERIFY(lines.size() > 20 && log.remove());
+        QList<QByteArray> lines;
+        for (const QByteArray &line : log.readAll().split('\n')) {
+            if (line.left(line.indexOf(' ')).toInt() > steps)
+                break;
+            if (!line.isEmpty())
+                lines.append(line);
+        }
+        QVERIFY(lines.size() >= 20);
+        logs.append(lines);
     }
     for (qsizetype line = 0; line < std::max(logs[0].size(), logs[1].size()); ++line)
         QCOMPARE(QString::fromUtf8(logs[1].value(line)), QString::fromUtf8(logs[0].value(line)));
