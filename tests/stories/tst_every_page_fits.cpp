@@ -153,11 +153,12 @@ ChannelId makeOverfull(Engine &engine)
         for (int number = 1; number <= 60; ++number) {
             PropertyTree step = newStep(StepKind::JavaScript, StepPart::Transformer);
             step.set("name", u"%1 %2"_s.arg(longName).arg(number).toUtf8());
+            // Only the first is shown, but all are parsed for each check and preview.
             step.set("script",
                      QByteArray(
                          "var value = msg['PID']['PID.5']['PID.5.1'].toString().replace(/[^A-Z]/g, "
                          "'').substring(0, 20);\n")
-                         .repeated(200));
+                         .repeated(number == 1 || isNightly() ? 200 : 10));
             steps.push_back(step);
         }
         insertSteps(document, {}, {0}, steps);
@@ -332,7 +333,7 @@ class EveryPageFitsTest : public QObject
                 target = {type.id, id, MessagesPlace{.message = 1}};
             else if (type.id == PageId::Compare)
                 target.place = ComparePlace{{id, 1}, {m_ids.value(1, id), 2}};
-            else if (type.id == PageId::Search) // The overfull site uses msg 12,000 times.
+            else if (type.id == PageId::Search) // The overfull site uses msg very often.
                 target.place = ItemPlace{m_site == Site::Overfull ? u"age"_s : u"msg"_s};
             all.emplace_back(pageName(type.id), target);
         }
