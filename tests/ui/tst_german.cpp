@@ -123,6 +123,7 @@ private:
     void open();
     ChannelId addChannel();
     void showScreen(const QString &screen, const ChannelId &id);
+    QStringList flawsOf(const QString &screen);
     static void readWidget(const QWidget *widget, QStringList &texts);
     static void readItems(const QAbstractItemModel &model, const QModelIndex &parent,
                           QStringList &texts);
@@ -253,56 +254,23 @@ void tst_German::splitViewFitsSmallScreen()
     QCOMPARE_LE(m_window->minimumSizeHint().width(), scaled(1280, m_window.get()));
 }
 
+// Pages share a window. A screen that leaves a dialog or panel open has its own.
 void tst_German::screens_data()
 {
-    QTest::addColumn<QString>("screen");
-    for (const char *screen : {"start",
-                               "dashboard",
-                               "messages",
-                               "reprocess",
-                               "compare",
-                               "export",
-                               "keys",
-                               "help",
-                               "globalScripts",
-                               "lookupTables",
-                               "codeTemplates",
-                               "configurationMap",
-                               "certificates",
-                               "resources",
-                               "alerts",
-                               "events",
-                               "testPeer",
-                               "broker/destinations",
-                               "broker/outbound",
-                               "as4/transfers",
-                               "as4/policies",
-                               "as4/profiles",
-                               "trace/1",
-                               "history",
-                               "files",
-                               "search",
-                               "settings",
-                               "channel/summary",
-                               "channel/source",
-                               "channel/destinations/1",
-                               "channel/scripts",
-                               "tests/saved",
-                               "tests/history",
-                               "steps/0/filter",
-                               "steps/0/transformer",
-                               "steps/1/response",
-                               "connectorText/1/template",
-                               "queues",
-                               "globalMaps",
-                               "panel/log",
-                               "connections",
-                               "threads",
-                               "panel/problems",
-                               "send",
-                               "channel/summary/dataTypes",
-                               "channel/summary/attachments"})
-        QTest::newRow(screen) << QString::fromLatin1(screen);
+    QTest::addColumn<QStringList>("tour");
+    QTest::newRow("pages of the workspace")
+        << u"dashboard queues globalMaps connections threads events history files search settings "
+           "keys globalScripts lookupTables codeTemplates configurationMap certificates resources "
+           "alerts testPeer broker/destinations broker/outbound as4/transfers as4/policies "
+           "as4/profiles help"_s.split(u' ');
+    QTest::newRow("pages of a channel")
+        << u"channel/summary channel/source channel/destinations/1 channel/scripts steps/0/filter "
+           "steps/0/transformer steps/1/response connectorText/1/template tests/saved "
+           "tests/history trace/1"_s.split(u' ');
+    for (const char *screen :
+         {"start", "messages", "reprocess", "compare", "export", "panel/log", "panel/problems",
+          "send", "channel/summary/dataTypes", "channel/summary/attachments"})
+        QTest::newRow(screen) << QStringList{QString::fromLatin1(screen)};
 }
 
 void tst_German::showScreen(const QString &screen, const ChannelId &id)
@@ -394,16 +362,8 @@ QString tst_German::cutText(const QWidget *widget)
     return {};
 }
 
-void tst_German::screens()
+QStringList tst_German::flawsOf(const QString &screen)
 {
-    QFETCH(QString, screen);
-    QSettings().setValue(u"language"_s, u"de"_s);
-    LookupWitness witness;
-    QCoreApplication::installTranslator(&witness);
-    open();
-    QCoreApplication::removeTranslator(&witness);
-    QCoreApplication::installTranslator(&witness); // before the window's own
-    showScreen(screen, screen == QLatin1String("start") ? ChannelId() : addChannel());
     const auto isNothingCut = [] {
         const QWidgetList all = QApplication::allWidgets();
         return std::none_of(all.begin(), all.end(), [](const QWidget *widget) {
@@ -412,8 +372,6 @@ void tst_German::screens()
     };
     const bool fits = waitForIdle() && isNothingCut();
     QStringList flaws;
-    for (const QString &lookup : witness.unknown())
-        flaws << u"not in the file: "_s + lookup;
     QStringList eventNames; // They are stored and searched for, so they are not translated.
     if (screen == u"events") {
         const auto events = m_workspace->engine().monitor().serverEvents({}).result();
@@ -443,6 +401,27 @@ void tst_German::screens()
                 flaws << u"cut: %1 “%2”"_s.arg(widget->objectName(), text);
         }
     }
+    return flaws;
+}
+
+void tst_German::screens()
+{
+    QFETCH(QStringList, tour);
+    QSettings().setValue(u"language"_s, u"de"_s);
+    LookupWitness witness;
+    QCoreApplication::installTranslator(&witness);
+    open();
+    QCoreApplication::removeTranslator(&witness);
+    QCoreApplication::installTranslator(&witness); // before the window's own
+    const ChannelId id = tour.contains(u"start"_s) ? ChannelId() : addChannel();
+    QStringList flaws;
+    for (const QString &screen : std::as_const(tour)) {
+        showScreen(screen, id);
+        for (const QString &flaw : flawsOf(screen))
+            flaws << u"%1: %2"_s.arg(screen, flaw);
+    }
+    for (const QString &lookup : witness.unknown())
+        flaws << u"not in the file: "_s + lookup;
     QVERIFY2(flaws.isEmpty(), qPrintable(QLatin1Char('\n') + flaws.join(QLatin1Char('\n'))));
 }
 
