@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stores the messages of all golden cases, and checks that each filter that the Message Browser
-// offers keeps or removes the message that it came from.
+// offers keeps or removes the message that it came from. CI takes every second message, and leaves
+// out the largest channels, which have dozens of similar destinations; MILLRACE_NIGHTLY=1 does not.
 #include "engine/base/literals.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/message_filter.h"
@@ -8,6 +9,7 @@
 #include "engine/store/sql_message_store.h"
 #include "tests/support/idle.h"
 #include "tests/support/need.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
@@ -21,6 +23,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QMenu>
+#include <QSet>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -112,7 +115,7 @@ private Q_SLOTS:
         m_engine = need(Engine::open({.dataDir = m_folder.path()}));
         for (const QString &name : cases.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             QByteArray xml = contentsOfFile(cases.filePath(name + u"/channel.xml"_s));
-            if (xml.isEmpty())
+            if (xml.isEmpty() || (xml.size() > 140000 && !isNightly()))
                 continue;
             for (const QByteArray tag : {"<id>", "<name>"}) { // Some cases share these.
                 const qsizetype start = xml.indexOf(tag) + tag.size();
@@ -133,14 +136,16 @@ private Q_SLOTS:
 
     void keepOrRemoveTheirMessage()
     {
+        const int stride = isNightly() ? 1 : 2;
         for (const ChannelConfig &channel : m_channels) {
             MessageBrowser browser(m_engine->channels(), m_engine->deployment(),
                                    m_engine->messages(), channel.id);
             QVERIFY(waitForIdle());
             const MessageListModel &model = *browser.table()->messages();
-            for (int row = 0; row < model.rowCount(); ++row) {
+            for (int row = 0; row < model.rowCount(); row += stride) {
                 checkCells(channel, *browser.table(), row);
-                if (row % 4 != 0) // The messages of a case are similar, and showing one takes time.
+                // The messages of a case are similar, and showing one takes time.
+                if (row % (4 * stride) != 0)
                     continue;
                 browser.showMessage(model.idAt(row));
                 QVERIFY(waitForIdle());
@@ -160,6 +165,11 @@ private:
     void check(const ChannelConfig &channel, MessageId id, const QString &terms, Wanted wanted)
     {
         ++m_checked;
+        // The connectors of a message, and the places in a field, offer many of the same filters.
+        const QString key = u"%1 %2 %3 "_s.arg(channel.id).arg(id).arg(int(wanted)) + terms;
+        if (m_searched.contains(key))
+            return;
+        m_searched.insert(key);
         const MessageFilter filter = parseMessageFilter(withFilterTerms({}, terms), channel);
         MessageQuery query = filter.query(channel.id);
         query.ids = {id};
@@ -213,6 +223,7 @@ private:
     QTemporaryDir m_folder;
     std::unique_ptr<Engine> m_engine;
     std::vector<ChannelConfig> m_channels;
+    QSet<QString> m_searched;
     QStringList m_wrong;
     int m_checked = 0;
 };
