@@ -3,6 +3,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
@@ -192,7 +193,8 @@ void tst_MessageWorkflows::movingThroughMessagesMovesNoPane()
     const QList<QRect> first = places();
     m_browser->showMessage(100);
     QSet<QString> looks;
-    for (MessageId id = 100; id >= 1; --id) {
+    const MessageId last = isNightly() ? 1 : 76; // The contents repeat.
+    for (MessageId id = 100; id >= last; --id) {
         QVERIFY(waitForIdle());
         QCOMPARE(panes->message()->messageId, id);
         QCOMPARE(places(), first);
