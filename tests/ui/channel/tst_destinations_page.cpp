@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/settings/property_values.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/preview_channel.h"
@@ -56,13 +57,22 @@ private:
         return *std::ranges::find(authoring::connectorTypes(), name,
                                   &ConnectorTypeInfo::transportName);
     }
-    // Replaces the example's steps and destinations. The first new one is shown.
+    // German has the longest texts.
+    static QStringList languages()
+    {
+        return isNightly() || keepsScreens() ? QStringList{u"en"_s, u"de"_s} : QStringList{u"de"_s};
+    }
     bool start(const QString &type, const QStringList &names = {u"Lab"_s},
                const QString &language = u"en"_s, QSize size = {1280, 720})
     {
         m_window.emplace(size, language);
         if (qEnvironmentVariable("MILLRACE_THEME") == u"dark")
             window().run(u"view.theme.dark"_s);
+        return replaceDestinations(type, names);
+    }
+    // Replaces the example's steps and destinations. The first new one is shown.
+    bool replaceDestinations(const QString &type, const QStringList &names)
+    {
         MetaDataId first = 0;
         return window().open(u"channel"_s) && edit([&](PropertyTree &tree) {
                    connectorElement(tree, sourceMetaDataId)
@@ -140,14 +150,21 @@ private:
     }
 
 private Q_SLOTS:
-    void cleanup() { m_window.reset(); }
+    void cleanup()
+    {
+        const bool sharesWindow = qstrcmp(QTest::currentTestFunction(), "showsTheWholeRequest")
+            == 0;
+        if (!sharesWindow)
+            m_window.reset();
+    }
+    void cleanupTestCase() { m_window.reset(); }
 
     void sixDestinationsFitWithTheirSettings_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QStringList>("settings");
         QTest::addColumn<QString>("language");
-        for (const QString &language : {u"en"_s, u"de"_s}) {
+        for (const QString &language : languages()) {
             const auto row = [&language](const QString &type, const QStringList &settings) {
                 QTest::newRow(qPrintable(type + u' ' + language)) << type << settings << language;
             };
@@ -198,8 +215,8 @@ private Q_SLOTS:
     void everyConnectorHasTwoColumns_data()
     {
         QTest::addColumn<QString>("language");
-        QTest::newRow("en") << "en";
-        QTest::newRow("de") << "de";
+        for (const QString &language : languages())
+            QTest::newRow(qPrintable(language)) << language;
     }
     void everyConnectorHasTwoColumns()
     {
@@ -279,8 +296,9 @@ private Q_SLOTS:
         QFETCH(QString, type);
         QFETCH(QStringList, settings);
         QFETCH(QString, expected);
-        QVERIFY(start(type, {u"Lab"_s}, u"en"_s,
-                      keepsScreens() ? QSize(1920, 1080) : QSize(1280, 720)));
+        const QSize size = keepsScreens() ? QSize(1920, 1080) : QSize(1280, 720);
+        QVERIFY(m_window.has_value() ? replaceDestinations(type, {u"Lab"_s})
+                                     : start(type, {u"Lab"_s}, u"en"_s, size));
         QVERIFY(configure(settings));
         keepScreen(*window(), u"request-"_s + type);
         QCOMPARE(request(), expected);
