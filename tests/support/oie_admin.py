@@ -20,7 +20,7 @@ class OieAdmin:
         if urllib.parse.urlsplit(url).hostname not in ("127.0.0.1", "localhost", "::1"):
             raise SystemExit("The tests change the server, so it must be on this machine")
         self.url = url.rstrip("/") + "/api"
-        tls = ssl.create_default_context()
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
         self.opener = urllib.request.build_opener(
             urllib.request.ProxyHandler({}),
