@@ -100,6 +100,23 @@ int partNumber(std::string_view parent, std::string_view name)
     return isSegmentId ? PartName(QByteArrayView(name)).number : -1;
 }
 
+// Returns whether `item` is a field or component, and `value` is one element of a lower level, such
+// as a PID.5.1 for a PID.3.
+bool isSmallerPart(const XmlValue &value, XmlNode &item)
+{
+    if (!item.isElement() || !item.parent() || std::holds_alternative<std::string>(value))
+        return false;
+    const std::string_view name = item.name().local.text();
+    if (partNumber(item.parent()->name().local.text(), name) < 0)
+        return false;
+    const auto nodes = nodesOf(item.pool(), value);
+    if (nodes.size() != 1 || !nodes.front()->isElement())
+        return false;
+    const std::string_view valueName = nodes.front()->name().local.text();
+    const PartName part{QByteArrayView(valueName)};
+    return part.number > 0 && part.dots > std::ranges::count(name, '.');
+}
+
 // Returns the child before which an assignment inserts a new element called `name`, or null for the
 // end. OIE always appends, which puts a value with a lower number into the wrong field.
 XmlNode *placeFor(XmlNode &parent, const XmlSymbolRef &name)
@@ -358,7 +375,8 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         // That is followed only for empty text, because other text would lose its place.
         const bool removes = text && text->empty() && item->isElement() && !keepsEmptiedItems();
         // OIE fails for an attribute as the value. Here it is assigned like its text.
-        if ((text && !removes) || item->isAttribute()
+        // It replaces a repetition with a component, which moves the values of the other ones.
+        if ((text && !removes) || item->isAttribute() || isSmallerPart(value, *item)
             || (item->isElement() && isAttributeAt(value, 0))) {
             if (item->isElement())
                 return setXmlChildren(*item, value);
@@ -387,7 +405,8 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
     const bool wasEmpty = size() == 0;
     XmlNode *parent = parentForNewItem();
     XmlValue content = value;
-    if (text) { // an item like the others
+    const bool isRepetition = !wasEmpty && m_key.local && isSmallerPart(value, *at(0));
+    if (text || isRepetition) { // an item like the others
         if (!wasEmpty && at(0)->isElement()) { // As in OIE, it has the first item's attributes.
             const XmlRef item(m_pool->copy(*at(0)));
             RETURN_IF_ERROR(setXmlChildren(*item, value));
@@ -406,7 +425,7 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         if (parent) {
             // Text and createSegment() create a part. An element with content is appended as in
             // OIE.
-            const bool isCreated = text || !node->firstChild();
+            const bool isCreated = text || isRepetition || !node->firstChild();
             XmlNode *before = isCreated ? placeFor(*parent, m_key, *node) : nullptr;
             RETURN_IF_ERROR(insertCopy(*parent, *node, before));
             inserted = before ? before->previous() : parent->lastChild();

@@ -118,6 +118,11 @@ private Q_SLOTS:
         // Here OIE moves the later values, or joins the next segment to the field.
         row("component as a field", "p['PID.5'] = p['PID.5']['PID.5.1']",
             "PID|1||1||a||19700101|F\r" + nte);
+        row("component as a repetition",
+            "p['PID.3'][1] = '2'; p['PID.3'][0] = p['PID.5']['PID.5.1']",
+            "PID|1||a~2||a^b||19700101|F\r" + nte);
+        row("component as a new repetition", "p['PID.3'][1] = p['PID.5']['PID.5.1']",
+            "PID|1||1~a||a^b||19700101|F\r" + nte);
         row("component in a component", "p['PID.5']['PID.5.1'].setChildren(p['PID.8']['PID.8.1'])",
             "PID|1||1||F^b||19700101|F\r" + nte);
         row("subcomponent as a component", "p['PID.5']['PID.5.2'] = <PID.5.2.1>c</PID.5.2.1>",
