@@ -144,6 +144,7 @@ def a_failing_queue_is_explained_retried_and_traced(box):
             "remotePort": port,
             "queueEnabled": True,
             "retryIntervalMillis": 3600000,
+            "keepConnectionOpen": True,  # The listener prints in order only for one connection.
             "validateResponse": False,
         },
     )
