@@ -217,16 +217,41 @@ XmlNode *XmlNode::root()
     return node;
 }
 
+// Up to this many steps through the children cost less than a bookmark.
+constexpr int shortWalk = 32;
+
+void XmlNode::setBookmark(XmlNode *child, int index)
+{
+    const int count = childCount();
+    extras().childCount = count;
+    m_extras->bookmark = child;
+    m_extras->bookmarkIndex = index;
+}
+
 XmlNode *XmlNode::childAt(int index) const
 {
     XmlNode *child = index < 0 ? nullptr : firstChild();
-    for (; child && index > 0; --index)
-        child = child->m_next;
+    int at = 0;
+    if (index > shortWalk && m_extras && m_extras->bookmark) {
+        const int last = m_extras->childCount - 1;
+        if (index >= last)
+            return index == last ? lastChild() : nullptr;
+        if (std::abs(index - m_extras->bookmarkIndex) < index) {
+            child = m_extras->bookmark;
+            at = m_extras->bookmarkIndex;
+        }
+    }
+    for (; child && at != index; at += at < index ? 1 : -1)
+        child = at < index ? child->m_next : child->m_previous;
+    if (child && index > shortWalk)
+        const_cast<XmlNode *>(this)->setBookmark(child, index);
     return child;
 }
 
 int XmlNode::childCount() const
 {
+    if (m_extras && m_extras->bookmark)
+        return m_extras->childCount;
     int count = 0;
     for (const XmlNode *child = firstChild(); child; child = child->m_next)
         ++count;
@@ -237,9 +262,19 @@ int XmlNode::indexInParent() const
 {
     if (!m_parent || isAttribute())
         return -1;
+    const Extras *known = m_parent->m_extras.get();
+    const XmlNode *bookmark = known ? known->bookmark : nullptr;
     int index = 0;
-    for (const XmlNode *node = m_previous; node; node = node->m_previous)
-        ++index;
+    for (const XmlNode *before = this, *after = this; before->m_previous; ++index) {
+        if (bookmark && (before == bookmark || after == bookmark)) {
+            index = known->bookmarkIndex + (before == bookmark ? index : -index);
+            break;
+        }
+        before = before->m_previous;
+        after = after ? after->m_next : nullptr;
+    }
+    if (index > shortWalk)
+        m_parent->setBookmark(const_cast<XmlNode *>(this), index);
     return index;
 }
 
@@ -268,6 +303,11 @@ void XmlNode::linkChild(XmlNode *child, XmlNode *before)
     child->m_previous = before ? before->m_previous : m_parts.lastChild;
     (child->m_previous ? child->m_previous->m_next : m_parts.firstChild) = child;
     (before ? before->m_previous : m_parts.lastChild) = child;
+    if (m_extras && m_extras->bookmark) {
+        ++m_extras->childCount;
+        if (before && child->m_previous != m_extras->bookmark)
+            m_extras->bookmark = nullptr; // The child may have come before it.
+    }
     m_isCached = false;
 }
 
@@ -300,6 +340,8 @@ void XmlNode::unlink()
         (m_next ? m_next->m_previous : m_parent->m_parts.lastChild) = m_previous;
         m_parent->m_isCached = false;
         m_parent->setOriginalValue({});
+        if (m_parent->m_extras)
+            m_parent->m_extras->bookmark = nullptr;
     }
     m_parent = m_previous = m_next = nullptr;
 }

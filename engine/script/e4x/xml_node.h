@@ -171,6 +171,7 @@ public:
         return m_storage == Storage::Parts ? m_parts.firstAttribute : nullptr;
     }
     XmlNode *root();
+    /// This and indexInParent() take constant time near both ends and near the last result.
     XmlNode *childAt(int index) const;
     int childCount() const;
     int indexInParent() const; ///< -1 for a root or an attribute.
@@ -231,6 +232,10 @@ private:
         std::vector<XmlNamespace> declarations;
         XmlSymbolRef originalValue;
         std::unique_ptr<XmlLink> link;
+        /// In a node with many children: one whose index is known, or null, and their number.
+        XmlNode *bookmark = nullptr;
+        int bookmarkIndex = 0;
+        int childCount = 0;
     };
 
     XmlNode(XmlPool &pool, XmlKind kind, XmlName &&name)
@@ -259,6 +264,7 @@ private:
         }
     }
     Extras &extras() { return m_extras ? *m_extras : *(m_extras = std::make_unique<Extras>()); }
+    void setBookmark(XmlNode *child, int index);
     void unlink();
     size_t handlesBelow() const;
 
