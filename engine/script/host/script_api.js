@@ -118,6 +118,7 @@ function transformOnJvm(source, stylesheet, factory) {
 }
 const __steps = Object.freeze({
     next: native.nextStep,
+    warn: native.warn, // For the functions of a mapping table.
     // Creates the missing parents on the path `keys`: elements in XML, otherwise arrays and
     // objects.
     makeParents(root, keys) {

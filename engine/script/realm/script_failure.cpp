@@ -264,6 +264,17 @@ QString translatedStack(const QString &stack, const ScriptProgram &program,
     return frames.join(u'\n');
 }
 
+// The user does not see the step with the functions of a mapping table, so what those throw belongs
+// to the row that has called them. See authoring/mapping/functions_step.cpp.
+QString withoutMappingFunctions(const QString &stack, const ScriptProgram &program)
+{
+    QStringList frames = stack.split(u'\n');
+    frames.removeIf([&program](const QString &frame) {
+        return locationInStack(frame, program).name == u"Mapping functions";
+    });
+    return frames.join(u'\n');
+}
+
 // Adds the stack, the source line and a suggestion to the failure that `error` describes.
 void describeError(JSContext *context, JSValueConst error, const ScriptProgram &program,
                    ScriptFailure &failure)
@@ -354,9 +365,10 @@ ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
             failure.kind = ScriptFailure::Kind::SyntaxError;
     } else if (const HostRun *run = Host::of(context).run();
                run && run->thrown == ThrownValue(exception)) {
-        translatedStack(run->throwStack, program, failure.location);
-        if (const SourcePosition position = positionInStack(run->throwStack, program);
-            position.map && !position.isGenerated)
+        const QString stack = withoutMappingFunctions(run->throwStack, program);
+        translatedStack(stack, program, failure.location);
+        if (const SourcePosition position = positionInStack(stack, program);
+            position.map && !position.isGenerated && stack == run->throwStack)
             failure.stack = excerpt(position);
     }
     return failure;
