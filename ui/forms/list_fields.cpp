@@ -185,6 +185,17 @@ Rows readRows(const PropertySpec &spec, const PropertyTree &properties)
     }
 }
 
+// OIE's editor takes Column names in one line, and a name cannot contain a comma.
+Rows splitAtCommas(const Rows &rows)
+{
+    Rows names;
+    for (const QStringList &row : rows) {
+        for (const QString &name : row.value(0).split(u','))
+            names.push_back({name.trimmed()});
+    }
+    return names;
+}
+
 void writeRows(const PropertySpec &spec, PropertyTree &properties, const Rows &rows)
 {
     properties.set(spec.key, {});
@@ -195,7 +206,10 @@ void writeRows(const PropertySpec &spec, PropertyTree &properties, const Rows &r
     case PropertyKind::CronJobs: setCronJobs(list, rows); break;
     case PropertyKind::Records: setRecordRows(spec, list, rows); break;
     case PropertyKind::NumberList: setParallelLists(listKeys(spec), properties, rows, "int"); break;
-    default: setParallelLists(listKeys(spec), properties, rows, "string"); break;
+    default:
+        setParallelLists(listKeys(spec), properties,
+                         spec.key.endsWith("/columnNames") ? splitAtCommas(rows) : rows, "string");
+        break;
     }
 }
 
