@@ -39,17 +39,23 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
         handovers.cpp
         import_conflicts.cpp
         line_diff.cpp
+        mapping/csv_rows.cpp
+        mapping/drop_planner.cpp
         mapping/edits.cpp
         mapping/functions_step.cpp
         mapping/hl7_messages.cpp
         mapping/inputs.cpp
         mapping/lookup_files.cpp
+        mapping/plain_steps.cpp
         mapping/row_reader.cpp
+        mapping/row_text.cpp
         mapping/row_writer.cpp
         mapping/scope.cpp
         mapping/script_text.cpp
         mapping/steps.cpp
         mapping/table.cpp
+        mapping/table_problems.cpp
+        mapping/template_items.cpp
         patient_fields.cpp
         schema_file.cpp
         scripts.cpp

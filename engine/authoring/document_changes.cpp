@@ -3,6 +3,7 @@
 
 #include "engine/authoring/document_fields.h"
 #include "engine/authoring/line_diff.h"
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/combined_edits.h"
 #include "engine/model/property_spec.h"
@@ -76,8 +77,8 @@ void addDifference(const DocumentField *before, const DocumentField *after,
 std::vector<SettingDifference> compareDocuments(const PropertyTree &before,
                                                 const PropertyTree &after)
 {
-    const std::vector<DocumentField> oldFields = documentFields(before);
-    const std::vector<DocumentField> newFields = documentFields(after);
+    const std::vector<DocumentField> oldFields = documentFields(mapping::withRowTexts(before));
+    const std::vector<DocumentField> newFields = documentFields(mapping::withRowTexts(after));
     std::map<QString, const DocumentField *> unmatched;
     for (const DocumentField &field : oldFields)
         unmatched[field.key] = &field;

@@ -9,6 +9,7 @@ millrace_add_module(millrace_runtime UNITY_PER_FOLDER
         millrace_as4_http
         millrace_connectors
         millrace_api
+        millrace_authoring
         millrace_workspace
         millrace_settings
     SOURCES

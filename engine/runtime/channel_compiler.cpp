@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/channel_compiler.h"
 
+#include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
 #include "engine/channel/validation/channel_access.h"
 #include "engine/channel/validation/foreign_paths.h"
@@ -114,6 +115,8 @@ ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
         output.build.problems.push_back(std::move(problem));
     std::ranges::move(checkMissingSecrets(config, services.connectors),
                       std::back_inserter(output.build.problems));
+    std::ranges::copy_if(authoring::mapping::checkTables(config.document),
+                         std::back_inserter(output.build.problems), &ChannelProblem::isError);
     return output;
 }
 
@@ -124,6 +127,8 @@ std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) 
     context.libraries = m_workspace.libraries();
     std::vector<ChannelProblem> problems = checkChannel(config, services, context);
     std::ranges::move(checkMissingSecrets(config, services.connectors),
+                      std::back_inserter(problems));
+    std::ranges::move(authoring::mapping::checkTables(config.document),
                       std::back_inserter(problems));
     std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
     if (m_workspace.settings().portabilityWarnings) {

@@ -4,6 +4,9 @@ millrace_add_test_tool(bench_history_check
     DEPENDS millrace_authoring millrace_services
     SOURCES bench_history_check.cpp)
 millrace_add_test_tool(bench_large_store DEPENDS millrace_store SOURCES bench_large_store.cpp)
+millrace_add_test_tool(bench_mapping
+    DEPENDS millrace_authoring millrace_channel millrace_script millrace_datatype
+    SOURCES bench_mapping.cpp)
 millrace_add_test_tool(bench_search_index DEPENDS millrace_store SOURCES bench_search_index.cpp)
 millrace_add_test_tool(bench_store DEPENDS millrace_store SOURCES bench_store.cpp)
 millrace_add_test_tool(bench_transformers

@@ -110,7 +110,7 @@ const std::vector<Module> modules = {
     engineModule("workspace", "base model settings events net channel_xml script store"),
     engineModule("runtime",
                  "base text model settings events db net channel_xml datatype script store amqp "
-                 "broker publisher as4 channel preview connectors workspace"),
+                 "broker publisher as4 channel preview connectors authoring workspace"),
     engineModule("message_jobs",
                  "base model search events db channel_xml datatype store channel authoring "
                  "channel_tests api workspace runtime"),

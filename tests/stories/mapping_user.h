@@ -92,6 +92,14 @@ public:
         QTest::keyClick(menu, Qt::Key_Return);
         return counted(1, activate());
     }
+    /// Presses Enter in the menu that is open.
+    bool acceptDefault()
+    {
+        QWidget *menu = QApplication::activePopupWidget();
+        if (menu)
+            QTest::keyClick(menu, Qt::Key_Return);
+        return counted(1, menu && activate());
+    }
     /// Types into the dialog that is open, and presses Enter.
     bool confirm(const char *name, const QString &text = {})
     {

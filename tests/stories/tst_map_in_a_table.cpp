@@ -58,19 +58,25 @@ class TestMapInATable : public QObject
         return m_user->window()->documents().open(m_channel);
     }
     // Returns what the edited channel makes of `input`, without an MSH.
-    QByteArray output(const QByteArray &input) const
+    QByteArrayList outputs(const QByteArray &input) const
     {
         RawMessage message;
         message.content = input;
         const PreviewResult result = *await(m_workspace->engine().preview().preview(
             {{.channel = document()->channel(), .timeout = std::chrono::seconds(60)}, {message}}));
         if (!result.problems.empty())
-            return result.problems.front().sentence().toUtf8();
+            return {result.problems.front().sentence().toUtf8()};
         if (!result.errors.empty())
-            return result.errors.front().text.toUtf8();
-        QByteArray text = result.outputs.at(0).messages.at(0).connectorMessages.at(0).encoded->data;
-        return text.mid(text.startsWith("MSH") ? text.indexOf('\r') + 1 : 0).replace('"', '\'');
+            return {result.errors.front().text.toUtf8()};
+        QByteArrayList texts;
+        for (const Message &one : result.outputs.at(0).messages) {
+            QByteArray text = one.connectorMessages.at(0).encoded->data;
+            texts
+                << text.mid(text.startsWith("MSH") ? text.indexOf('\r') + 1 : 0).replace('"', '\'');
+        }
+        return texts;
     }
+    QByteArray output(const QByteArray &input) const { return outputs(input).value(0); }
     QStringList problems() const
     {
         QStringList sentences;
@@ -122,10 +128,7 @@ private Q_SLOTS:
         QVERIFY(
             user->counted(2, user->chooseFromMenu("outboundTake", {u"An HL7 v2 message type…"_s})));
         QVERIFY(user->confirm("hl7TypeDialog")); // ORU^R01 2.5.1
-        QVERIFY(user->map(u"mrn"_s, u"PID.3"_s));
-        QVERIFY(user->answer(u"PID-3[1].1 ← first row: mrn"_s));
-        QVERIFY(user->map(u"last"_s, u"PID.5"_s)
-                && user->answer(u"PID-5[1].1 ← first row: last"_s));
+        QVERIFY(user->map(u"mrn"_s, u"PID.3"_s) && user->map(u"last"_s, u"PID.5"_s));
         QVERIFY(user->map(u"dob"_s, u"PID.7"_s) && user->map(u"sex"_s, u"PID.8"_s));
         QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
         QApplication::clipboard()->setText(u"female\tF\nmale\tM\n"_s);
@@ -134,25 +137,20 @@ private Q_SLOTS:
         QVERIFY(user->counted(1, user->click("conversionOk")) && user->activate());
         QVERIFY(user->map(u"test"_s, u"OBX.3"_s));
         user->keepScreen("table-2-question");
-        QCOMPARE(user->question().value(1), u"One OBX for each row"_s);
+        QCOMPARE(user->question().value(0), u"One OBX for each row"_s);
         QVERIFY(user->answer(u"One OBX for each row"_s));
         QVERIFY(user->map(u"value"_s, u"OBX.5"_s) && user->map(u"units"_s, u"OBX.6"_s));
         QVERIFY(user->set(u"OBX.2"_s, u"NM"_s) && user->set(u"OBX.11"_s, u"F"_s));
         qInfo("%d actions", user->actions());
         QCOMPARE_LE(user->actions(), 30);
 
-        const QStringList rows{u"MSH-10|Message ID||1"_s,
-                               u"PID-3.1|first row: mrn||1001"_s,
-                               u"PID-5.1|first row: last||Sampleson"_s,
-                               u"PID-7|first row: dob|Date ISO → HL7|19440211"_s,
-                               u"PID-8|first row: sex|Table, 2 codes|F"_s,
-                               u"One OBX|for each row||3 segments"_s,
-                               u" OBX-1|Count from 1||1 · 2 · 3"_s,
-                               u" OBX-3.1|test||GLU · NA · WBC"_s,
-                               u" OBX-5|value||5.4 · 140 · 6.1"_s,
-                               u" OBX-6.1|units||mmol/L · mmol/L · 10^9/L"_s,
-                               u" OBX-2|\"NM\"||NM · NM · NM"_s,
-                               u" OBX-11|\"F\"||F · F · F"_s};
+        const QStringList rows{
+            u"MSH-10|Message ID||1"_s,           u"PID-3.1|mrn||1001"_s,
+            u"PID-5.1|last||Sampleson"_s,        u"PID-7|dob|Date ISO → HL7|19440211"_s,
+            u"PID-8|sex|Table, 2 codes|F"_s,     u"One OBX|for each row||3 segments"_s,
+            u" OBX-1|Count from 1||1 · 2 · 3"_s, u" OBX-3.1|test||GLU · NA · WBC"_s,
+            u" OBX-5|value||5.4 · 140 · 6.1"_s,  u" OBX-6.1|units||mmol/L · mmol/L · 10^9/L"_s,
+            u" OBX-2|\"NM\"||NM · NM · NM"_s,    u" OBX-11|\"F\"||F · F · F"_s};
         QCOMPARE(user->tableRows().mid(1), rows);
         QCOMPARE(user->status(), u"OBR-4 Universal Service Identifier is required and empty"_s);
         QVERIFY(
@@ -192,6 +190,80 @@ private Q_SLOTS:
         QVERIFY(user->answer(u"Cancel"_s));
     }
 
+    void csvOfThreePatients()
+    {
+        const QByteArray patients =
+            "mrn,last name,dob\n1,Doe,1944-02-11\n2,Roe,1950-03-12\n3,Poe,1961-04-13\n";
+        start(u"DELIMITED"_s, patients);
+        MappingUser *user = m_user.get();
+        QVERIFY(user->counted(2, user->chooseFromMenu("sampleType", {u"CSV with header"_s})));
+        QVERIFY(
+            user->counted(2, user->chooseFromMenu("outboundTake", {u"An HL7 v2 message type…"_s})));
+        QVERIFY(user->confirm("hl7TypeDialog", u"ADT^A04"_s));
+        QVERIFY(user->map(u"last name"_s, u"PID.5"_s));
+        QCOMPARE(user->question().first(2),
+                 (QStringList{u"One message for each row"_s,
+                              u"Only the first: PID-5.1 ← first row: last name"_s}));
+        QVERIFY(user->acceptDefault());
+        QVERIFY(user->map(u"mrn"_s, u"PID.3"_s) && user->map(u"dob"_s, u"PID.7"_s));
+        qInfo("%d actions", user->actions());
+        user->keepScreen("table-6-patients");
+        QCOMPARE(problems(), QStringList());
+        QCOMPARE(outputs(patients + "4,O'Neil\n").join(),
+                 "EVN|\rPID|||1||Doe||19440211\rPV1|\r"
+                 "EVN|\rPID|||2||Roe||19500312\rPV1|\rEVN|\rPID|||3||Poe||19610413\rPV1|\r"
+                 "EVN|\rPID|||4||O'Neil\rPV1|\r");
+
+        // Without the batch, the same setting makes the steps skip the header.
+        QVERIFY(document()->edit({}, [](PropertyTree &tree) {
+            tree.set("sourceConnector/properties/sourceConnectorProperties/processBatch", "false");
+        }));
+        VERIFY_CONTAINS(QString::fromUtf8(output("mrn,last_name,dob\n9,Loe,\n")),
+                        u"PID|||9||Loe"_s);
+    }
+
+    void textResultsKeepAllTheirParts()
+    {
+        const QByteArray results = resultHeader
+            + "OBR|1\rOBX|1|TX|1^Diagnosis||No evidence of~malignancy||||||F\rNTE|||a\rNTE|||b\r"
+              "OBR|2\rOBX|2|CE|2^Culture||3092008^Staphylococcus aureus^SCT||||||F\r";
+        start(u"HL7V2"_s, results);
+        MappingUser *user = m_user.get();
+        QVERIFY(user->counted(2, user->chooseFromMenu("outboundTake", {u"A FHIR R4 resource…"_s})));
+        QVERIFY(user->confirm("fhirResourceDialog", u"Bundle"_s));
+        QVERIFY(user->confirm("fhirResourceDialog", u"Observation"_s));
+        const QString observation = u"['entry'][0]['resource']"_s;
+        QVERIFY(user->map(u"OBX.3.2"_s, observation + u"['code']['text']"_s)
+                && user->acceptDefault());
+        QVERIFY(user->map(u"OBX.11"_s, observation + u"['status']"_s));
+        QVERIFY(user->map(u"OBX.5"_s, observation + u"['valueString']"_s));
+        QVERIFY(user->map(u"NTE.3"_s, observation + u"['note'][0]['text']"_s));
+        QCOMPARE(user->question().size(), 4); // With a separator and Cancel.
+        QVERIFY(user->acceptDefault());
+        qInfo("%d actions", user->actions());
+        user->keepScreen("table-7-text");
+        const QString bundle = QString::fromUtf8(output(results));
+        VERIFY_CONTAINS(bundle,
+                        uR"('No evidence of\nmalignancy','note':[{'text':'a'},{'text':'b'}])"_s);
+        VERIFY_CONTAINS(bundle, u"'3092008^Staphylococcus aureus^SCT'"_s);
+        VERIFY_CONTAINS(user->status(), u"Valid FHIR"_s);
+    }
+
+    void typingLeavesNoUnfinishedRow()
+    {
+        start(u"HL7V2"_s, admitHeader + "PID|1||7||Doe||19440211\r");
+        MappingUser *user = m_user.get();
+        QVERIFY(typeTarget(u"PID-7"_s) && press(Qt::Key_Return) && press(Qt::Key_Escape));
+        QVERIFY(typeTarget(u"PID-8"_s) && user->enter(u"PID5.1\n"_s));
+        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"not an inbound field"_s);
+        QVERIFY(press(Qt::Key_Escape) && !document()->isModified());
+        QVERIFY(typeTarget(u"PID-2"_s) && user->enter(u"PID-5\n"_s));
+        QVERIFY(user->enter(u"PID-8\nU\n"_s));
+        QCOMPARE(output(admitHeader + "PID|1||7||Doe^J~Roe||19440211\r"),
+                 "PID|1|Doe^J~Roe|7||Doe^J~Roe||19440211|U\r");
+        QCOMPARE(document()->channel().source.transformer.steps.size(), 2u); // No functions.
+    }
+
     void twoOrdersToABundle()
     {
         start(u"HL7V2"_s, twoOrders);
@@ -202,11 +274,10 @@ private Q_SLOTS:
         const QString observation = u"['entry'][0]['resource']"_s;
         QVERIFY(
             user->map(u"['OBX'][1]['OBX.3']['OBX.3.1']"_s, observation + u"['code']['text']"_s));
-        QCOMPARE(user->question().value(1), u"For each OBR, one entry for each OBX"_s);
-        QVERIFY(user->answer(user->question().value(1)));
+        QCOMPARE(user->question().value(0), u"For each OBR, one entry for each OBX"_s);
+        QVERIFY(user->answer(user->question().value(0)));
         QVERIFY(user->map(u"OBX.11"_s, observation + u"['status']"_s));
         QVERIFY(user->map(u"OBX.5"_s, observation + u"['valueQuantity']['value']"_s));
-        QVERIFY(user->answer(u"For each OBX: resource.valueQuantity.value ← OBX-5[1]"_s));
         QVERIFY(user->map(u"['OBR'][1]['OBR.3']['OBR.3.1']"_s,
                           observation + u"['identifier'][0]['value']"_s));
         qInfo("%d actions", user->actions());
@@ -249,7 +320,7 @@ private Q_SLOTS:
         MappingUser *user = m_user.get();
         QVERIFY(typeTarget(u"MSH-5.1"_s) && user->enter(u"R&D\n"_s));
         QVERIFY(user->map(u"['PID.3'][0]"_s, u"PID.4"_s, user->inbound()));
-        QVERIFY(typeTarget(u"pid-19"_s) && press(Qt::Key_Return));
+        QVERIFY(typeTarget(u"pid-19"_s) && user->enter(u"\"\"\n"_s));
         qInfo("%d actions", user->actions());
         QCOMPARE_LE(user->actions(), 10);
         user->keepScreen("table-5-in-place");
@@ -268,10 +339,9 @@ private Q_SLOTS:
 
         // The target of an existing row leads to that row, and a drag onto it asks.
         QVERIFY(typeTarget(u"MSH-5.1"_s) && user->enter(u"PID-5.2 + \" \" + PID-5.1\n"_s));
-        QCOMPARE(user->tableRows().value(0),
-                 u"MSH-5.1|PID-5[1].2 + \" \" + PID-5[1].1||Jane Doe"_s);
+        QCOMPARE(user->tableRows().value(0), u"MSH-5.1|PID-5.2 + \" \" + PID-5.1||Jane Doe"_s);
         QVERIFY(user->map(u"PV1.2"_s, u"MSH.5"_s, user->inbound()));
-        QCOMPARE(user->question().value(0), u"MSH-5.1 ← PV1-2 (overwrites a mapping)"_s);
+        QCOMPARE(user->question().value(0), u"MSH-5 ← PV1-2 (overwrites a mapping)"_s);
         QVERIFY(user->answer(u"Cancel"_s));
         QCOMPARE(user->tableRows().size(), 3);
         QVERIFY(typeTarget(u"PID-x"_s));
@@ -315,7 +385,7 @@ private Q_SLOTS:
 
         // A row leaves and enters the loop by keyboard, and never passes a hidden step.
         QVERIFY(select(u"AL1-3"_s) && press(Qt::Key_Down, Qt::AltModifier));
-        QCOMPARE(user->tableRows().last().section(u'|', 0, 1), u"AL1-3|AL1[1]-3"_s);
+        QCOMPARE(user->tableRows().last().section(u'|', 0, 1), u"AL1-3|AL1-3"_s);
         QVERIFY(press(Qt::Key_Up, Qt::AltModifier) && press(Qt::Key_Up, Qt::AltModifier));
         QCOMPARE(user->tableRows().value(3), u" AL1-3|AL1-3|Whole field|Copied"_s);
         QVERIFY(press(Qt::Key_C, Qt::ControlModifier) && select(u"PID-3.1"_s)
@@ -323,6 +393,9 @@ private Q_SLOTS:
         VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"item of a loop"_s);
         QVERIFY(press(Qt::Key_Up, Qt::AltModifier));
         QCOMPARE(stepText(1), first);
+        QVERIFY(select(u"One AL1"_s) && press(Qt::Key_C, Qt::ControlModifier) && select(u"AL1-3"_s)
+                && press(Qt::Key_V, Qt::ControlModifier));
+        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"item of a loop"_s);
 
         // Without the generated rows, nothing of them stays.
         for (const QString &target : {u"One AL1"_s, u"PID-5.1"_s})

@@ -105,12 +105,12 @@ FoundChange changeOfDestinations(const std::vector<ConnectorConfig> &before,
     return ChangeLocation{{id, ProblemPart::Properties}};
 }
 
-// Returns the steps in execution order. The functions of a mapping table only follow the others.
+// Returns the steps in execution order. The helper steps of a mapping table only follow the others.
 std::vector<PropertyTree> editedSteps(const PropertyTree &list)
 {
     std::vector<PropertyTree> steps;
     for (const size_t at : scriptElementOrder(list)) {
-        if (!authoring::mapping::isFunctionsStep(list.children[at]))
+        if (!authoring::mapping::isHelperStep(list.children[at]))
             steps.push_back(list.children[at]);
     }
     return steps;

@@ -201,7 +201,7 @@ QString stepTitle(const PropertyTree &step, const ChannelConfig &channel)
 size_t listedStepCount(const TransformerConfig &transformer)
 {
     return transformer.steps.size()
-        - size_t(std::ranges::count_if(transformer.steps, authoring::mapping::isFunctionsStep,
+        - size_t(std::ranges::count_if(transformer.steps, authoring::mapping::isHelperStep,
                                        &ScriptElement::properties));
 }
 

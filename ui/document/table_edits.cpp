@@ -20,17 +20,20 @@ struct TableEdits
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::TableEdits)
 };
 
-// Counts the steps that use the item of a generated loop, but are in none.
-int countStrayRows(const std::vector<mapping::Row> &rows)
+// Counts the steps that use the item of a generated loop but are in none, and the loops that have
+// the variables of another depth.
+int countStrayRows(const std::vector<mapping::Row> &rows, bool isInLoop = false)
 {
     static const QRegularExpression item(uR"(\((in|out)Item\d+, \[)"_s);
     int count = 0;
     for (const mapping::Row &row : rows) {
-        if (row.isGenerated)
-            continue;
-        const QString text = QString::fromUtf8(writeProperties(row.step));
-        count += !row.rows.empty() ? countStrayRows(row.rows)
-                                   : int(text.contains(item) && !text.contains(u"inItems"));
+        if (!row.isGenerated
+            && row.step.trimmed("properties/indexVariable").startsWith(u"itemIndex"))
+            ++count;
+        else if (!row.rows.empty())
+            count += countStrayRows(row.rows, isInLoop || row.isGenerated);
+        else if (!row.isGenerated && !isInLoop)
+            count += QString::fromUtf8(writeProperties(row.step)).contains(item);
     }
     return count;
 }
@@ -47,6 +50,13 @@ void followRowChange(mapping::RowPath &path, const mapping::RowPath &changed, in
 StepList transformerOf(const StepList &list)
 {
     return {list.connector, list.part == StepPart::Filter ? StepPart::Transformer : list.part};
+}
+
+mapping::Arrival arrivalAt(const PropertyTree &document, const StepList &list)
+{
+    const PropertyTree *source = document.child("sourceConnector");
+    return source && list.connector == sourceMetaDataId ? mapping::arrivalAt(*source)
+                                                        : mapping::Arrival::Whole;
 }
 
 // In another format, a step from OIE may mean another row, and must not be rewritten for that.
@@ -76,16 +86,20 @@ void followFormatChange(const PropertyTree &before, PropertyTree &after, const S
     const PropertyTree *old = stepHolder(before, list);
     const PropertyTree *now = stepHolder(after, list);
     const PropertyTree *steps = old ? old->child("elements") : nullptr;
-    if (!steps || !now || *old == *now || !now->child("elements")
-        || *now->child("elements") != *steps
-        || std::ranges::none_of(steps->children, mapping::isFunctionsStep))
+    if (!steps || !now || (*old == *now && arrivalAt(before, list) == arrivalAt(after, list))
+        || !now->child("elements") || *now->child("elements") != *steps)
         return;
-    mapping::Table table = mapping::readFormats(*now);
-    if (table == mapping::readFormats(*old)
+    mapping::Table table = formatsOf(after, list);
+    mapping::Table formats = formatsOf(before, list);
+    formats.arrival = table.arrival;
+    if (table == formats
         && mapping::hl7StructureOf(mapping::outboundTemplateOf(*old))
             == mapping::hl7StructureOf(mapping::outboundTemplateOf(*now)))
         return;
     table.rows = tableOf(before, list).rows;
+    if (!mapping::hasGeneratedRows(table.rows)
+        && std::ranges::none_of(steps->children, mapping::isHelperStep))
+        return;
     keepStepsFromOie(table.rows);
     [[maybe_unused]] const Result<void> written = writeRows(*transformerElement(after, list),
                                                             std::move(table));
@@ -96,7 +110,8 @@ void followFormatChange(const PropertyTree &before, PropertyTree &after, const S
 mapping::Table formatsOf(const PropertyTree &document, const StepList &list)
 {
     const PropertyTree *transformer = stepHolder(document, transformerOf(list));
-    return transformer ? mapping::readFormats(*transformer) : mapping::Table();
+    return transformer ? mapping::readFormats(*transformer, arrivalAt(document, list))
+                       : mapping::Table();
 }
 
 mapping::Table tableOf(const PropertyTree &document, const StepList &list)
@@ -104,24 +119,45 @@ mapping::Table tableOf(const PropertyTree &document, const StepList &list)
     const PropertyTree *transformer = stepHolder(document, list);
     if (!transformer || list.part == StepPart::Filter)
         return formatsOf(document, list);
-    return withNumbering(mapping::readTable(*transformer), mapping::Numbering::Template);
+    return withNumbering(mapping::readTable(*transformer, arrivalAt(document, list)),
+                         mapping::Numbering::Template);
 }
 
 Result<void> setTable(PropertyTree &document, const StepList &list, mapping::Table table)
 {
     PropertyTree *transformer = transformerElement(document, list);
     MILLRACE_CHECK(transformer);
-    PropertyTree written = *transformer;
-    RETURN_IF_ERROR(writeRows(written, std::move(table)));
-    RETURN_IF_ERROR(
-        checkFixedIndexes(mapping::readTable(*transformer), mapping::readTable(written)));
-    *transformer = std::move(written);
-    return {};
+    RETURN_IF_ERROR(checkItems(mapping::readTable(*transformer, table.arrival), table,
+                               mapping::TemplateItems(*transformer)));
+    return writeRows(*transformer, std::move(table));
 }
 
-Result<void> numberAsInTemplate(PropertyTree &transformer)
+void setOutboundTemplate(PropertyTree &document, const StepList &list, const QByteArray &content,
+                         const PropertyTree &earlier)
 {
-    const mapping::Table table = mapping::readTable(transformer);
+    setMessageTemplate(document, list, TemplateSide::Outbound, content);
+    PropertyTree &transformer = *transformerElement(document, list);
+    const auto rowsOf = [&](const PropertyTree &one) {
+        return withNumbering(mapping::readTable(one, arrivalAt(document, list)),
+                             mapping::Numbering::Template)
+            .rows;
+    };
+    mapping::Table table = formatsOf(document, list);
+    table.rows = rowsOf(earlier);
+    if (table.isInPlace || mapping::outboundTemplateOf(earlier).isEmpty()
+        || !mapping::hasGeneratedRows(table.rows))
+        return;
+    followTemplateItems(table.rows, mapping::TemplateItems(earlier),
+                        mapping::TemplateItems(transformer));
+    if (table.rows != rowsOf(transformer)) {
+        // Only an edited copy of the functions can refuse other indexes.
+        [[maybe_unused]] const Result<void> written = writeRows(transformer, std::move(table));
+    }
+}
+
+Result<void> numberAsInTemplate(PropertyTree &transformer, mapping::Arrival arrival)
+{
+    const mapping::Table table = mapping::readTable(transformer, arrival);
     const mapping::Table numbered = withNumbering(table, mapping::Numbering::Template);
     return numbered == table ? Result<void>() : writeTable(transformer, numbered);
 }
@@ -139,24 +175,27 @@ Result<void> editSteps(PropertyTree &document, const StepList &list,
     const PropertyTree original = transformer();
     const auto apply = [&]() -> Result<void> {
         // While a loop is removed or disabled, the other rows must name the items of the template.
-        const mapping::Table before = mapping::readTable(original);
-        RETURN_IF_ERROR(numberAsInTemplate(transformer()));
+        const mapping::Table before = mapping::readTable(original, arrivalAt(document, list));
+        RETURN_IF_ERROR(numberAsInTemplate(transformer(), before.arrival));
         change(document);
-        mapping::Table after = mapping::readTable(transformer());
+        mapping::Table after = mapping::readTable(transformer(), before.arrival);
         if (countStrayRows(after.rows) > countStrayRows(before.rows)) {
             return Error{
                 ErrorCode::Invalid,
-                TableEdits::tr("The row reads the item of a loop. Put it into that loop, and "
-                               "then drag it out.")};
+                TableEdits::tr("The row uses the item of a loop. Put it at the depth that it came "
+                               "from, and then drag it here.")};
         }
         if (!mapping::hasGeneratedRows(before.rows) && !mapping::hasGeneratedRows(after.rows))
             return {};
-        const auto count = [&] { return int(transformer().child("elements")->children.size()); };
-        const int counted = count();
+        const mapping::RowPath place = placeOfStep(after,
+                                                   {followed.empty() ? 0 : followed.front()});
+        RETURN_IF_ERROR(checkItems(before, after, mapping::TemplateItems(transformer())));
         RETURN_IF_ERROR(writeRows(transformer(), std::move(after)));
-        RETURN_IF_ERROR(checkFixedIndexes(before, mapping::readTable(transformer())));
+        // The first step may be a helper, which has no row.
+        const std::vector<PropertyTree> &steps = transformer().child("elements")->children;
         if (!followed.empty())
-            followed.front() = std::max(0, followed.front() + count() - counted);
+            followed.front() = place.front()
+                + int(!steps.empty() && mapping::isHelperStep(steps.front()));
         return {};
     };
     const Result<void> applied = apply();

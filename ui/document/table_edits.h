@@ -19,14 +19,19 @@ mapping::Table tableOf(const PropertyTree &document, const StepList &list);
 /// Like tableOf(), but without the rows.
 mapping::Table formatsOf(const PropertyTree &document, const StepList &list);
 /// Replaces the steps of a transformer. An HL7 template decides the outbound structure. Fails like
-/// mapping::writeTable() and mapping::checkFixedIndexes(), and changes nothing then.
+/// mapping::writeTable() and mapping::checkItems(), and changes nothing then.
 Result<void> setTable(PropertyTree &document, const StepList &list, mapping::Table table);
+/// Sets the outbound template, and makes the generated rows fill the same items as they did in
+/// `earlier`: the transformer as it is, or as it was when the user began to type.
+void setOutboundTemplate(PropertyTree &document, const StepList &list, const QByteArray &content,
+                         const PropertyTree &earlier);
 /// Gives the generated steps of `transformer` Numbering::Template, which is what editSteps()
 /// expects of those that are inserted. Fails like mapping::writeTable().
-Result<void> numberAsInTemplate(PropertyTree &transformer);
+Result<void> numberAsInTemplate(PropertyTree &transformer,
+                                mapping::Arrival arrival = mapping::Arrival::Whole);
 /// Applies a `change` that knows only steps, and then adapts the generated ones to it. `followed`
 /// may be set by `change`, and keeps naming the same step. Fails, and changes nothing, like
-/// setTable() or if a step that reads the item of a loop would be left without one.
+/// setTable() or if a step that uses the item of a loop would get none or another one.
 Result<void> editSteps(PropertyTree &document, const StepList &list,
                        const std::function<void(PropertyTree &)> &change, StepPath &followed);
 /// Moves the `rows` before `to`, and returns the new path of the first. Fails like

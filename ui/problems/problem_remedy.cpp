@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/problems/problem_remedy.h"
 
+#include "engine/authoring/mapping/table_problems.h"
 #include "engine/model/problem_subject.h"
 
 namespace millrace::ui {
@@ -10,6 +11,8 @@ ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
     using Subject = ProblemSubject::Kind;
     const ProblemSubject subject = subjectOf(problem);
     const ProblemLocation &location = problem.location;
+    if (location.field == authoring::mapping::outdatedTableField)
+        return {Kind::UpdateTable, tr("Update the table")};
     // In a script, a message template or SQL, which have lines, a variable is more likely
     // misspelled than a missing key. An empty key would then only hide the mistake.
     const bool isInSetting = location.part == ProblemPart::Properties && location.line == 0;

@@ -13,7 +13,7 @@ struct ProblemRemedy
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::ProblemRemedy)
 
 public:
-    enum class Kind { OpenLocation, MapPaths, AddKey, ChooseLibraries, OpenTemplate };
+    enum class Kind { OpenLocation, MapPaths, AddKey, ChooseLibraries, OpenTemplate, UpdateTable };
 
     Kind kind = Kind::OpenLocation;
     QString label; ///< Translated.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/channel_dialogs.h"
 
+#include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/channel/bulk_storage_dialog.h"
@@ -9,6 +10,7 @@
 #include "ui/core/write_file.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/document/channel_documents.h"
+#include "ui/document/channel_edits.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/send/send_dialog.h"
 #include "ui/problems/problem_remedy.h"
@@ -326,6 +328,24 @@ void ChannelDialogs::applyRemedy(const ChannelId &id, const ChannelProblem &prob
         }
         target = {PageId::Settings, {}, ItemPlace{u"pathMappings"_s}};
         break;
+    case ProblemRemedy::Kind::UpdateTable:
+        // The edit is shown where it happens, and is not saved.
+        Q_EMIT navigationRequested(target);
+        if (const std::shared_ptr<ChannelDocument> document = m_documents.open(id)) {
+            Result<void> updated;
+            const Result<void> done = document->edit(remedy.label, [&](PropertyTree &tree) {
+                PropertyTree *connector = connectorElement(tree, *problem.location.connector);
+                const bool isResponse = problem.location.part == ProblemPart::ResponseTransformer;
+                if (PropertyTree *transformer = connector
+                        ? connector->child(isResponse ? "responseTransformer" : "transformer")
+                        : nullptr)
+                    updated = authoring::mapping::updateTable(*transformer, *connector);
+            });
+            if (!updated || !done)
+                showFailure(tr("The table was not updated."),
+                            (updated ? done : updated).error().message);
+        }
+        return;
     case ProblemRemedy::Kind::AddKey:
         target = {PageId::ConfigurationMap, {}, ItemPlace{remedy.name}};
         break;

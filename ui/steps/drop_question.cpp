@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/drop_question.h"
 
+#include "engine/authoring/mapping/edits.h"
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_names.h"
 #include "ui/steps/row_text.h"
@@ -19,27 +20,7 @@ struct DropQuestion
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::DropQuestion)
 };
 
-bool isHl7FieldList(const mapping::Path &list, const mapping::Format &format)
-{
-    return format.kind == mapping::Format::Kind::Hl7 && !list.empty()
-        && list.back().name.contains(u'.');
-}
-
-// This only sorts the menu. A segment or row usually fills a segment or an outer array, and a
-// repeating field fills a field or an inner array.
-auto rankOf(const mapping::DropChoice &choice)
-{
-    if (choice.newLoops.empty())
-        return std::tuple(0, 0, 0, 0);
-    const mapping::Loop &loop = choice.newLoops.back();
-    const mapping::Format &format = choice.table.targetFormat();
-    const bool readsField = isHl7FieldList(loop.source, choice.table.inbound);
-    const bool isHl7 = format.kind == mapping::Format::Kind::Hl7;
-    const int depth = int(loop.target.size());
-    return std::tuple(readsField ? 2 : 1, -int(loop.source.size()),
-                      int(isHl7 && isHl7FieldList(loop.target, format) != readsField),
-                      isHl7 || readsField ? -depth : depth);
-}
+} // namespace
 
 void countSetIds(mapping::DropChoice &choice)
 {
@@ -57,7 +38,7 @@ void countSetIds(mapping::DropChoice &choice)
         field.push_back({field.back().name + u".1"_s});
         const auto setsField = [&field](const mapping::Row &inner) {
             const auto *assignment = std::get_if<mapping::Assignment>(&inner.content);
-            return assignment && startsWith(assignment->target, field);
+            return assignment && touches(assignment->target, field, mapping::Format::Kind::Hl7);
         };
         if (std::ranges::any_of(row.rows, setsField))
             continue;
@@ -68,25 +49,13 @@ void countSetIds(mapping::DropChoice &choice)
     }
 }
 
-} // namespace
-
-void prepareChoices(std::vector<mapping::DropChoice> &choices)
-{
-    // The item of a loop is not in the output itself, so nothing can be meant for it alone.
-    const auto isInLoop = [](const mapping::DropChoice &choice) {
-        return choice.newLoops.empty() && choice.row.size() > 1;
-    };
-    if (std::ranges::any_of(choices, isInLoop) && !choices.front().table.isInPlace)
-        std::erase_if(choices, [](const mapping::DropChoice &choice) {
-            return choice.newLoops.empty() && choice.row.size() == 1;
-        });
-    std::ranges::stable_sort(choices, {}, rankOf);
-    std::ranges::for_each(choices, countSetIds);
-}
-
 QString choiceText(const mapping::DropChoice &choice)
 {
-    const mapping::Table &table = choice.table;
+    using Kind = mapping::DropChoice::Kind;
+    if (choice.kind == Kind::MessageForEachRow)
+        return DropQuestion::tr("One message for each row");
+    // As the cells will, the question says where the value is in the output.
+    const mapping::Table table = withNumbering(choice.table, mapping::Numbering::Steps);
     QStringList parts;
     for (const mapping::Loop &loop : choice.newLoops) {
         const RowCells cells = *rowCells({loop}, table, CellUse::Edit);
@@ -99,15 +68,24 @@ QString choiceText(const mapping::DropChoice &choice)
         text.front() = text.front().toUpper();
     } else {
         const auto &assignment = std::get<mapping::Assignment>(rowAt(table, choice.row)->content);
-        const QString target = assignment.target.empty()
-            ? assignment.variable
-            : fieldText(assignment.target, table.targetFormat(), FirstItem::Named);
+        const QString target = rowCells({assignment}, table, CellUse::Edit)->target;
         text = u"%1 ← %2"_s.arg(target, sourcesText(assignment, table.inbound));
         if (assignment.copy == mapping::Assignment::Copy::Whole)
             text = DropQuestion::tr("%1, whole").arg(text);
-        if (const std::vector<mapping::Loop> loops = loopsAround(table, choice.row); !loops.empty())
+        const auto isLaterItem = [](const mapping::PathPart &part) { return part.index > 0; };
+        if (choice.kind == Kind::OneItem) {
+            text = (std::ranges::any_of(assignment.sources.front().field, isLaterItem)
+                        ? DropQuestion::tr("Only this one: %1")
+                        : DropQuestion::tr("Only the first: %1"))
+                       .arg(text);
+        } else if (const auto loops = loopsAround(table, choice.row); !loops.empty()) {
+            const RowCells loop = *rowCells({loops.back()}, table, CellUse::Edit);
             text = DropQuestion::tr("For each %1: %2")
-                       .arg(fieldText(loops.back().source, table.inbound, FirstItem::Named), text);
+                       .arg(loop.conversion.isEmpty()
+                                ? loop.source
+                                : u"%1 (%2)"_s.arg(loop.source, loop.conversion),
+                            text);
+        }
     }
     if (choice.overwrites)
         text = DropQuestion::tr("%1 (overwrites a mapping)").arg(text);
@@ -132,16 +110,12 @@ QString withConversionsText(const QString &text, const std::vector<mapping::Conv
 QMenu *questionMenu(const QStringList &texts, QWidget *parent,
                     const std::function<void(size_t)> &accept)
 {
-    constexpr qsizetype maxEntries = 5;
     auto *menu = new QMenu(parent);
     menu->setObjectName(u"mappingQuestion"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    QMenu *current = menu;
     for (qsizetype at = 0; at < texts.size(); ++at) {
-        if (at == maxEntries - 1 && texts.size() > maxEntries)
-            current = menu->addMenu(DropQuestion::tr("Other repetitions"));
-        current->addAction(QString(texts[at]).replace(u'&', u"&&"_s), parent,
-                           [=] { accept(size_t(at)); });
+        menu->addAction(QString(texts[at]).replace(u'&', u"&&"_s), parent,
+                        [=] { accept(size_t(at)); });
     }
     menu->addSeparator();
     menu->addAction(DropQuestion::tr("Cancel"));

@@ -2,9 +2,9 @@
 #pragma once
 
 /// \file
-/// Presents the readings of a drag. UI thread only.
+/// Presents the answers to a drag. UI thread only.
 
-#include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/drop_planner.h"
 #include "ui/document/table_edits.h"
 
 #include <functional>
@@ -14,9 +14,8 @@ class QWidget;
 
 namespace millrace::ui {
 
-/// Makes readings fit to be offered. Those that add no loop come first, and then the likelier
-/// loops. A new loop over an HL7 segment gets a row that counts its Set ID.
-void prepareChoices(std::vector<mapping::DropChoice> &choices);
+/// Gives each new loop over an HL7 segment a row that counts its Set ID.
+void countSetIds(mapping::DropChoice &choice);
 
 /// Returns a line such as "One OBX for each row", with what the choice would overwrite or mix.
 QString choiceText(const mapping::DropChoice &choice);

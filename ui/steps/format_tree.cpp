@@ -267,6 +267,13 @@ SampleTree csvRowTree(const SampleTree &all, const TreeOptions &options)
                                        : element;
         tree.add(row, name, cell ? cell->value : QString(),
                  tree.paths[size_t(row)] + u"['%1']"_s.arg(element));
+        const auto valueIn = [&](int other) {
+            const std::vector<int> &cells = all.nodes[size_t(other)].children;
+            return at < std::ssize(cells) ? all.nodes[size_t(cells[size_t(at)])].value : QString();
+        };
+        tree.facts.back().differsByRow = std::ranges::any_of(rows, [&](int other) {
+            return !valueIn(other).isEmpty() && valueIn(other) != valueIn(rows.front());
+        });
     }
     return tree;
 }

@@ -70,7 +70,13 @@ QString resultText(const LineValues &line, const PreviewMask &mask)
     QStringList texts;
     for (const QString &value : line.values) {
         const QJsonValue json = QJsonDocument::fromJson('[' + value.toUtf8() + ']')[0];
-        const QString text = json.isString() ? json.toString().simplified() : value;
+        // See Mapping.plain() in functions.js.
+        const QString text = json.isString() ? json.toString()
+                                                   .replace(QChar(0xfdd0), u'\n')
+                                                   .replace(QChar(0xfdd1), u'^')
+                                                   .replace(QChar(0xfdd2), u'&')
+                                                   .simplified()
+                                             : value;
         texts << (text.isEmpty() ? u"''"_s : mask.value(text));
     }
     if (line.count > line.values.size())
@@ -125,8 +131,10 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
         text = addsSegments ? RowResults::tr("%n segments", nullptr, count)
                             : RowResults::tr("%n items", nullptr, count);
     } else if (const auto *assignment = std::get_if<mapping::Assignment>(&row.content)) {
-        if (assignment->copy == mapping::Assignment::Copy::Whole) {
-            if (earlier == outcomes.end() && passes > 0)
+        const bool isPlainCopy = row.isGenerated && row.step.value("script").startsWith("//")
+            && !assignment->sources.front().field.empty();
+        if (assignment->copy == mapping::Assignment::Copy::Whole || isPlainCopy) {
+            if ((earlier == outcomes.end() || isPlainCopy) && passes > 0)
                 text = RowResults::tr("Copied");
         } else if (const LineValues *line = lastValues(
                        values, row.position, row.isGenerated ? u"mappedValue"_s : QString())) {

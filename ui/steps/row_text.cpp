@@ -14,8 +14,10 @@ namespace millrace::ui {
 
 namespace {
 
+using mapping::FirstItem;
 using mapping::Path;
 using mapping::PathPart;
+using mapping::quotedConstant;
 using FormatKind = mapping::Format::Kind;
 using SourceKind = mapping::Source::Kind;
 
@@ -29,46 +31,6 @@ bool isHl7Segment(const PathPart &part)
     return !part.name.contains(u'.');
 }
 
-// HL7 counts from 1, and JSON and XML from 0, as the trees do.
-QString indexText(const PathPart &part, FirstItem first, int base)
-{
-    return part.index > 0 || (part.index == 0 && first == FirstItem::Named)
-        ? u"[%1]"_s.arg(part.index + base)
-        : QString();
-}
-
-QString hl7FieldText(const Path &path, FirstItem first)
-{
-    const auto count = size_t(std::ranges::count_if(path, isHl7Segment));
-    QString text;
-    for (size_t at = 0; at < path.size(); ++at) {
-        const PathPart &part = path[at];
-        const QString index = indexText(part, first, 1);
-        if (at >= count)
-            text += (at == count ? u"-"_s : u"."_s) + part.name.section(u'.', -1) + index;
-        else if (at + 1 == count)
-            text += part.name + index;
-        else if (!index.isEmpty() || path[at + 1].name == u"NTE")
-            text += part.name + index + u'/';
-    }
-    return text;
-}
-
-QString csvFieldText(const Path &path, FirstItem first)
-{
-    const int index = path.front().index;
-    if (path.size() == 1 || index == PathPart::current
-        || (index <= 0 && first == FirstItem::Implied))
-        return path.back().name;
-    return index <= 0 ? RowText::tr("first row: %1").arg(path.back().name)
-                      : RowText::tr("row %1: %2").arg(index + 1).arg(path.back().name);
-}
-
-QString quotedConstant(QString text)
-{
-    return u'"' + text.replace(u'"', u"\"\""_s) + u'"';
-}
-
 std::vector<std::pair<QString, mapping::Source>> namedSources()
 {
     return {{RowText::tr("Count from 1"), {SourceKind::Counter}},
@@ -77,18 +39,14 @@ std::vector<std::pair<QString, mapping::Source>> namedSources()
             {RowText::tr("Message ID"), messageIdSource()}};
 }
 
-QString sourceText(const mapping::Source &source, const mapping::Format &inbound)
+QString shownSource(const mapping::Source &source, const mapping::Format &inbound)
 {
     for (const auto &[name, named] : namedSources()) {
         if (source == named)
             return name;
     }
-    switch (source.kind) {
-    case SourceKind::Field: return fieldText(source.field, inbound, FirstItem::Named);
-    case SourceKind::Variable: return u"${%1}"_s.arg(source.text);
-    case SourceKind::Expression: return u'=' + source.text;
-    default: return quotedConstant(source.text);
-    }
+    return source.kind == SourceKind::Field ? shownField(source.field, inbound, FirstItem::Named)
+                                            : mapping::sourceText(source, inbound);
 }
 
 QString conversionText(const mapping::Conversion &conversion)
@@ -110,7 +68,7 @@ QString conditionCellText(const mapping::Condition &condition, const mapping::Fo
     QStringList values;
     for (const QString &value : condition.values)
         values << (value.contains(plain) ? value : quotedConstant(value));
-    return sourceText(condition.subject, inbound)
+    return shownSource(condition.subject, inbound)
         + (condition.test == mapping::Condition::Test::OneOf ? u" = "_s : u" != "_s)
         + values.join(u", "_s);
 }
@@ -209,16 +167,21 @@ bool haveSameNames(const Path &one, const Path &other)
 // have.
 Path withTypedIndexes(Path known, const Path &typed, const FieldLookup &lookup)
 {
+    const auto untyped = [&lookup](const PathPart &part) {
+        return part.name.isEmpty() ? 0 : lookup.untypedIndex;
+    };
     for (PathPart &part : known)
-        part.index = std::min(part.index, 0);
+        part.index = part.index >= 0 ? untyped(part) : part.index;
     known = withCurrentItems(std::move(known), lookup.lists);
     for (size_t at = 0; at < known.size(); ++at) {
         const size_t fromEnd = known.size() - at;
         if (fromEnd > typed.size() || typed[typed.size() - fromEnd].index < 0)
             continue;
         known[at].index = typed[typed.size() - fromEnd].index;
-        for (size_t inner = at + 1; inner < known.size(); ++inner)
-            known[inner].index = known[inner].index == PathPart::current ? 0 : known[inner].index;
+        for (size_t inner = at + 1; inner < known.size(); ++inner) {
+            if (known[inner].index == PathPart::current)
+                known[inner].index = untyped(known[inner]);
+        }
     }
     return known;
 }
@@ -330,6 +293,39 @@ std::optional<mapping::Source> findSource(const QString &text, const FieldLookup
     return std::nullopt;
 }
 
+// Returns whether the two differ only in case, or in one or two letters that are side by side.
+bool isMisspelling(const QString &text, const QString &name)
+{
+    const QString one = text.toLower();
+    const QString other = name.toLower();
+    const qsizetype shorter = std::min(one.size(), other.size());
+    const qsizetype same = (std::ranges::mismatch(one, other).in1 - one.begin())
+        + (std::mismatch(one.rbegin(), one.rend(), other.rbegin(), other.rend()).first
+           - one.rbegin());
+    const qsizetype tolerated = shorter < 3 ? 0 : shorter < 6 ? 1 : 2;
+    return std::max(one.size(), other.size()) - std::min(same, shorter) <= tolerated;
+}
+
+// Returns whether `text`, which names no field, was probably meant to.
+bool resemblesField(const QString &text, const FieldLookup &lookup)
+{
+    static const QRegularExpression script(
+        uR"(^(msg|tmp)\s*[\[.]|^\$[({a-z]|\[['"\d].*\]|\.toString\()"_s);
+    static const QRegularExpression hl7(uR"(^([A-Z][A-Z0-9]{2})(([-._ /]*\d+)+[-.]?|[-.])$)"_s);
+    static const QRegularExpression firstName(uR"(^[^./]+(?=[./]\S))"_s);
+    if (text.contains(script))
+        return true;
+    if (lookup.format.kind == FormatKind::Hl7) {
+        const QString segment = hl7.match(text.toUpper()).captured(1);
+        return !segment.isEmpty() && !Hl7Names().segment(segment).isEmpty();
+    }
+    const QString first = firstName.match(text).captured();
+    return std::ranges::any_of(lookup.fields, [&](const Path &field) {
+        return isMisspelling(text, field.back().name)
+            || (!first.isEmpty() && first == field.back().name);
+    });
+}
+
 Error notAField(const QString &text)
 {
     return {ErrorCode::Invalid, RowText::tr("\"%1\" is not a field of this data type.").arg(text)};
@@ -337,24 +333,14 @@ Error notAField(const QString &text)
 
 } // namespace
 
-QString fieldText(const Path &path, const mapping::Format &format, FirstItem first)
+QString shownField(const Path &path, const mapping::Format &format, FirstItem first)
 {
-    if (path.empty())
-        return {};
-    if (format.kind == FormatKind::Hl7)
-        return hl7FieldText(path, first);
-    if (format.kind == FormatKind::Csv)
-        return csvFieldText(path, first);
-    const bool isJson = format.kind == FormatKind::Json;
-    QString text;
-    for (const PathPart &part : path) {
-        if (!text.isEmpty() && !part.name.isEmpty())
-            text += isJson ? u'.' : u'/';
-        text += part.name + indexText(part, isJson ? FirstItem::Named : first, 0);
-        if (part.index == PathPart::current && &part != &path.back())
-            text.clear();
-    }
-    return text.isEmpty() ? u"[0]"_s : text;
+    const QString text = mapping::fieldText(path, format, first);
+    if (format.kind != FormatKind::Csv || path.empty() || text == path.back().name)
+        return text;
+    const int index = path.front().index;
+    return index == 0 ? RowText::tr("first row: %1").arg(path.back().name)
+                      : RowText::tr("row %1: %2").arg(index + 1).arg(path.back().name);
 }
 
 QString sourcesText(const mapping::Assignment &assignment, const mapping::Format &inbound)
@@ -363,7 +349,7 @@ QString sourcesText(const mapping::Assignment &assignment, const mapping::Format
     for (const mapping::Source &source : assignment.sources) {
         if (!parts.isEmpty() && !assignment.separator.isEmpty())
             parts << quotedConstant(assignment.separator);
-        parts << sourceText(source, inbound);
+        parts << shownSource(source, inbound);
     }
     return parts.join(u" + "_s);
 }
@@ -406,8 +392,8 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
     // In place, it matters that the other items keep their values.
     const FirstItem first = table.isInPlace ? FirstItem::Named : FirstItem::Implied;
     if (const auto *loop = std::get_if<mapping::Loop>(&row.content)) {
-        const RowCells cells{fieldText(loop->target, table.targetFormat(), first),
-                             fieldText(loop->source, table.inbound, FirstItem::Named),
+        const RowCells cells{shownField(loop->target, table.targetFormat(), first),
+                             shownField(loop->source, table.inbound, FirstItem::Named),
                              loop->condition ? conditionCellText(*loop->condition, table.inbound)
                                              : QString()};
         if (use == CellUse::Edit)
@@ -424,7 +410,7 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
         conversions << RowText::tr("Whole field");
     for (const mapping::Conversion &conversion : assignment->conversions)
         conversions << conversionText(conversion);
-    RowCells cells{fieldText(assignment->target, table.targetFormat(), first),
+    RowCells cells{shownField(assignment->target, table.targetFormat(), first),
                    sourcesText(*assignment, table.inbound), conversions.join(u", "_s)};
     if (assignment->target.empty()) {
         cells.target = u"${%1}"_s.arg(assignment->variable);
@@ -482,18 +468,21 @@ Result<void> readTarget(const QString &text, const FieldLookup &lookup,
     return {};
 }
 
-Result<void> readSources(const QString &text, const FieldLookup &lookup,
-                         mapping::Assignment &assignment)
+Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assignment &assignment)
 {
+    lookup.untypedIndex = PathPart::single;
     const auto find = [&](const QString &piece) -> std::optional<mapping::Source> {
         for (const mapping::Source &earlier : assignment.sources) {
-            if (sourceText(earlier, lookup.format) == piece)
+            if (shownSource(earlier, lookup.format) == piece)
                 return earlier;
         }
         return findSource(piece, lookup);
     };
     const QString whole = text.trimmed();
     std::vector<mapping::Source> sources;
+    if (whole.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     RowText::tr("The source is missing. To clear the target, type \"\".")};
     if (whole.startsWith(u'=')) {
         sources = {{SourceKind::Expression, {}, whole.mid(1).trimmed()}};
     } else if (const std::optional<mapping::Source> only = find(whole)) {
@@ -506,7 +495,9 @@ Result<void> readSources(const QString &text, const FieldLookup &lookup,
             else
                 unknown << piece;
         }
-        if (sources.empty())
+        if (sources.empty() && std::ranges::none_of(unknown, [&](const QString &piece) {
+                return resemblesField(piece, lookup);
+            }))
             sources = {{SourceKind::Constant, {}, whole}};
         else if (!unknown.isEmpty())
             return Error{ErrorCode::Invalid,

@@ -5,17 +5,15 @@
 /// The text in the cells of a mapping table, and the reading of what the user types there. See
 /// docs/reference/mapping.md. Reentrant.
 
+#include "engine/authoring/mapping/row_text.h"
 #include "ui/document/table_edits.h"
 
 namespace millrace::ui {
 
-/// Whether the text of a path says that it names the first item of a list.
-enum class FirstItem { Implied, Named };
-
-/// Returns a text such as "PID-3[1].1", "first row: mrn" or "name[0].family". It leaves out what
-/// the enclosing loops say.
-QString fieldText(const mapping::Path &path, const mapping::Format &format, FirstItem first);
-/// Returns the sources of `assignment`, such as `PID-5[1].2 + " " + PID-5[1].1`.
+/// Returns mapping::fieldText() in the user's language.
+QString shownField(const mapping::Path &path, const mapping::Format &format,
+                   mapping::FirstItem first);
+/// Returns the sources of `assignment`, such as `PID-5.2 + " " + PID-5.1`.
 QString sourcesText(const mapping::Assignment &assignment, const mapping::Format &inbound);
 /// Explains what can be typed as a source.
 QString sourceHelp();
@@ -46,10 +44,11 @@ struct FieldLookup
     mapping::Format format;
     std::vector<mapping::Path> fields = {}; ///< Those of the tree.
     std::vector<mapping::Path> lists = {}; ///< Those of the enclosing loops, outermost first.
+    int untypedIndex = 0; ///< For other lists, unless the text has one.
 };
 
-/// Reads the reverse of fieldText(). An index that is not typed is that of the loop's item, or else
-/// the first. The field need not be in the tree. Fails with Invalid if the format can have no such.
+/// Reads the reverse of shownField(). The field need not be in the tree. Fails with Invalid if the
+/// format can have no such.
 Result<mapping::Path> readField(const QString &text, const FieldLookup &lookup);
 /// Like readField(), but makes the last part the list of a loop.
 Result<mapping::Path> readList(const QString &text, const FieldLookup &lookup);
@@ -59,10 +58,10 @@ mapping::Path withCurrentItems(mapping::Path path, const std::vector<mapping::Pa
 /// Sets the target or variable of `assignment`. Fails like readField().
 Result<void> readTarget(const QString &text, const FieldLookup &lookup,
                         mapping::Assignment &assignment);
-/// Sets the sources and the separator. Text that names no field of the tree is a constant. Parts
-/// that are unchanged keep their meaning. Fails with Invalid if a part of a join is unknown.
-Result<void> readSources(const QString &text, const FieldLookup &lookup,
-                         mapping::Assignment &assignment);
+/// Sets the sources and the separator. A field without an index stands for all items. Other text is
+/// a constant. Parts that are unchanged keep their meaning. Fails with Invalid if the text is
+/// empty, if it resembles a field but is none, or if a part of a join is unknown.
+Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assignment &assignment);
 /// Reads a text such as `OBX-2 = NM, SN`. Fails with Invalid if it has no field or operator.
 Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup);
 /// Splits a text such as "OBX for each row" into the target, which may be empty, and the source.

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/fhir_output.h"
+#include "engine/authoring/mapping/csv_rows.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
@@ -239,6 +240,14 @@ void SamplePane::fillTypeMenu(QMenu *menu)
                             [this, &type] { setDataType(type, CsvHeader::Yes); });
     }
     menu->addSeparator();
+    QAction *split = menu->addAction(tr("One message for each row"), this, [this] {
+        Result<void> done;
+        edit(tr("One message for each row"),
+             [&](PropertyTree &tree) { done = rowSplitter()(tree); });
+        if (!done)
+            m_notice->show(MessageBar::Kind::Error, {}, done.error().message);
+    });
+    connect(menu, &QMenu::aboutToShow, split, [this, split] { split->setVisible(maySplitRows()); });
     menu->addAction(tr("Properties…"), this, &SamplePane::dataTypesRequested);
 }
 
@@ -249,7 +258,11 @@ void SamplePane::setDataType(const DataTypeDescription &type, CsvHeader header)
         const PropertyTree before = tree;
         setTransformerDataType(tree, m_list, m_side, type);
         followFormatChanges(before, tree);
-        done = setCsvHeader(tree, m_list, m_side, header == CsvHeader::Yes);
+        const bool isSplit = m_side == TemplateSide::Inbound
+            && formatsOf(tree, m_list).arrival == mapping::Arrival::Split;
+        done = isSplit && header == CsvHeader::Yes
+            ? splitRows(tree, header)
+            : setCsvHeader(tree, m_list, m_side, header == CsvHeader::Yes);
     });
     if (!done)
         m_notice->show(MessageBar::Kind::Error, {}, done.error().message);
@@ -258,10 +271,48 @@ void SamplePane::setDataType(const DataTypeDescription &type, CsvHeader header)
         m_showText->trigger();
 }
 
+bool SamplePane::maySplitRows() const
+{
+    return m_side == TemplateSide::Inbound && m_list.part != StepPart::ResponseTransformer
+        && transformer() && dataType().name == u"DELIMITED"
+        && mapping::maySplitIntoRows(m_document.tree(), m_list.connector);
+}
+
+std::function<Result<void>(PropertyTree &)> SamplePane::rowSplitter() const
+{
+    const bool hasHeader = treeOptions().format.hasHeader
+        || dataType().properties.number("batchProperties/batchSkipRecords", 0) == 1;
+    return [this, header = hasHeader ? CsvHeader::Yes : CsvHeader::No](PropertyTree &document) {
+        return splitRows(document, header);
+    };
+}
+
+Result<void> SamplePane::splitRows(PropertyTree &document, CsvHeader header) const
+{
+    if (header == CsvHeader::No)
+        return mapping::splitIntoRows(document, {});
+    const bool isSplit = formatsOf(document, {}).arrival == mapping::Arrival::Split;
+    const PropertyTree *properties =
+        transformerElement(document, m_list)->child("inboundProperties");
+    const Result<QByteArray> serialized = authoring::serialize(
+        {u"DELIMITED"_s, properties ? *properties : PropertyTree()},
+        isSplit ? m_unsplitSample : treeContent());
+    const SampleTree tree = serialized ? sampleTree(*serialized) : SampleTree();
+    if (tree.nodes.size() < 2)
+        return Error{ErrorCode::Invalid,
+                     tr("Choose a sample that begins with the header row first.")};
+    QStringList titles;
+    for (const int cell : tree.nodes[size_t(tree.nodes.front().children.front())].children)
+        titles << tree.nodes[size_t(cell)].value.trimmed();
+    return mapping::splitIntoRows(document, titles);
+}
+
 QString SamplePane::typeLabel() const
 {
     const QString &type = dataType().name;
-    if (treeOptions().format.hasHeader)
+    if (treeOptions().format.hasHeader
+        || (m_side == TemplateSide::Inbound && !treeOptions().format.columnNames.isEmpty()
+            && dataType().properties.number("batchProperties/batchSkipRecords", 0) == 1))
         return tr("CSV with header");
     QString label;
     if (m_side == TemplateSide::Outbound && type == u"HL7V2")
@@ -594,11 +645,20 @@ void SamplePane::edit(const QString &undoText, const ChannelDocument::Change &ch
 
 void SamplePane::take(const QByteArray &content, const QString &undoText, const QString &mergeKey)
 {
-    edit(
-        undoText, [&](PropertyTree &tree) { setMessageTemplate(tree, m_list, m_side, content); },
-        mergeKey);
+    const auto change = [&](PropertyTree &tree) {
+        if (m_side == TemplateSide::Inbound)
+            return setMessageTemplate(tree, m_list, m_side, content);
+        // While it is typed, the template may be malformed, or lack an item that has been cut.
+        if (const PropertyTree &now = *transformerElement(tree, m_list);
+            mergeKey.isEmpty() || now != m_afterTyping)
+            m_beforeTyping = now;
+        setOutboundTemplate(tree, m_list, content, m_beforeTyping);
+    };
+    edit(undoText, change, mergeKey);
     if (m_side == TemplateSide::Inbound)
         Q_EMIT inboundEdited();
+    else if (const PropertyTree *now = stepHolder(m_document.tree(), m_list))
+        m_afterTyping = mergeKey.isEmpty() ? PropertyTree() : *now;
 }
 
 bool SamplePane::eventFilter(QObject *watched, QEvent *event)
@@ -843,6 +903,17 @@ std::optional<FieldDrag> SamplePane::textIn(const FieldDrag &field) const
     return field.hasParts ? m_model->textAt(m_model->indexOf(field.field)) : field;
 }
 
+std::optional<FieldDrag> SamplePane::wholeTextIn(const FieldDrag &field) const
+{
+    const QModelIndex index = field.field.empty() ? QModelIndex() : m_model->indexOf(field.field);
+    return index.isValid() ? m_model->wholeTextAt(index) : textIn(field);
+}
+
+std::vector<size_t> SamplePane::repeatedLevels(const mapping::Path &field) const
+{
+    return field.empty() ? std::vector<size_t>() : m_model->repeatedLevels(m_model->indexOf(field));
+}
+
 void SamplePane::selectFields(const std::vector<mapping::Path> &paths)
 {
     QItemSelectionModel::SelectionFlags command = QItemSelectionModel::ClearAndSelect;
@@ -886,7 +957,7 @@ void SamplePane::showTreeMenu(const QPoint &position)
     if (row.flags() & Qt::ItemIsEditable) {
         menu.addAction(tr("Set to a value or field…") + u"\tF2"_s, this,
                        [this, field] { editValue(field); });
-        menu.addAction(tr("Clear"), this, [this, field] { Q_EMIT valueTyped(field, {}); });
+        menu.addAction(tr("Clear"), this, [this, field] { Q_EMIT valueTyped(field, u"\"\""_s); });
     }
     if (m_model->facts(m_proxy->mapToSource(row)).isPaged) {
         menu.addAction(tr("Next row"), this, [this] { turnPage(m_tree->currentIndex(), 1); });

@@ -50,6 +50,12 @@ public:
     /// Sets this side's content in the preview, or an empty array if there is none. The outbound
     /// tree takes only the values from it.
     void setPreviewed(const QByteArray &content);
+    /// Sets the sample as the source receives it, before a batch splits it. It may be empty.
+    void setUnsplitSample(const QByteArray &content) { m_unsplitSample = content; }
+    /// Returns whether the user can choose one message for each row.
+    bool maySplitRows() const;
+    /// Returns the edit that does so, with the titles in the sample.
+    std::function<Result<void>(PropertyTree &)> rowSplitter() const;
     /// Returns whether this is the outbound side, and it has no template to show or edit.
     bool isEmpty() const { return m_isEmpty; }
     /// A pane that is not open shows only its header and, if it is empty, a link to add a template.
@@ -63,6 +69,10 @@ public:
     FieldDrag fieldAt(const mapping::Path &path) const;
     /// Returns the SampleTreeModel::textAt() of one of the tree's fields.
     std::optional<FieldDrag> textIn(const FieldDrag &field) const;
+    /// Likewise, for SampleTreeModel::wholeTextAt().
+    std::optional<FieldDrag> wholeTextIn(const FieldDrag &field) const;
+    /// Likewise, for SampleTreeModel::repeatedLevels().
+    std::vector<size_t> repeatedLevels(const mapping::Path &field) const;
     /// Returns the paths that rows of the table can use for the fields in the tree.
     std::vector<mapping::Path> fields() const { return m_model->fields(); }
     /// See SampleTreeModel::setDragText().
@@ -121,6 +131,7 @@ private:
     void chooseFhirResource();
     void addBundleEntry();
     void setDataType(const DataTypeDescription &type, CsvHeader header);
+    Result<void> splitRows(PropertyTree &document, CsvHeader header) const;
     QString typeLabel() const;
     TreeOptions treeOptions() const;
     bool turnPage(const QModelIndex &row, int direction);
@@ -148,6 +159,10 @@ private:
     void showTreeMenu(const QPoint &position);
 
     const TemplateSide m_side;
+    QByteArray m_unsplitSample;
+    // The transformer when the user began to type the template, and after the last key.
+    PropertyTree m_beforeTyping;
+    PropertyTree m_afterTyping;
     Previews &m_previews;
     ChannelDocument &m_document;
     StepList m_list;

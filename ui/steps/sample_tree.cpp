@@ -225,7 +225,7 @@ void collectFields(const PropertyTree &element, QSet<QString> &keys)
 {
     static const QRegularExpression field(
         uR"(\b(?:msg|tmp)(?:\[(?:'[^']*'|"[^"]*"|[\w$]+)\]\)?|\.(?:@?\*::)?[A-Za-z_$][\w$]*+(?!\())+)"_s);
-    if (!element.flag("enabled", true) || mapping::isFunctionsStep(element))
+    if (!element.flag("enabled", true) || mapping::isHelperStep(element))
         return;
     for (auto matches = field.globalMatch(QString::fromUtf8(element.text)); matches.hasNext();)
         keys.insert(mappingKey(matches.next().captured()));
@@ -426,6 +426,36 @@ std::optional<FieldDrag> SampleTreeModel::textAt(const QModelIndex &index) const
     return fieldOfNode(at);
 }
 
+std::optional<FieldDrag> SampleTreeModel::wholeTextAt(const QModelIndex &index) const
+{
+    const auto at = size_t(index.internalId());
+    if (!index.isValid() || m_facts[at].isSegment)
+        return std::nullopt;
+    const ContentNode &own = nodes()[at];
+    if (!own.children.empty() && nodes()[size_t(own.children.front())].name != own.name + u".1"_s)
+        return textAt(index);
+    FieldDrag drag = fieldOfNode(at);
+    if (m_kind == mapping::Format::Kind::Hl7 && drag.field.back().name != own.name)
+        drag.field.pop_back();
+    return drag;
+}
+
+std::vector<size_t> SampleTreeModel::repeatedLevels(const QModelIndex &index) const
+{
+    std::vector<size_t> levels;
+    for (auto at = size_t(index.internalId()); at > 0; at = size_t(nodes()[at].parent)) {
+        const NodeFacts &own = m_facts[at];
+        if (m_kind == mapping::Format::Kind::Csv ? !own.differsByRow : own.item.size <= 1)
+            continue;
+        const auto list = std::find_if(
+            own.field.rbegin(), own.field.rend(),
+            [](const mapping::PathPart &part) { return part.index >= 0; });
+        if (list != own.field.rend())
+            levels.push_back(size_t(own.field.rend() - list) - 1);
+    }
+    return levels;
+}
+
 QModelIndex SampleTreeModel::indexOf(const mapping::Path &field) const
 {
     size_t found = 0;
@@ -466,7 +496,10 @@ bool SampleTreeModel::isMapped(size_t at) const
                                    + m_paths[at]);
     const auto isInScript = [&key](const QString &mapped) { return mapped.startsWith(key); };
     const auto isInRow = [&](const mapping::Path &path) {
-        return touches(path, m_facts[at].field, m_kind);
+        // The text of an element does not include attributes.
+        const mapping::Path &field = m_facts[at].field;
+        return touches(path, field, m_kind)
+            && (path.size() >= field.size() || !field.back().name.startsWith(u'@'));
     };
     return std::ranges::any_of(m_mapped.rows, isInRow)
         || (!m_paths[at].isEmpty() && std::ranges::any_of(m_mapped.scripts, isInScript));

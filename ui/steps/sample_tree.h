@@ -38,6 +38,7 @@ struct NodeFacts
     /// Whether the node has children although its accessor leads to a text, as for an HL7 v2 field
     /// that has only its first component in the message.
     bool isText = false;
+    bool differsByRow = false; ///< Whether the rows of CSV have several values in this column.
 };
 
 /// A message template as scripts see it, with the expression that accesses each node.
@@ -127,6 +128,10 @@ public:
     /// Returns the field that has the text of a row: the row itself, the first HL7 component, the
     /// first item of an array of values, or the `value` of a FHIR identifier.
     std::optional<FieldDrag> textAt(const QModelIndex &index) const;
+    /// Like textAt(), but a field of HL7 or X12 stands for itself, with all its components.
+    std::optional<FieldDrag> wholeTextAt(const QModelIndex &index) const;
+    /// Returns the mapping::DropContext::repeatedLevels of a row.
+    std::vector<size_t> repeatedLevels(const QModelIndex &index) const;
     /// Returns the innermost row on the way to the field of a table's row, or an invalid index.
     QModelIndex indexOf(const mapping::Path &field) const;
     /// Returns the FieldDrag::field of all rows.

@@ -24,6 +24,7 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -95,7 +96,7 @@ bool mayEnter(const PropertyTree &transformer, mapping::Table table, const mappi
         mapping::Path next = lists.target;
         next.back().index = *lists.templateItem + 1;
         if (startsWith(assignment->target, next)
-            && maxTemplateItems(transformer, next) <= next.back().index)
+            && mapping::TemplateItems(transformer).of(next).size() <= next.back().index)
             assignment->target[next.size() - 1].index = *lists.templateItem;
     }
     return passesUnchanged(table, path, loop);
@@ -182,17 +183,22 @@ void StepListPane::makeTargetEdit()
     m_targetSpace->setBackgroundRole(QPalette::Base);
     m_targetSpace->setAutoFillBackground(true);
     m_target->setObjectName(u"stepTarget"_s);
-    m_target->setAccessibleName(tr("Target of a new row"));
     m_target->setFrame(false);
-    m_target->setTextMargins(scaled(6, this), 0, 0, 0);
     m_target->setAcceptDrops(false);
     m_target->raise();
     for (QWidget *watched : std::initializer_list<QWidget *>{m_target, m_view})
         watched->installEventFilter(this);
     connect(m_target, &QLineEdit::returnPressed, this, [this] {
-        if (!m_target->text().trimmed().isEmpty())
+        if (m_target->text().trimmed().isEmpty())
+            return;
+        if (m_typedTarget->isHidden())
             Q_EMIT targetTyped(m_target->text());
+        else
+            Q_EMIT rowTyped(m_typedTarget->text(), m_target->text());
     });
+    m_typedTarget = new QLabel(m_target);
+    m_typedTarget->setTextFormat(Qt::PlainText);
+    m_typedTarget->hide();
 }
 
 // A list that has only steps with forms leaves the room of the titles and the new row to those.
@@ -207,9 +213,20 @@ void StepListPane::arrangeTable()
     m_view->setHeaderHidden(!isTable);
     m_target->setVisible(hasTarget);
     m_targetSpace->setVisible(hasTarget);
+    const bool asksForSource = !m_typedTarget->isHidden();
+    m_target->setAccessibleName(asksForSource ? tr("Source of %1").arg(m_typedTarget->text())
+                                              : tr("Target of a new row"));
+    m_target->setToolTip(asksForSource ? sourceHelp() : QString());
     m_target->setPlaceholderText(
-        table().isInPlace ? tr("Type a field to set, copy or clear it")
-                          : tr("Drag a field onto the outbound tree, or type a target here"));
+        asksForSource           ? tr("Source or value, or \"\" to clear it")
+            : table().isInPlace ? tr("Type a field to set, copy or clear it")
+                                : tr("Drag a field onto the outbound tree, or type a target here"));
+    // The source is typed in its column.
+    const int margin = scaled(6, this);
+    const int sourceStart = std::max(m_view->columnViewportPosition(SourceColumn),
+                                     m_typedTarget->sizeHint().width() + 2 * margin);
+    m_typedTarget->setGeometry(margin, 0, sourceStart - margin, m_targetSpace->maximumHeight());
+    m_target->setTextMargins(margin + (asksForSource ? sourceStart : 0), 0, 0, 0);
     const int top = m_view->y() + (isTable ? m_view->header()->height() : 0);
     m_target->setGeometry(0,
                           std::min(top + m_view->rowsHeight() + 1, m_view->y() + m_view->height()),
@@ -222,6 +239,15 @@ void StepListPane::arrangeTable()
 
 bool StepListPane::eventFilter(QObject *watched, QEvent *event)
 {
+    const bool isKey = event->type() == QEvent::KeyPress
+        || event->type() == QEvent::ShortcutOverride;
+    if (watched == m_target && isKey && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Escape
+        && (!m_typedTarget->isHidden() || !m_target->text().isEmpty())) {
+        if (event->type() == QEvent::KeyPress)
+            clearTarget();
+        event->accept();
+        return true;
+    }
     if (watched == m_target ? event->type() == QEvent::FocusOut : event->type() == QEvent::Resize)
         QMetaObject::invokeMethod(this, &StepListPane::arrangeTable, Qt::QueuedConnection);
     return QWidget::eventFilter(watched, event);
@@ -239,8 +265,25 @@ void StepListPane::dropEvent(QDropEvent *event)
     event->accept();
 }
 
+void StepListPane::askForSource()
+{
+    m_notice->dismiss();
+    m_typedTarget->setText(m_target->text().trimmed());
+    m_typedTarget->show();
+    m_target->clear();
+    arrangeTable();
+}
+
+void StepListPane::clearTarget()
+{
+    m_typedTarget->hide();
+    m_target->clear();
+    arrangeTable();
+}
+
 void StepListPane::startTarget(const QString &text)
 {
+    m_typedTarget->hide();
     m_target->show();
     m_target->setText(text);
     m_target->setFocus();
@@ -365,6 +408,7 @@ void StepListPane::setList(const StepList &list)
     m_editScript->setVisible(!isFilter);
     m_notice->dismiss();
     fillAddMenu();
+    m_typedTarget->hide();
     m_target->clear();
     m_revealed.clear();
     m_next = {0};
@@ -407,13 +451,13 @@ bool StepListPane::hasForm() const
 }
 
 bool StepListPane::setTable(const QString &text, const mapping::Table &table,
-                            const mapping::RowPath &row)
+                            const mapping::RowPath &row, const FurtherEdit &further)
 {
     if (!turnsValueIntoText(this->table(), table))
-        return writeTable(text, table, row);
+        return writeTable(text, table, row, further);
     m_nextCount = 1;
     QMenu *menu = questionMenu({tr("Store the value as text, even if it is a number or an object")},
-                               this, [=, this](size_t) { writeTable(text, table, row); });
+                               this, [=, this](size_t) { writeTable(text, table, row, further); });
     connect(&m_document, &ChannelDocument::changed, menu, &QMenu::close);
     menu->popup(
         m_view->viewport()->mapToGlobal(m_view->visualRect(m_view->currentIndex()).bottomLeft()));
@@ -421,13 +465,18 @@ bool StepListPane::setTable(const QString &text, const mapping::Table &table,
 }
 
 bool StepListPane::writeTable(const QString &text, const mapping::Table &table,
-                              const mapping::RowPath &row)
+                              const mapping::RowPath &row, const FurtherEdit &further)
 {
     m_notice->dismiss();
     m_document.endMerging();
     Result<void> written;
     const auto write = [&](PropertyTree &tree) {
-        written = ui::setTable(tree, m_list, table);
+        PropertyTree edited = tree;
+        written = ui::setTable(edited, m_list, table);
+        if (written && further)
+            written = further(edited);
+        if (written)
+            tree = std::move(edited);
         const mapping::Table after = tableOf(tree, m_list);
         if (const mapping::Row *selected = written ? rowAt(after, row) : nullptr)
             m_next = selected->position;
@@ -439,7 +488,7 @@ bool StepListPane::writeTable(const QString &text, const mapping::Table &table,
     if (!written || !done)
         showFailure(written ? done.error() : written.error());
     else
-        m_target->clear();
+        clearTarget();
     return written && done;
 }
 
@@ -451,10 +500,13 @@ void StepListPane::showFailure(const Error &error)
 QString StepListPane::expressionAt(const FieldDrag &field, const StepPath &path) const
 {
     mapping::RowPath loop = placeOfStep(table(), path);
-    if (loop.size() > 1 && field.side == TemplateSide::Inbound && field.isText
-        && !field.field.empty()) {
+    if (loop.size() > 1 && !field.field.empty()) {
+        using enum mapping::FieldUse;
         loop.pop_back();
-        if (const Result<QString> inLoop = fieldExpression(table(), loop, field.field);
+        const mapping::FieldUse use = field.side == TemplateSide::Outbound ? OutboundElement
+            : field.isText                                                 ? InboundText
+                                                                           : InboundElement;
+        if (const Result<QString> inLoop = fieldExpression(table(), loop, field.field, use);
             inLoop && rowAt(table(), loop)->isGenerated)
             return *inLoop;
     }
@@ -728,6 +780,9 @@ void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
                                      enclosingIterators(m_document.tree(), m_list, to));
     if (stepKind(step.name) == StepKind::Mapper)
         step.set("mapping", expressionAt(field, to).toUtf8());
+    else if (const QString target = expressionAt(field, to);
+             stepKind(step.name) == StepKind::MessageBuilder && target.contains(u"outItem"))
+        step.set("messageSegment", target.toUtf8());
     insert({step}, to, tr("Add %1").arg(stepKindName(stepKind(step.name))));
 }
 

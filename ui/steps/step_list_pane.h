@@ -50,10 +50,16 @@ public:
     const mapping::Table &table() const { return m_model->table(); }
     /// Returns the row of the current step, or an empty path if it has none.
     mapping::RowPath currentRow() const { return rowOfStep(table(), current()); }
-    /// Replaces the steps as the undo step `text`, and selects `row`.
+    using FurtherEdit = std::function<Result<void>(PropertyTree &document)>;
+    /// Replaces the steps and applies `further` as the undo step `text`, and selects `row`.
     /// Returns false, and shows why, if that fails. Also returns false if it has to ask the user
     /// first, because a step from OIE would store text instead of another value.
-    bool setTable(const QString &text, const mapping::Table &table, const mapping::RowPath &row);
+    bool setTable(const QString &text, const mapping::Table &table, const mapping::RowPath &row,
+                  const FurtherEdit &further = {});
+    /// After targetTyped(), lets the same line take the source. No row exists before rowTyped().
+    void askForSource();
+    /// Empties that line.
+    void clearTarget();
     /// Opens the editor of a cell in the current row.
     void editCell(StepColumn column);
     /// Says that nothing was changed, and why.
@@ -102,6 +108,7 @@ Q_SIGNALS:
     void sourceDropped(const millrace::ui::StepPath &path, const millrace::ui::FieldDrag &field);
     void conversionRequested(const QPoint &globalPosition);
     void targetTyped(const QString &text);
+    void rowTyped(const QString &target, const QString &source);
     /// An outbound field that the template lacks was dropped on the list.
     void valueRequested(const millrace::ui::FieldDrag &target);
 
@@ -117,7 +124,8 @@ private:
     void arrangeTable();
     void startTarget(const QString &text);
     void activate(const QModelIndex &index);
-    bool writeTable(const QString &text, const mapping::Table &table, const mapping::RowPath &row);
+    bool writeTable(const QString &text, const mapping::Table &table, const mapping::RowPath &row,
+                    const FurtherEdit &further);
     bool involvesGeneratedRows(const std::vector<StepPath> &paths, const StepPath &to) const;
     StepPath adjacentPlace(const StepPath &path, int direction) const;
     void makeCommands();
@@ -153,6 +161,7 @@ private:
     StepListModel *m_model;
     StepView *m_view;
     QLineEdit *m_target; ///< Floats below the last row.
+    QLabel *m_typedTarget = nullptr; ///< Shown in m_target while that takes the source.
     QWidget *m_targetSpace; ///< Keeps room for m_target.
     PaneHeader *m_header;
     QLabel *m_emptyText;

@@ -195,6 +195,9 @@ void StepPreview::offerFields()
         input = sample->message.content;
     m_trees.inbound()->setVariables(run ? variablesIn(*run, list.connector, {isMaskOn(), run})
                                         : QMap<QString, QString>());
+    // A stored message has been split off its batch already.
+    const bool isUnsplit = sample && m_session.sample().kind != PreviewSample::Kind::Stored;
+    m_trees.inbound()->setUnsplitSample(isUnsplit ? sample->message.content : QByteArray());
     m_trees.inbound()->setPreviewed(input);
     m_trees.outbound()->setPreviewed(previewed(TemplateSide::Outbound));
     if (input.isEmpty())

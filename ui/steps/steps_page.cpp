@@ -47,7 +47,7 @@ std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &docum
     std::vector<std::pair<StepPath, PropertyTree>> steps;
     around.push_back(0);
     for (const PropertyTree *step; (step = stepElement(document, list, around)); ++around.back()) {
-        if (!step->flag("enabled", true) || mapping::isFunctionsStep(*step))
+        if (!step->flag("enabled", true) || mapping::isHelperStep(*step))
             continue;
         steps.emplace_back(around, *step);
         if (!stepChildren(*step))

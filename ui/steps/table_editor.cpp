@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/table_editor.h"
 
+#include "engine/authoring/mapping/edits.h"
 #include "engine/base/literals.h"
 #include "ui/preview/preview_pane.h"
 #include "ui/steps/conversions.h"
@@ -45,29 +46,36 @@ bool mayCopyWhole(const mapping::Table &table, const mapping::Path &source,
     const Kind kind = table.inbound.kind;
     return !source.empty() && !target.empty() && kind == table.targetFormat().kind
         && kind != Kind::Csv
-        && (kind != Kind::Hl7 || (hl7Depth(source) > 0 && hl7Depth(source) == hl7Depth(target)));
+        && (kind != Kind::Hl7
+            || (hl7Depth(source) == hl7Depth(target)
+                && (hl7Depth(source) > 0 || source.back().name == target.back().name)));
 }
 
-// The first repetition of an HL7 field stands for all, unless the target can take only one.
-Assignment wholeCopy(const mapping::Table &table, mapping::Path source, mapping::Path target)
+// The first repetition of an HL7 field stands for all. A text keeps the parts of an HL7 component
+// too, and also its repetitions.
+std::optional<Assignment> wholeCopy(const mapping::Table &table, mapping::Path source,
+                                    mapping::Path target)
 {
-    if (table.inbound.kind == mapping::Format::Kind::Hl7 && source.back().index <= 0
-        && target.back().index == 0 && source.back().index != mapping::PathPart::current)
-        source.back().index = target.back().index = mapping::PathPart::single;
-    return {.target = target,
-            .sources = {{mapping::Source::Kind::Field, source}},
-            .copy = Assignment::Copy::Whole};
+    if (!mayCopyWhole(table, source, target))
+        return std::nullopt;
+    if (table.inbound.kind == mapping::Format::Kind::Hl7 && hl7Depth(source) > 0) {
+        const bool isFirst = source.back().index == 0
+            || source.back().index == mapping::PathPart::single;
+        const bool takesAll = target.back().index == 0
+            || target.back().index == mapping::PathPart::single;
+        if (hl7Depth(source) > 1 || (isFirst && !takesAll))
+            return std::nullopt;
+        if (isFirst)
+            source.back().index = target.back().index = mapping::PathPart::single;
+    }
+    return Assignment{.target = target,
+                      .sources = {{mapping::Source::Kind::Field, source}},
+                      .copy = Assignment::Copy::Whole};
 }
 
 bool hasParticularItem(const mapping::Path &path)
 {
     return std::ranges::any_of(path, [](const mapping::PathPart &part) { return part.index >= 0; });
-}
-
-// The table finds an attribute only by a name without a prefix.
-bool hasPrefixedName(const FieldDrag &field)
-{
-    return field.isXml && !field.field.empty() && field.field.back().name.contains(u':');
 }
 
 void replacePrefix(mapping::Path &path, const mapping::Path &before, const mapping::Path &after)
@@ -121,8 +129,11 @@ struct RowFields
         path.push_back(0);
         for (const mapping::Row *row; (row = rowAt(table, path)); ++path.back()) {
             if (row->isEnabled && row->isGenerated
-                && std::holds_alternative<Assignment>(row->content))
-                add(table, path);
+                && std::holds_alternative<Assignment>(row->content)) {
+                std::ranges::copy(fieldsReadBy(*row, table.inbound.kind),
+                                  std::back_inserter(sources));
+                (table.isInPlace ? sources : targets).push_back(targetInTemplate(table, path));
+            }
             if (row->isEnabled)
                 addGeneratedAssignments(table, path);
         }
@@ -168,6 +179,9 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
             });
     connect(&steps, &StepListPane::targetTyped, this,
             [this](const QString &text) { report(addTarget(text)); });
+    connect(
+        &steps, &StepListPane::rowTyped, this,
+        [this](const QString &target, const QString &source) { report(addRow(target, source)); });
     connect(&steps, &StepListPane::sourceDropped, this, &TableEditor::replaceSource);
     connect(&steps, &StepListPane::conversionRequested, this, &TableEditor::editConversions);
     connect(&steps, &StepListPane::valueRequested, trees.outbound(), &SamplePane::editValue,
@@ -250,24 +264,35 @@ void TableEditor::selectFieldsOfRow()
 Result<void> TableEditor::mapFields(const FieldDrag &source, const FieldDrag &target)
 {
     const mapping::Table &table = flushedTable();
-    if (hasPrefixedName(source) || hasPrefixedName(target)) {
-        PropertyTree step = newStep(StepKind::MessageBuilder, m_steps.list().part);
-        step.set("messageSegment", target.path.toUtf8());
-        step.set("mapping", source.expression().toUtf8());
-        m_steps.addStep(step);
-        return {};
+    std::optional<FieldDrag> from = m_trees.inbound()->wholeTextIn(source);
+    std::optional<FieldDrag> to = targets().textIn(target);
+    const bool isWhole = source.hasParts && wholeCopy(table, source.field, target.field);
+    if (!from || !to || (isWhole && (target.hasParts || target.type == u"VARIES"))) {
+        if (Result<Choices> choices = planBranches(source, target); choices || !from || !to)
+            return offer(std::move(choices), Origin::Drag);
     }
-    const std::optional<FieldDrag> from = m_trees.inbound()->textIn(source);
-    const std::optional<FieldDrag> to = targets().textIn(target);
-    const bool isWhole = source.hasParts && mayCopyWhole(table, source.field, target.field);
-    if (!from || !to || (isWhole && (target.hasParts || target.type == u"VARIES")))
-        return offer(planBranches(source, target));
-    Assignment assignment{to->field, {sourceFor(*from)}, {}, proposeConversions(*from, *to)};
+    if (hl7Depth(from->field) == 1 && table.inbound.kind == mapping::Format::Kind::Hl7
+        && table.targetFormat().kind == mapping::Format::Kind::Hl7)
+        to = targets().wholeTextIn(target);
+    const std::vector<mapping::Conversion> conversions = proposeConversions(*from, *to);
+    // A code, a date or a number is the first component of a field that has several.
+    if (!conversions.empty() && from->hasParts && !from->isText)
+        from = m_trees.inbound()->textIn(source);
+    Assignment assignment{to->field, {sourceFor(*from)}, {}, conversions};
     // XML does not say which elements may repeat, so the one around the target might.
     if (table.targetFormat().kind == mapping::Format::Kind::Xml && from->isRepeated
         && !hasParticularItem(to->field) && to->field.size() > 1)
         assignment.target[to->field.size() - 2].index = 0;
-    return offer(planDrop(table, assignment));
+    return offer(planDrag(assignment), Origin::Drag);
+}
+
+Result<TableEditor::Choices> TableEditor::planDrag(const Assignment &dropped) const
+{
+    const SamplePane &inbound = *m_trees.inbound();
+    const bool isSplit = formatsOf(m_document.tree(), {}).arrival == mapping::Arrival::Split;
+    return planDrop(
+        m_steps.table(), dropped,
+        {inbound.repeatedLevels(onlyField(dropped)), inbound.maySplitRows() && !isSplit});
 }
 
 // A field with parts is copied whole, or is the list of a loop.
@@ -275,29 +300,21 @@ Result<TableEditor::Choices> TableEditor::planBranches(const FieldDrag &source,
                                                        const FieldDrag &target)
 {
     const mapping::Table &table = m_steps.table();
-    Result<Choices> choices = Error{ErrorCode::Invalid,
-                                    m_trees.inbound()->textIn(source)
-                                        ? tr("The outbound field has parts. Choose one of them.")
-                                        : tr("The inbound field has parts. Choose one of them.")};
-    const bool isWhole = source.hasParts && mayCopyWhole(table, source.field, target.field);
-    if (isWhole)
-        choices = planDrop(table, wholeCopy(table, source.field, target.field));
-    const bool isHl7Copy = isWhole && table.inbound.kind == mapping::Format::Kind::Hl7;
-    if (isHl7Copy || !source.hasParts || !source.isList || !target.isList)
-        return choices;
-    const Result<Choices> loops = planLoop(table, source.field, target.field);
-    if (!choices)
-        return loops;
-    if (loops)
-        choices->insert(choices->end(), loops->begin(), loops->end());
-    return choices;
+    if (const auto whole = wholeCopy(table, source.field, target.field); whole && source.hasParts)
+        return planDrag(*whole);
+    if (source.hasParts && source.isList && target.isList)
+        return planLoop(table, source.field, target.field);
+    return Error{ErrorCode::Invalid,
+                 m_trees.inbound()->wholeTextIn(source)
+                     ? tr("The outbound field has parts. Choose one of them.")
+                     : tr("The inbound field has parts. Choose one of them.")};
 }
 
 void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
 {
     mapping::Table table = flushedTable();
     const mapping::RowPath row = rowOfStep(table, path);
-    const std::optional<FieldDrag> text = m_trees.inbound()->textIn(field);
+    const std::optional<FieldDrag> text = m_trees.inbound()->wholeTextIn(field);
     if (!text)
         return report(
             Error{ErrorCode::Invalid, tr("The inbound field has parts. Choose one of them.")});
@@ -306,7 +323,8 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
     if (!present)
         return;
     mapping::Source source = sourceFor(*text);
-    source.field = withCurrentItems(source.field, sourceLookup(loopsAround(table, row)).lists);
+    source.field = mapping::withAllItems(
+        withCurrentItems(source.field, sourceLookup(loopsAround(table, row)).lists), 0);
     std::vector<Assignment> readings(2, *present);
     readings[0].sources = {source};
     readings[0].separator.clear();
@@ -333,12 +351,27 @@ void TableEditor::adaptToFields(Assignment &assignment) const
     if (assignment.target.empty() || !assignment.conversions.empty())
         return;
     const FieldDrag source = m_trees.inbound()->fieldAt(path);
-    const bool isWhole = source.hasParts && source.field.back().name == path.back().name
-        && mayCopyWhole(m_steps.table(), path, assignment.target);
-    if (isWhole)
-        assignment = wholeCopy(m_steps.table(), path, assignment.target);
+    const auto whole = wholeCopy(m_steps.table(), path, assignment.target);
+    if (whole && source.hasParts && source.field.back().name == path.back().name)
+        assignment = *whole;
     else
         assignment.conversions = proposeConversions(source, targets().fieldAt(assignment.target));
+}
+
+// A field that is typed without an index is treated as if it had been dragged.
+Result<TableEditor::Choices> TableEditor::planTyped(Assignment assignment,
+                                                    const QString &text) const
+{
+    const auto isField = [](const mapping::Source &source) { return !source.field.empty(); };
+    const mapping::Path typed = onlyField(assignment);
+    const Result<mapping::Path> dragged = readField(text, sourceLookup({}));
+    const bool isDragged = !typed.empty() && !hasParticularItem(typed) && dragged
+        && mapping::withAllItems(*dragged, 0) == typed;
+    if (isDragged && assignment.copy == Assignment::Copy::Text)
+        assignment.sources.front().field = *dragged;
+    return isDragged || std::ranges::none_of(assignment.sources, isField)
+        ? planDrag(assignment)
+        : planRow(m_steps.table(), assignment);
 }
 
 Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
@@ -351,9 +384,13 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
         // All repetitions of the field go, unless the user has chosen one of several.
         if (!target.isRepeated && hl7Depth(target.field) == 1)
             assignment.target.back().index = mapping::PathPart::single;
-        return offer(planDrop(table, assignment));
+        return offer(planDrop(table, assignment), Origin::Typing);
     }
-    const std::optional<FieldDrag> leaf = targets().textIn(target);
+    const bool isFieldToField = hl7Depth(onlyField(assignment)) == 1
+        && table.inbound.kind == mapping::Format::Kind::Hl7
+        && table.targetFormat().kind == mapping::Format::Kind::Hl7;
+    const std::optional<FieldDrag> leaf = isFieldToField ? targets().wholeTextIn(target)
+                                                         : targets().textIn(target);
     if (!leaf)
         return Error{ErrorCode::Invalid, tr("The outbound field has parts. Choose one of them.")};
     adaptToFields(assignment);
@@ -362,7 +399,7 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
         assignment.conversions = proposeConversions(
             m_trees.inbound()->fieldAt(onlyField(assignment)), *leaf);
     }
-    return offer(planDrop(table, assignment));
+    return offer(planTyped(assignment, text), Origin::Typing);
 }
 
 Result<void> TableEditor::addTarget(const QString &text)
@@ -371,24 +408,39 @@ Result<void> TableEditor::addTarget(const QString &text)
     if (const auto lists = splitLoopText(text)) {
         ASSIGN_OR_RETURN(const mapping::Path source, readList(lists->second, sourceLookup({})));
         if (lists->first.isEmpty())
-            return offer(planLoop(table, source, {}));
+            return offer(planLoop(table, source, {}), Origin::Typing);
         ASSIGN_OR_RETURN(mapping::Path target, readList(lists->first, targetLookup({})));
         if (const Result<mapping::Path> item = readField(lists->first, targetLookup({})))
             target.back().index = item->back().index;
-        return offer(planLoop(table, source, target));
+        return offer(planLoop(table, source, target), Origin::Typing);
     }
     Assignment assignment{{}, std::vector<mapping::Source>(1)};
     RETURN_IF_ERROR(readTarget(text, targetLookup({}), assignment));
-    ASSIGN_OR_RETURN(Choices choices, planDrop(table, assignment));
+    ASSIGN_OR_RETURN(const Choices choices, planRow(table, assignment));
     // The user wants to see the row that the target has already.
-    if (const mapping::DropChoice &first = choices.front(); first.overwrites) {
+    const mapping::DropChoice &first = choices.front();
+    if (const mapping::Row *row = rowAt(table, first.row); row && first.overwrites) {
         mapping::Table restored = first.table;
-        if (const mapping::Row *row = rowAt(table, first.row))
-            *rowAt(restored, first.row) = *row;
-        if (restored == table)
-            choices = {{table, first.row}};
+        *rowAt(restored, first.row) = *row;
+        if (restored == table) {
+            m_steps.clearTarget();
+            m_steps.setCurrent(row->position);
+            m_steps.editCell(SourceColumn);
+            return {};
+        }
     }
-    return offer(choices, Then::EditSource);
+    m_steps.askForSource();
+    return {};
+}
+
+Result<void> TableEditor::addRow(const QString &target, const QString &source)
+{
+    flushedTable();
+    Assignment assignment;
+    RETURN_IF_ERROR(readTarget(target, targetLookup({}), assignment));
+    RETURN_IF_ERROR(readSources(source, sourceLookup({}), assignment));
+    adaptToFields(assignment);
+    return offer(planTyped(assignment, source), Origin::Typing);
 }
 
 Result<void> TableEditor::editCell(const StepPath &path, int column, const QString &text)
@@ -415,13 +467,6 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
         assignment->copy = Assignment::Copy::Text;
     if (isNew)
         adaptToFields(*assignment);
-    // The first source of a row decides about loops, as a drag does.
-    if (isNew && loops.empty() && hasParticularItem(onlyField(*assignment))
-        && hasParticularItem(assignment->target)) {
-        const Assignment typed = *assignment;
-        RETURN_IF_ERROR(removeRow(table, row));
-        return offer(planDrop(table, typed));
-    }
     if (isOutputPosition)
         table = withNumbering(table, mapping::Numbering::Template);
     m_steps.setTable(tr("Edit a mapping"), table, m_steps.currentRow());
@@ -496,18 +541,17 @@ void TableEditor::editConversions(const QPoint &position)
 
 // Questions
 
-Result<void> TableEditor::offer(Result<Choices> choices, Then then)
+Result<void> TableEditor::offer(Result<Choices> choices, Origin origin)
 {
     if (!choices)
         return choices.error();
-    prepareChoices(*choices);
-    const auto apply = [this, all = *choices, then](size_t chosen) {
-        if (!m_steps.setTable(tr("Map a field"), all[chosen].table, all[chosen].row))
-            return;
-        selectFieldsOfRow();
-        // Queued, so that a menu has given the focus back.
-        if (then == Then::EditSource)
-            QTimer::singleShot(0, this, [this] { m_steps.editCell(SourceColumn); });
+    std::ranges::for_each(*choices, countSetIds);
+    const auto apply = [this, all = *choices](size_t chosen) {
+        const mapping::DropChoice &choice = all[chosen];
+        const bool splits = choice.kind == mapping::DropChoice::Kind::MessageForEachRow;
+        if (m_steps.setTable(tr("Map a field"), choice.table, choice.row,
+                             splits ? m_trees.inbound()->rowSplitter() : nullptr))
+            selectFieldsOfRow();
     };
     if (!mapping::mustAsk(*choices)) {
         apply(0);
@@ -516,11 +560,14 @@ Result<void> TableEditor::offer(Result<Choices> choices, Then then)
     QStringList texts;
     for (const mapping::DropChoice &choice : *choices)
         texts << choiceText(choice);
-    ask(texts, apply);
+    QMenu *menu = ask(texts, apply);
+    // A drop may have missed its field, so Enter must not lose another mapping.
+    if (origin == Origin::Drag && choices->front().overwrites)
+        menu->setActiveAction(menu->actions().back());
     return {};
 }
 
-void TableEditor::ask(const QStringList &texts, const std::function<void(size_t)> &accept)
+QMenu *TableEditor::ask(const QStringList &texts, const std::function<void(size_t)> &accept)
 {
     QMenu *menu = questionMenu(texts, &m_steps, accept);
     connect(&m_document, &ChannelDocument::changed, menu,
@@ -530,6 +577,7 @@ void TableEditor::ask(const QStringList &texts, const std::function<void(size_t)
     const bool isPointedAt = page->rect().contains(page->mapFromGlobal(QCursor::pos()));
     menu->popup(isPointedAt ? QCursor::pos() : page->mapToGlobal(page->rect().center()));
     menu->setActiveAction(menu->actions().front());
+    return menu;
 }
 
 } // namespace millrace::ui

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/drop_planner.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/row_text.h"
 
@@ -10,6 +10,7 @@
 #include <functional>
 
 class QAction;
+class QMenu;
 
 namespace millrace::ui {
 
@@ -22,7 +23,7 @@ class StepListPane;
 /// Turns drags between the trees, and what is typed into them and into the cells, into edits of the
 /// mapping table. It also marks the fields of the current row in the trees and the output.
 ///
-/// Each edit is one undo step. If it has several readings, or would overwrite a row, a menu asks
+/// Each edit is one undo step. If it has two readings, or would overwrite a row, a menu asks
 /// first. One that fails changes nothing, and is reported by the list. The constructor's references
 /// must outlive the editor. UI thread only.
 class TableEditor : public QObject
@@ -40,7 +41,7 @@ public:
 
 private:
     using Choices = std::vector<mapping::DropChoice>;
-    enum class Then { Nothing, EditSource };
+    enum class Origin { Drag, Typing };
 
     const mapping::Table &flushedTable();
     SamplePane &targets() const;
@@ -51,17 +52,20 @@ private:
     void markOutput();
 
     Result<void> mapFields(const FieldDrag &source, const FieldDrag &target);
+    Result<Choices> planDrag(const mapping::Assignment &dropped) const;
+    Result<Choices> planTyped(mapping::Assignment assignment, const QString &text) const;
     Result<Choices> planBranches(const FieldDrag &source, const FieldDrag &target);
     Result<void> setValue(const FieldDrag &target, const QString &text);
     Result<void> addTarget(const QString &text);
+    Result<void> addRow(const QString &target, const QString &source);
     Result<void> editCell(const StepPath &path, int column, const QString &text);
     Result<void> editLoop(mapping::Table table, const mapping::RowPath &path, int column,
                           const QString &text);
     void replaceSource(const StepPath &path, const FieldDrag &field);
     void editConversions(const QPoint &position);
     void adaptToFields(mapping::Assignment &assignment) const;
-    Result<void> offer(Result<Choices> choices, Then then = Then::Nothing);
-    void ask(const QStringList &texts, const std::function<void(size_t)> &accept);
+    Result<void> offer(Result<Choices> choices, Origin origin);
+    QMenu *ask(const QStringList &texts, const std::function<void(size_t)> &accept);
 
     ChannelDocument &m_document;
     StepListPane &m_steps;

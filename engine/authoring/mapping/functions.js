@@ -6,23 +6,85 @@
 // The layout is for the readers of those steps.
 // clang-format off
 
+// The row that is running, which errors and warnings name.
+Mapping.row = '';
+
+// Fails the message.
+Mapping.fail = function(text) {
+    throw (Mapping.row && Mapping.row + ': ') + text;
+};
+
+// Stores a warning with the message in Millrace, and logs it in OIE.
+Mapping.warn = function(text) {
+    (typeof __steps == 'object' ? __steps : logger).warn((Mapping.row && Mapping.row + ': ') + text);
+};
+
 // Returns any value as a string.
 Mapping.text = function(value) {
     return value === undefined || value === null ? '' : String(value);
 };
 
-// Joins two texts, without the separator if one is empty.
-Mapping.join = function(left, separator, right) {
-    return left && right ? left + separator + right : left + right;
+// On its way through a row, a value has the noncharacters U+FDD0, U+FDD1 and U+FDD2 between its
+// repetitions, components and subcomponents. This returns it with line breaks, ^ and & instead.
+Mapping.plain = function(value) {
+    if (typeof value != 'string' || !/[\ufdd0-\ufdd2]/.test(value))
+        return value;
+    return value.replace(/^\ufdd0+|\ufdd0+$/g, '').replace(/[\ufdd0-\ufdd2]/g, function(mark) {
+        return '\n^&'.charAt(mark.charCodeAt(0) - 0xfdd0);
+    });
 };
 
-// Looks a code up in a list of pairs. `other` is for codes that are not listed.
+// Returns the value that has these repetitions.
+Mapping.repetitions = function(texts) {
+    return texts.join('') === '' ? '' : texts.join('\ufdd0');
+};
+
+// Ends a row that sets a variable, and returns its value.
+Mapping.result = function(value) {
+    Mapping.row = '';
+    return Mapping.plain(value);
+};
+
+// Joins two values, without the separator if one is empty. Repetitions are joined in pairs, and a
+// single value is joined with each.
+Mapping.join = function(left, separator, right) {
+    var lefts = left.split('\ufdd0'), rights = right.split('\ufdd0');
+    return Mapping.repetitions((lefts.length > rights.length ? lefts : rights).map(function(_, n) {
+        var one = lefts.length == 1 ? left : lefts[n] || '';
+        var other = rights.length == 1 ? right : rights[n] || '';
+        return one && other ? one + separator + other : one + other;
+    }));
+};
+
+// Removes the white space around each part of a value.
+Mapping.trim = function(text) {
+    return Mapping.repetitions(text.split('\ufdd0').map(function(repetition) {
+        return repetition.replace(/[^\ufdd1\ufdd2]+/g, function(part) { return part.trim(); });
+    }));
+};
+
+// Converts each repetition that is not empty. If `convert` returns undefined, it stays as it is.
+Mapping.each = function(text, problem, convert) {
+    return Mapping.repetitions(text.split('\ufdd0').map(function(repetition) {
+        var converted = repetition === '' ? '' : convert(repetition);
+        if (converted === undefined)
+            Mapping.warn('A value ' + problem + ', and was not converted.');
+        return converted === undefined ? repetition : converted;
+    }));
+};
+
+// Looks codes up in a list of pairs. `other` is for codes that are not listed.
 Mapping.code = function(text, pairs, other) {
-    for (var n = 0; n < pairs.length; n++) {
-        if (pairs[n][0] === text)
-            return pairs[n][1];
+    function find(code, otherwise) {
+        for (var n = 0; n < pairs.length; n++) {
+            if (pairs[n][0] === code)
+                return pairs[n][1];
+        }
+        return otherwise;
     }
-    return other === undefined || text === '' ? text : other;
+    return text === '' ? find('', '') : Mapping.each(text, 'is not in the table of codes', function(code) {
+        return find(Mapping.plain(code), other);
+    });
 };
 
 // Returns a JSON number, or the text if it is none or has more digits than a number holds.
@@ -34,13 +96,44 @@ Mapping.number = function(text) {
     return isNumber && digits(String(Number(text))) == digits(text) ? Number(text) : text;
 };
 
-// Returns a JSON Boolean, or the text if it is none.
-Mapping.flag = function(text) {
-    return /^(y|yes|true|1)$/i.test(text) ? true : /^(n|no|false|0)$/i.test(text) ? false : text;
+// Returns a JSON number, or the text if it is none. JavaScript would write 1.50 as 1.5, so such a
+// number is an object that has its digits for the last step.
+Mapping.decimal = function(text) {
+    var match = /^\s*(?:(-)|\+)?(?=\.?\d)0*(\d*)\.?(\d*)(e[+-]?\d+)?\s*$/i.exec(Mapping.plain(text));
+    if (!match) {
+        if (text !== '')
+            Mapping.warn('A value is not one number, and was not converted.');
+        return text;
+    }
+    var digits = (match[1] || '') + (match[2] || '0') + (match[3] && '.' + match[3]) + (match[4] || '');
+    if (String(Number(digits)) === digits)
+        return Number(digits);
+    var number = new Number(digits);
+    number.digits = digits;
+    Mapping.hasDigits = true;
+    return number;
 };
 
-// Converts a date between 'HL7', 'ISO', 'ISO date' and patterns, or else returns the text.
-Mapping.date = function(text, from, to) {
+// Returns the JSON text of a message that has such numbers, or else the message.
+Mapping.withDigits = function(root) {
+    if (!Mapping.hasDigits || typeof root != 'object')
+        return root;
+    return JSON.stringify(root, function(key, value) {
+        return value instanceof Number && value.digits ? '\ufdd3' + value.digits : value;
+    }).replace(/"\ufdd3([\d.eE+-]+)"/g, '$1');
+};
+
+// Returns a JSON Boolean, or the text if it is none.
+Mapping.flag = function(text) {
+    if (/^(y|yes|true|1|n|no|false|0)$/i.test(Mapping.plain(text)))
+        return /^[yt1]/i.test(Mapping.plain(text));
+    if (text !== '')
+        Mapping.warn('A value is neither true nor false, and was not converted.');
+    return text;
+};
+
+// Converts one date between 'HL7', 'ISO', 'ISO date' and patterns, or else returns undefined.
+Mapping.convertDate = function(text, from, to) {
     var letters = /yyyy|MM?|dd?|HH?|mm|ss/g;
     var order = 'yMdHmsz';
     var standards = {
@@ -56,14 +149,14 @@ Mapping.date = function(text, from, to) {
            }) + '$');
     var match = pattern.exec(text);
     if (!match)
-        return text;
+        return undefined;
     var p = order.split('').map(function(letter) {
         var part = (found.indexOf(letter) >= 0 && match[found.indexOf(letter) + 1]) || '';
         return /^\d$/.test(part) ? '0' + part : part;
     });
     var day = new Date(Date.UTC(+p[0] || 2000, +(p[1] || 1) - 1, +(p[2] || 1)));
     if (day.getUTCMonth() != +(p[1] || 1) - 1 || +p[3] > 23 || +p[4] > 59 || +p[5] >= 61)
-        return text;
+        return undefined;
     var zone = p[6].replace('Z', '+0000').replace(':', '');
 
     if (!standards[to]) {
@@ -74,11 +167,11 @@ Mapping.date = function(text, from, to) {
             var part = (p[n] || '00').split('.')[0];
             return field.length == 1 ? String(Number(part)) : part;
         });
-        return isComplete ? result : text;
+        return isComplete ? result : undefined;
     }
     // Only the last parts may be missing.
     if (!/^1+0*$/.test(p.slice(0, 6).map(function(part) { return part ? 1 : 0; }).join('')))
-        return text;
+        return undefined;
     if (to == 'HL7')
         return p.slice(0, 6).join('') + zone;
     var date = p.slice(0, 3).filter(Boolean).join('-');
@@ -94,6 +187,13 @@ Mapping.date = function(text, from, to) {
         + zone.slice(3);
 };
 
+// Converts the dates of a value.
+Mapping.date = function(text, from, to) {
+    return Mapping.each(text, 'is not a date that goes from ' + from + ' to ' + to, function(date) {
+        return Mapping.convertDate(date, from, to);
+    });
+};
+
 // Helpers for E4X elements.
 Mapping.e4x = {
     isRoot: function(node) { return typeof node.parent() != 'xml'; },
@@ -104,19 +204,26 @@ Mapping.e4x = {
     nameOf: function(node) { return String(node.localName()); },
     named: function(parent, name) { return parent.*::[name]; },
     create: function(name) { return new XML('<' + name + '></' + name + '>'); },
+    count: function(list) { return Array.isArray(list) ? list.length : list.length(); },
     array: function(list) {
         var items = [];
-        for (var n = 0, count = getArrayOrXmlLength(list); n < count; n++)
+        for (var n = 0, count = this.count(list); n < count; n++)
             items.push(list[n]);
         return items;
     },
     // Inserts a copy of `node` after `previous`, or else at the start, and returns that copy.
     insert: function(parent, previous, node) {
+        var index = previous === undefined ? 0 : previous.childIndex() + 1;
         if (previous === undefined)
             parent.prependChild(node.copy());
         else
             parent.insertChildAfter(previous, node.copy());
-        return parent.child(previous === undefined ? 0 : previous.childIndex() + 1)[0];
+        return parent.child(index)[0];
+    },
+    // Returns whether `node` is in `parent`, and the next child has another name.
+    endsList: function(parent, node) {
+        var next = node !== undefined && node.parent() === parent && parent.child(node.childIndex() + 1);
+        return next !== false && (next.length() == 0 || this.nameOf(next[0]) != this.nameOf(node));
     },
     last: function(list) { return list.length() > 0 ? list[list.length() - 1] : undefined; },
     remove: function(node) { delete node.parent().children()[node.childIndex()]; }
@@ -127,38 +234,72 @@ Mapping.e4x = {
 Mapping.paths = function(format) {
     var e4x = Mapping.e4x;
     function skipped(node) { return format.hasHeader && e4x.isRoot(node) ? 1 : 0; }
+    function checkCount(name, count) {
+        if (count > 1 && format.isUnique && format.isUnique(name))
+            Mapping.fail('The steps expect one ' + name + ' segment, but the message has several.');
+    }
 
+    // Without an index, this finds the first item of a list.
     format.find = function(node, path, creates) {
         for (var n = 0; node !== undefined && n < path.length; n++) {
             var parent = node, name = path[n];
             var isIndexed = typeof path[n + 1] == 'number';
             var index = (isIndexed ? path[++n] : 0) + skipped(parent);
             var list = format.list(parent, name, creates);
-            var count = getArrayOrXmlLength(list);
-            if (!isIndexed && count > 1 && format.isUnique && format.isUnique(name))
-                throw 'The steps expect one ' + name + ' segment, but the message has several.';
+            var count = e4x.count(list);
+            checkCount(name, isIndexed ? 1 : count);
             node = index < count ? list[index] : undefined;
             for (; creates && count <= index; count++)
                 node = format.append(parent, name);
         }
         return node;
     };
+    // Without an index, this finds all items. One that lacks the rest of the path gives undefined.
+    format.findAll = function(node, path) {
+        if (node === undefined || path.length == 0)
+            return [node];
+        if (typeof path[1] == 'number')
+            return format.findAll(format.find(node, path.slice(0, 2), false), path.slice(2));
+        var list = format.list(node, path[0]), count = e4x.count(list), found = [];
+        checkCount(path[0], count);
+        for (var n = skipped(node); n < count; n++) {
+            var inItem = format.findAll(list[n], path.slice(1));
+            for (var m = 0; m < inItem.length; m++)
+                found.push(inItem[m]);
+        }
+        return found.length > 0 ? found : [undefined];
+    };
+    // Rows use read() and write(). Scripts use get(), which returns only the first text, and set().
     format.get = function(node, path) {
         var found = format.find(node, path, false);
-        return found === undefined ? '' : format.read(found);
+        return found === undefined ? '' : format.firstText(found);
     };
     format.set = function(node, path, text) {
         var found = format.find(node, path, text !== '' || format.keepsEmptyFields);
         if (found !== undefined)
-            format.write(found, text, path);
+            format.setText(found, text, path);
     };
+    format.read = function(node, path) {
+        return Mapping.repetitions(format.findAll(node, path).map(function(found) {
+            return found === undefined ? '' : format.wholeText(found);
+        }));
+    };
+    format.write = function(node, path, value) {
+        format.set(node, path, Mapping.plain(value));
+        Mapping.row = '';
+    };
+    //if copies
+    format.findToCopy = function(node, path) {
+        var found = format.findAll(node, path).filter(function(one) { return one !== undefined; });
+        if (found.length > 1)
+            Mapping.warn('Only the first of several items was copied.');
+        return found[0];
+    };
+    //end
     //if loops
     format.all = function(node, path) {
-        var parent = format.find(node, path.slice(0, -1), false), name = path[path.length - 1];
-        if (parent === undefined)
-            return [];
-        return e4x.array(format.list(parent, name)).slice(skipped(parent)).filter(function(item) {
-            return !format.skipsBlank(name) || !e4x.isBlank(item);
+        return format.findAll(node, path).filter(function(item) {
+            return item !== undefined && !(format.skipsBlank(path[path.length - 1]) && e4x.isBlank(item));
         });
     };
     format.add = function(node, path, pattern) {
@@ -211,31 +352,61 @@ Mapping.xml = function() {
     }
     //end
 
+    // An attribute with a prefix is found in any namespace, because senders choose their prefixes.
+    function attributes(node, name) {
+        if (name.indexOf(':') < 0)
+            return node.attribute(name.slice(1));
+        return e4x.array(node.attributes()).filter(function(attribute) {
+            return e4x.nameOf(attribute) == name.split(':')[1] && attribute.name().uri != '';
+        });
+    }
+    // In X12, the children of NM1.03 are its components NM1.03.1 and so on.
+    function wholeText(node) {
+        if (node.hasSimpleContent() || node.nodeKind() != 'element')
+            return /^(comment|processing-instruction)$/.test(node.nodeKind()) ? '' : String(node);
+        var texts = e4x.array(node.children()).map(wholeText);
+        if (e4x.nameOf(node.child(0)[0]) == e4x.nameOf(node) + '.1')
+            return texts.map(Mapping.plain).join('\ufdd1').replace(/\ufdd1+$/, '');
+        return texts.reduce(function(left, right) {
+            return left + (/\S/.test(left.slice(-1)) && /^\S/.test(right) ? ' ' : '') + right;
+        });
+    }
+    var added = {}; // The last new element of each name, which saves a loop from listing the others.
+
     var format = Mapping.paths({
         list: function(node, name) {
-            return name.charAt(0) == '@' ? node.attribute(name.slice(1)) : e4x.named(node, name);
+            return name.charAt(0) == '@' ? attributes(node, name) : e4x.named(node, name);
         },
         append: function(node, name, pattern) {
-            var siblings = e4x.named(node, name);
-            var previous = e4x.last(siblings.length() ? siblings : node.children());
-            if (pattern === undefined)
-                return e4x.insert(node, previous, childFor(node, name));
-            return e4x.insert(node, siblings.length() ? previous : pattern.placeIn(node),
-                              pattern.element);
+            var previous = added['<' + name];
+            if (!e4x.endsList(node, previous))
+                previous = e4x.last(e4x.named(node, name));
+            if (previous === undefined)
+                previous = pattern === undefined ? e4x.last(node.children()) : pattern.placeIn(node);
+            return added['<' + name] = e4x.insert(node, previous,
+                pattern === undefined ? childFor(node, name) : pattern.element);
         },
-        read: function(node) { return String(node.hasSimpleContent() ? node : node.text()); },
-        write: function(node, text) { node.setChildren(text); },
+        firstText: function(node) { return String(node.hasSimpleContent() ? node : node.text()); },
+        wholeText: wholeText,
+        setText: function(node, text) { node.setChildren(text); },
         skipsBlank: function() { return false; }
     });
     // In OIE, an attribute does not know its parent, so it is set from the element.
     var setElement = format.set;
     format.set = function(node, path, text) {
-        var name = String(path[path.length - 1]);
+        var name = String(path[path.length - 1]), parts = name.slice(1).split(':');
         if (name.charAt(0) != '@')
             return setElement(node, path, text);
         var element = format.find(node, path.slice(0, -1), text !== '');
-        if (element !== undefined && (text !== '' || format.list(element, name).length() > 0))
+        var present = element === undefined ? undefined : attributes(element, name)[0];
+        if (present !== undefined)
+            element.@[present.name()] = text;
+        else if (text !== '' && parts.length == 1)
             element[name] = text;
+        else if (text !== '' && element.namespace(parts[0]) === undefined)
+            Mapping.fail('The outbound message does not declare the prefix ' + parts[0] + '.');
+        else if (text !== '')
+            element.@[new QName(element.namespace(parts[0]), parts[1])] = text;
     };
     //if templateItems
     // The first new item goes after the elements that came before the one in the template.
@@ -260,13 +431,14 @@ Mapping.xml = function() {
     //end
     //if copies
     format.copy = function(node, path) {
-        var found = format.find(node, path, false);
+        var found = format.findToCopy(node, path);
         return found === undefined ? undefined : found.copy();
     };
     format.paste = function(node, path, copy) {
         var found = format.find(node, path, copy !== undefined);
         if (found !== undefined)
             fill(found, copy === undefined ? e4x.create('empty') : copy);
+        Mapping.row = '';
     };
     //end
     return format;
@@ -274,10 +446,17 @@ Mapping.xml = function() {
 
 // HL7 writes "" for a value that is to be deleted. In other formats, that is a text.
 Mapping.readNullsAsEmpty = function() {
-    var get = Mapping.inbound.get;
+    var get = Mapping.inbound.get, read = Mapping.inbound.read;
     Mapping.inbound.get = function(node, path) {
         var text = get(node, path);
         return text === '""' ? '' : text;
+    };
+    Mapping.inbound.read = function(node, path) {
+        var text = read(node, path);
+        if (text.indexOf('""') < 0)
+            return text;
+        text = text.replace(/[^\ufdd0-\ufdd2]+/g, function(part) { return part === '""' ? '' : part; });
+        return /[^\ufdd0-\ufdd2]/.test(text) ? text : '';
     };
 };
 
@@ -285,9 +464,8 @@ Mapping.readNullsAsEmpty = function() {
 // Without `delimiters`, those of X12 are taken from the root element.
 Mapping.refuseDelimiters = function(root, delimiters) {
     function x12(name, usual) { return String(root.attribute(name + 'Delimiter')) || usual; }
-    var set = Mapping.outbound.set;
-    Mapping.outbound.set = function(node, path, text) {
-        var marks = delimiters, name = String(path[path.length - 1]);
+    function check(name, text) {
+        var marks = delimiters;
         if (marks.length == 0) {
             marks = x12('segment', '~').split('').concat(x12('element', '*'));
             // The value of ISA16 is the delimiter of subelements.
@@ -295,63 +473,100 @@ Mapping.refuseDelimiters = function(root, delimiters) {
                 marks.push(x12('subelement', ':'));
         }
         if (marks.some(function(mark) { return text.indexOf(mark) >= 0; }))
-            throw 'The value for ' + path.join('/') + ' contains a delimiter of the outbound message.';
+            Mapping.fail('The value for ' + name + ' contains a delimiter of the outbound message.');
+    }
+    var set = Mapping.outbound.set;
+    Mapping.outbound.set = function(node, path, text) {
+        check(String(path[path.length - 1]), text);
         set(node, path, text);
     };
+    //if copies
+    function checkCopy(node) {
+        if (node.hasSimpleContent())
+            check(Mapping.e4x.nameOf(node), String(node));
+        Mapping.e4x.array(node.elements()).forEach(checkCopy);
+    }
+    var paste = Mapping.outbound.paste;
+    Mapping.outbound.paste = function(node, path, copy) {
+        if (copy !== undefined)
+            checkCopy(copy);
+        paste(node, path, copy);
+    };
+    //end
 };
 
-// Delimited text. A column is named by its title in the header row, or as in 'column2'.
+// Delimited text. A column has its title in the header row, one of the data type's Column names, or
+// a name such as 'column2'.
 Mapping.csv = function(options) {
     var e4x = Mapping.e4x;
+    var added; // The last new row, which saves a loop from listing the others.
     function titles(root) {
-        return e4x.array(options.hasHeader ? root.child(0).children() : []).map(function(title) {
+        return e4x.array(options.header ? root.child(0).children() : []).map(function(title) {
             return String(title).trim();
         });
     }
-    // Returns the column's position from 0, or -1 for a name that the row does not have.
+    // Returns the column's position from 0, which may be beyond the end of a short row.
     function position(row, name) {
-        var titled = titles(row.parent()).indexOf(name), numbered = /^column(\d+)$/.exec(name);
-        if (titled >= 0 || numbered)
-            return titled >= 0 ? titled : numbered[1] - 1;
-        if (options.hasHeader)
-            throw 'The header row has no column "' + name + '".';
-        return e4x.array(row.children()).map(e4x.nameOf).indexOf(name);
+        var at = titles(row.parent()).indexOf(name), numbered = /^column(\d+)$/.exec(name);
+        if (at >= 0 || numbered)
+            return at >= 0 ? at : numbered[1] - 1;
+        if (options.header)
+            Mapping.fail('The header row has no column "' + name + '".');
+        var present = e4x.array(row.children()).map(e4x.nameOf);
+        at = present.concat(options.names.slice(present.length)).indexOf(name);
+        return at >= 0 ? at : Mapping.fail('The Column names of the data type lack "' + name + '".');
     }
     function widen(row, width) {
         for (var n = row.children().length(); n < width; n++)
-            row.appendChild(e4x.create('column' + (n + 1)));
+            row.appendChild(e4x.create(options.names[n] || 'column' + (n + 1)));
         return row;
     }
-    return Mapping.paths({
-        hasHeader: options.hasHeader,
+    var format = Mapping.paths({
+        hasHeader: options.header,
         keepsEmptyFields: true,
         list: function(node, name) {
-            if (e4x.isRoot(node))
-                return node.children();
-            var at = position(node, name);
-            return at < 0 || at >= node.children().length() ? [] : [node.children()[at]];
+            return e4x.isRoot(node) ? node.children() : node.child(position(node, name));
         },
         append: function(node, name, pattern) {
-            if (e4x.isRoot(node)) {
-                var row = pattern === undefined ? e4x.create('row') : pattern;
-                return widen(e4x.insert(node, e4x.last(node.children()), row), titles(node).length);
+            if (!e4x.isRoot(node)) {
+                var at = position(node, name);
+                return widen(node, at + 1).children()[at];
             }
-            var at = position(node, name);
-            if (at < 0)
-                throw 'There is no column "' + name + '".';
-            return widen(node, at + 1).children()[at];
+            added = e4x.insert(node, e4x.endsList(node, added) ? added : e4x.last(node.children()),
+                               pattern === undefined ? e4x.create('row') : pattern);
+            return widen(added, titles(node).length);
         },
-        read: String,
-        write: function(node, text) { node.setChildren(text); },
+        firstText: String,
+        wholeText: String,
+        setText: function(node, text) { node.setChildren(text); },
         skipsBlank: function() { return true; }
     });
+    // Rows are often different patients, so their values are never joined.
+    var read = format.read;
+    format.read = function(node, path) {
+        if (!e4x.isRoot(node) || typeof path[1] == 'number')
+            return read(node, path);
+        if (node.children().length() > 0)
+            position(node.child(0)[0], path[1]); // An unknown column fails even without rows.
+        var rows = format.findAll(node, ['row']).filter(function(row) { return row !== undefined; });
+        var texts = rows.filter(function(row) { return !e4x.isBlank(row); }).map(function(row) {
+            return read(row, path.slice(1));
+        });
+        if (rows.length > 0 && texts.length == 0)
+            Mapping.warn('The message has only blank rows.');
+        if (texts.some(function(text) { return text !== '' && text !== texts[0]; }))
+            Mapping.warn('The rows have different values, and only the first was read.');
+        return texts[0] || '';
+    };
+    return format;
 };
 
 // JSON. An item is the place of a value, so that a loop can fill an array of strings too.
 Mapping.json = function() {
-    function Item(owner, key) {
+    function Item(owner, key, outer) {
         this.owner = owner;
         this.key = key;
+        this.outer = outer; // The item of the owner.
     }
     function isObject(value) {
         return value !== null && typeof value == 'object'
@@ -360,18 +575,18 @@ Mapping.json = function() {
     function isNothing(value) { return value === undefined || value === null || value === ''; }
     function clone(value) { return value === undefined ? null : JSON.parse(JSON.stringify(value)); }
     function valueOf(item) { return item && item.owner[item.key]; }
-    function container(item, isArray, path) {
+    function container(item, isArray) {
         if (isNothing(valueOf(item)))
             item.owner[item.key] = isArray ? [] : {};
         if (isArray ? !Array.isArray(valueOf(item)) : !isObject(valueOf(item)))
-            throw 'Cannot write ' + path.join('/') + ', because another kind of value is there.';
+            Mapping.fail('The field cannot be written, because another kind of value is there.');
         return valueOf(item);
     }
     function find(node, path, creates) {
         var item = node instanceof Item ? node : new Item([node], 0);
         for (var n = 0; n < path.length; n++) {
             var key = path[n], isIndex = typeof key == 'number';
-            var value = creates ? container(item, isIndex, path) : valueOf(item);
+            var value = creates ? container(item, isIndex) : valueOf(item);
             // Some senders write a list of one as a single value.
             if (isIndex && key == 0 && !Array.isArray(value))
                 continue;
@@ -386,7 +601,7 @@ Mapping.json = function() {
                     value.push(null);
                 value[key] = null;
             }
-            item = new Item(value, key);
+            item = new Item(value, key, item);
         }
         return item;
     }
@@ -395,6 +610,54 @@ Mapping.json = function() {
         if (item)
             item.owner[item.key] = value;
     }
+    function itemsIn(item) {
+        var list = valueOf(item);
+        return Array.isArray(list) ? list.map(function(_, n) { return new Item(list, n, item); }) : [item];
+    }
+    // Without an index, this finds all items of an array on the way, and of one at the end.
+    function findAll(node, path) {
+        var item = node && find(node, [], false), found = [];
+        if (item === undefined || path.length == 0)
+            return itemsIn(item);
+        (typeof path[0] == 'number' ? [item] : itemsIn(item)).forEach(function(one) {
+            findAll(find(one, [path[0]], false), path.slice(1)).forEach(function(last) { found.push(last); });
+        });
+        return found.length > 0 ? found : [undefined];
+    }
+    // Returns the place of `item` in the text of the message, parsed with numbers as strings.
+    var parsed;
+    function inText(item) {
+        if (item.outer)
+            return Object(inText(item.outer))[item.key];
+        try {
+            return parsed = parsed || JSON.parse(String(
+                typeof responseStatus != 'undefined' ? response.getMessage()
+                    : connectorMessage.getProcessedRawData() || connectorMessage.getRawData()
+            ).replace(/^\ufeff/, '').replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, function(token) {
+                return token.charAt(0) == '"' ? token : '"' + token + '"';
+            }));
+        } catch (notJson) {
+            return parsed = {};
+        }
+    }
+    // A number keeps the digits that the sender wrote, such as the zero of 1.50.
+    function textOf(item) {
+        var value = valueOf(item), digits = typeof value == 'number' ? inText(item) : Object(value).digits;
+        if (typeof digits == 'string' && Number(digits) == value)
+            return digits;
+        return isObject(value) || Array.isArray(value) ? JSON.stringify(value) : Mapping.text(value);
+    }
+    //if copies
+    function copyOf(item) {
+        var value = valueOf(item), copy = Array.isArray(value) ? [] : {};
+        if (typeof value == 'number' || value instanceof Number)
+            return Mapping.decimal(textOf(item));
+        if (!isObject(value) && !Array.isArray(value))
+            return clone(value);
+        Object.keys(value).forEach(function(key) { copy[key] = copyOf(new Item(value, key, item)); });
+        return copy;
+    }
+    //end
     return {
         get: function(node, path) {
             var value = valueOf(find(node, path, false));
@@ -402,19 +665,34 @@ Mapping.json = function() {
                                                            : Mapping.text(value);
         },
         set: set,
+        read: function(node, path) { return Mapping.repetitions(findAll(node, path).map(textOf)); },
+        write: function(node, path, value) {
+            set(node, path, Mapping.plain(value));
+            Mapping.row = '';
+        },
     //if copies
-        copy: function(node, path) { return clone(valueOf(find(node, path, false))); },
-        paste: set,
+        copy: function(node, path) {
+            var end = typeof path[path.length - 1] == 'number' && path.length > 1 ? -2 : -1;
+            var found = (path.length == 0 ? [node] : findAll(node, path.slice(0, end)))
+                .map(function(owner) { return owner && find(owner, path.slice(end), false); })
+                .filter(Boolean);
+            if (found.length > 1)
+                Mapping.warn('Only the first of several items was copied.');
+            return copyOf(found[0]);
+        },
+        paste: function(node, path, copy) {
+            set(node, path, copy);
+            Mapping.row = '';
+        },
     //end
     //if loops
         all: function(node, path) {
-            var item = find(node, path, false), list = valueOf(item);
-            if (!Array.isArray(list))
-                return isNothing(list) ? [] : [item];
-            return list.map(function(value, n) { return new Item(list, n); });
+            return findAll(node, path).filter(function(item) {
+                return item !== undefined && (typeof item.key == 'number' || !isNothing(valueOf(item)));
+            });
         },
         add: function(node, path, pattern) {
-            var list = container(find(node, path, true), true, path);
+            var list = container(find(node, path, true), true);
             return new Item(list, list.push(clone(pattern)) - 1);
         },
     //end
@@ -435,6 +713,7 @@ Mapping.segments = function(structure) {
     var top = {members: [], start: 0};
     // The name and the place of each segment. A place is a group and an index in its members.
     var names = [], places = [];
+    var listed = {}; // The last result of list() for each name.
 
     // In the structure for messages of any type, a specimen is part of an order. If it comes before
     // the first order, as in OUL^R22, the orders are part of the specimen instead.
@@ -450,10 +729,12 @@ Mapping.segments = function(structure) {
     }
     // Reads the names again if a script may have changed them.
     function refresh(root, always) {
-        if (always || names.length == 0 || root.children().length() != names.length) {
+        if (always || names.length == 0 || root.child(names.length - 1).length() == 0
+            || root.child(names.length).length() > 0) {
             names = e4x.array(root.children()).map(e4x.nameOf);
             top.members = readStructure();
             places = [];
+            listed = {};
         }
     }
     function has(member, name) {
@@ -585,19 +866,22 @@ Mapping.segments = function(structure) {
     return {
         forget: function() { names = []; places = []; },
         list: function(node, name) {
-            if (e4x.isRoot(node))
-                return e4x.named(node, name);
             var scope = scopeOf(node, name), found = [];
-            var n = names.indexOf(name, scope.from);
-            for (; n >= 0 && n < scope.to; n = names.indexOf(name, n + 1))
-                found.push(node.parent().child(n)[0]);
+            if (listed[name] && listed[name].from == scope.from && listed[name].to == scope.to)
+                return listed[name].found;
+            for (var n = scope.from; n < scope.to; n++) {
+                if (names[n] == name)
+                    found.push(node.parent().child(n)[0]);
+            }
+            listed[name] = {from: scope.from, to: scope.to, found: found};
             return found;
         },
     //if hl7Output
         append: function(node, name, pattern) {
             var root = e4x.isRoot(node) ? node : node.parent();
             var scope = scopeOf(node, name), at = scope.to;
-            var last = at > 0 ? names.lastIndexOf(name, at - 1) : -1;
+            for (var last = at - 1; last >= scope.from && names[last] != name;)
+                last--;
             if (last >= scope.from) {
                 at = itemAt(last).to;
             } else if (scope.group) {
@@ -610,6 +894,7 @@ Mapping.segments = function(structure) {
                    && pattern.followers.indexOf(names[at - 1]) >= 0)
                 at--;
             places.length = Math.min(places.length, at);
+            listed = {};
             var added;
             (pattern || [e4x.create(name)]).forEach(function(segment) {
                 var copy = e4x.insert(root, at > 0 ? root.child(at - 1)[0] : undefined, segment);
@@ -640,7 +925,8 @@ Mapping.segments = function(structure) {
 // are created in the order of their numbers, because OIE writes them in the order of the XML.
 Mapping.hl7 = function(structure) {
     var e4x = Mapping.e4x;
-    var segments = Mapping.segments(structure);
+    var groups;
+    function segments() { return groups = groups || Mapping.segments(structure); }
     var codes = ['F', 'S', 'R', 'E', 'T', '.br', 'X0D'];
     var delimiters; // In the order of their codes.
 
@@ -648,16 +934,18 @@ Mapping.hl7 = function(structure) {
         while (!delimiters && !e4x.isRoot(node))
             node = node.parent();
         if (!delimiters) {
-            var header = /^(MSH|FHS|BHS)$/.test(e4x.nameOf(node.child(0)[0]))
-                ? e4x.array(node.child(0).children()).slice(0, 2).map(String).join('')
-                : '';
+            var first = node.child(0)[0], name = e4x.nameOf(first);
+            var header = name == 'MSH' || name == 'FHS' || name == 'BHS'
+                ? String(first.child(0)) + String(first.child(1)) : '';
             delimiters = (header.length < 5 ? '|^~\\&' : header.slice(0, 5)) + '\n\r';
         }
         return delimiters;
     }
     //if hl7Output
     function encode(text, marks) {
-        return text.split('').map(function(c) {
+        for (var m = 0; m < marks.length && text.indexOf(marks.charAt(m)) < 0;)
+            m++;
+        return m == marks.length ? text : text.split('').map(function(c) {
             var n = marks.indexOf(c);
             return n < 0 ? c : marks.charAt(3) + codes[n] + marks.charAt(3);
         }).join('');
@@ -666,7 +954,7 @@ Mapping.hl7 = function(structure) {
     // Calls `plain` for ordinary text, and `other` for sequences such as \H\ that are not text.
     function decode(text, marks, plain, other) {
         var pieces = text.split(marks.charAt(3));
-        return pieces.map(function(piece, n) {
+        return pieces.length == 1 ? plain(text) : pieces.map(function(piece, n) {
             if (n % 2 == 0 || n == pieces.length - 1)
                 return plain(n % 2 == 0 ? piece : marks.charAt(3) + piece);
             if (codes.indexOf(piece) >= 0)
@@ -678,8 +966,15 @@ Mapping.hl7 = function(structure) {
             }));
         }).join('');
     }
-    function depthOf(name) { return name.split('.').length - 1; }
-    function numberOf(node) { return Number(e4x.nameOf(node).split('.').pop()); }
+    function depthOf(name) {
+        for (var depth = 0, at = name.indexOf('.'); at >= 0; at = name.indexOf('.', at + 1))
+            depth++;
+        return depth;
+    }
+    function numberOf(node) {
+        var name = e4x.nameOf(node);
+        return Number(name.slice(name.lastIndexOf('.') + 1));
+    }
     //if hl7Output
     function isWholeField(path) {
         var last = path[path.length - 1];
@@ -713,8 +1008,30 @@ Mapping.hl7 = function(structure) {
         });
         return parts;
     }
+    // Returns the value of the content of a field, if `depth` is 1, or of a part.
+    function textOf(content, marks, depth) {
+        if (Array.isArray(content) && content.length == 1)
+            return textOf(content[0], marks, depth + 1);
+        if (Array.isArray(content)) {
+            return content.map(function(part) { return textOf(part, marks, depth + 1); })
+                .join(depth == 1 ? '\ufdd1' : '\ufdd2').replace(/[\ufdd1\ufdd2]+$/, '');
+        }
+        return decode(content, marks, String, function(sequence) {
+            return marks.charAt(3) + sequence + marks.charAt(3);
+        });
+    }
     //if hl7Output
+    // The reverse. Parts for which there is no level at `depth` become text.
+    function contentFor(text, marks, depth) {
+        var parts = text.split(depth == 1 ? '\ufdd1' : '\ufdd2');
+        if (text === '' || depth > 2 || (depth == 2 && parts.length == 1))
+            return encode(Mapping.plain(text), marks);
+        return parts.map(function(part) { return contentFor(part, marks, depth + 1); });
+    }
     function fill(node, content, recode) {
+        var only = Array.isArray(content) && content.length == 1 && node.elements();
+        if (only !== false && only.length() == 1 && numberOf(only[0]) == 1)
+            return fill(only[0], content[0], recode);
         node.setChildren(Array.isArray(content) ? '' : recode(content));
         if (Array.isArray(content)) {
             content.forEach(function(part, n) {
@@ -723,7 +1040,9 @@ Mapping.hl7 = function(structure) {
         }
     }
     function removeOtherRepetitions(field) {
-        e4x.array(e4x.named(field.parent(), e4x.nameOf(field))).slice(1).forEach(e4x.remove);
+        var list = e4x.named(field.parent(), e4x.nameOf(field));
+        if (list.length() > 1)
+            e4x.array(list).slice(1).forEach(e4x.remove);
     }
     //end
 
@@ -733,18 +1052,19 @@ Mapping.hl7 = function(structure) {
         skipsBlank: function(name) { return depthOf(name) > 0; },
         list: function(node, name, creates) {
             if (depthOf(name) == 0)
-                return segments.list(node, name);
-            var isOwnFirstPart = depthOf(name) > 1 && /\.1$/.test(name) && node.hasSimpleContent();
-            return isOwnFirstPart && !creates ? [node] : e4x.named(node, name);
+                return e4x.isRoot(node) ? e4x.named(node, name) : segments().list(node, name);
+            var isOwnFirstPart = !creates && name.slice(-2) == '.1' && depthOf(name) > 1
+                && node.hasSimpleContent();
+            return isOwnFirstPart ? [node] : e4x.named(node, name);
         },
     //if hl7Output
         append: function(node, name) {
-            return depthOf(name) == 0 ? segments.append(node, name) : appendPart(node, name);
+            return depthOf(name) == 0 ? segments().append(node, name) : appendPart(node, name);
         },
     //if loops
         addItem: function(node, name, pattern) {
             if (depthOf(name) == 0)
-                return segments.append(node, name, pattern);
+                return segments().append(node, name, pattern);
             var list = e4x.named(node, name);
             var item = list.length() == 1 && e4x.isBlank(list[0]) ? list[0] : appendPart(node, name);
             if (pattern !== undefined)
@@ -755,7 +1075,7 @@ Mapping.hl7 = function(structure) {
     //if templateItems
         takeItem: function(node) {
             if (depthOf(e4x.nameOf(node)) == 0)
-                return segments.take(node);
+                return segments().take(node);
             var pattern = contentOf(node);
             if (e4x.named(node.parent(), e4x.nameOf(node)).length() > 1)
                 e4x.remove(node);
@@ -765,59 +1085,77 @@ Mapping.hl7 = function(structure) {
         },
     //end
     //end
-        read: function(node) {
-            var marks = delimitersOf(node), content = contentOf(node);
-            while (Array.isArray(content))
+        firstText: function(node) {
+            for (var content = contentOf(node); Array.isArray(content);)
                 content = content[0];
-            return decode(content || '', marks, String, function(sequence) {
-                return marks.charAt(3) + sequence + marks.charAt(3);
-            });
+            return textOf(content || '', delimitersOf(node));
+        },
+        wholeText: function(node) {
+            return textOf(contentOf(node), delimitersOf(node), depthOf(e4x.nameOf(node)));
         },
     //if hl7Output
-        write: function(node, text, path) {
-            var escaped = encode(text, delimitersOf(node));
-            fill(node, depthOf(e4x.nameOf(node)) == 1 && text !== '' ? [escaped] : escaped, String);
+        setText: function(node, text, path) {
+            fill(node, contentFor(text, delimitersOf(node), depthOf(e4x.nameOf(node))), String);
             if (isWholeField(path))
                 removeOtherRepetitions(node);
         }
     //end
     });
+    //if hl7Output
+    // In a field without an index, repetitions stay repetitions.
+    format.write = function(node, path, value) {
+        var end = value.indexOf('\ufdd0') < 0 ? 0
+            : path.map(function(key) { return depthOf(String(key)); }).indexOf(1) + 1;
+        var texts = end > 0 && typeof path[end] != 'number' ? value.split('\ufdd0') : [value];
+        format.set(node, path, texts[0]);
+        for (var n = 1; n < texts.length; n++) {
+            var repetition = path.slice(0, end).concat(n, path.slice(end));
+            format.setText(format.find(node, repetition, true), texts[n], repetition);
+        }
+        Mapping.row = '';
+    };
+    //end
     //if loops
     // A script may have reordered the segments since the last loop.
     var all = format.all;
     format.all = function(node, path) {
         if (e4x.isRoot(node))
-            segments.forget();
+            segments().forget();
         return all(node, path);
     };
     //end
     //if copies
+    // A copy has the repetitions of a field, the fields of a segment, or one part.
     format.copy = function(node, path) {
-        var whole = isWholeField(path);
-        var found = format.find(node, whole ? path.slice(0, -1) : path, false);
-        if (found === undefined)
+        var items = isWholeField(path) ? format.findAll(node, path) : [format.findToCopy(node, path)];
+        items = items.filter(function(item) { return item !== undefined; });
+        var isSegment = items.length > 0 && depthOf(e4x.nameOf(items[0])) == 0;
+        if (!isSegment && items.every(e4x.isBlank, e4x))
             return {items: []};
-        var items = whole ? e4x.array(e4x.named(found, path[path.length - 1])) : [found];
+        var parts = isSegment ? e4x.array(items[0].elements()) : items;
         return {
-            marks: delimitersOf(found),
-            items: items.every(e4x.isBlank, e4x) ? [] : items.map(contentOf)
+            marks: delimitersOf(items[0]),
+            items: parts.map(contentOf),
+            numbers: isSegment ? parts.map(numberOf) : undefined
         };
     };
     format.paste = function(node, path, copy) {
-        if (copy.items.length == 0)
-            return format.set(node, path, '');
-        var found = format.find(node, path, true), marks = delimitersOf(found);
+        var found = format.find(node, path, copy.marks !== undefined);
         function recode(text) {
+            var marks = delimitersOf(found);
             if (marks == copy.marks)
                 return text;
             return decode(text, copy.marks, function(plain) { return encode(plain, marks); },
                           function(other) { return marks.charAt(3) + other + marks.charAt(3); });
         }
-        if (isWholeField(path))
-            removeOtherRepetitions(found);
+        if (found !== undefined)
+            format.setText(found, '', path);
         copy.items.forEach(function(content, n) {
-            fill(n == 0 ? found : appendPart(found.parent(), e4x.nameOf(found)), content, recode);
+            var name = e4x.nameOf(found);
+            fill(copy.numbers ? appendPart(found, name + '.' + copy.numbers[n])
+                     : n == 0 ? found : appendPart(found.parent(), name), content, recode);
         });
+        Mapping.row = '';
     };
     //end
     return format;

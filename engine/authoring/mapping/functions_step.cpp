@@ -5,7 +5,6 @@
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/authoring/mapping/script_text.h"
-#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 
 #include <QCryptographicHash>
@@ -19,6 +18,10 @@ namespace millrace::authoring::mapping {
 namespace {
 
 const char functionsTitle[] = "// Functions for the steps of the mapping table. Checksum: ";
+const char functionsRemark[] = "// Do not edit this step. Millrace writes it for the steps below, "
+                               "which are the rows of a table.\n";
+const char digitsRemark[] =
+    "// Keep this step last. It writes numbers such as 1.50 with all their digits.\n";
 // Without a template there is no outbound format, so this line keeps the user's choice.
 const char laterHeaderRemark[] = "// An outbound template will begin with a header row.";
 
@@ -28,9 +31,15 @@ QByteArray withChecksum(const QByteArray &body)
         + QCryptographicHash::hash(body, QCryptographicHash::Sha256).toHex().left(8) + '\n' + body;
 }
 
+QByteArray withoutRemark(const PropertyTree &step)
+{
+    const QByteArray script = step.value("script");
+    return script.startsWith(functionsRemark) ? script.mid(qstrlen(functionsRemark)) : script;
+}
+
 bool hasFunctionsTitle(const PropertyTree &step)
 {
-    return step.value("script").startsWith(functionsTitle);
+    return withoutRemark(step).startsWith(functionsTitle);
 }
 
 QString formatScript(const Format &format)
@@ -40,7 +49,8 @@ QString formatScript(const Format &format)
         return u"Mapping.hl7(%1)"_s.arg(
             literal(format.structure.isEmpty() ? commonHl7Structure() : format.structure));
     case Format::Kind::Csv:
-        return u"Mapping.csv({hasHeader: %1})"_s.arg(format.hasHeader ? u"true"_s : u"false"_s);
+        return u"Mapping.csv({header: %1, names: [%2]})"_s.arg(
+            format.hasHeader ? u"true"_s : u"false"_s, literals(format.columnNames));
     case Format::Kind::Xml: return u"Mapping.xml()"_s;
     case Format::Kind::Json: return u"Mapping.json()"_s;
     case Format::Kind::Other: break;
@@ -98,11 +108,8 @@ QStringList setupStatements(const Table &table)
         && table.outbound.kind != Format::Kind::Hl7)
         statements << u"Mapping.readNullsAsEmpty();"_s;
     if (table.delimiters) {
-        QStringList literals;
-        for (const QString &delimiter : *table.delimiters)
-            literals << literal(delimiter);
         statements << u"Mapping.refuseDelimiters(%1, [%2]);"_s.arg(Scope{table}.root(Side::Target),
-                                                                   literals.join(u", "_s));
+                                                                   literals(*table.delimiters));
     }
     return statements;
 }
@@ -162,7 +169,7 @@ std::vector<Definition> definitionsFor(QString code, const Table &table)
     for (qsizetype at = paragraphs.size() - 1; at > 0; --at) {
         const QString defined = name.match(paragraphs[at]).captured(1);
         MILLRACE_CHECK(!defined.isEmpty());
-        if (code.contains(defined)) {
+        if (code.contains(QRegularExpression(QRegularExpression::escape(defined) + uR"(\b)"_s))) {
             used.insert(used.begin(), withConditions(paragraphs[at], conditions));
             used.front().landmarks.prepend(defined + u" ="_s);
             code += used.front().text;
@@ -175,9 +182,33 @@ std::vector<Definition> definitionsFor(QString code, const Table &table)
 
 bool isFunctionsStep(const PropertyTree &step)
 {
-    const QByteArray script = step.value("script");
+    const QByteArray script = withoutRemark(step);
     return hasFunctionsTitle(step) && step.flag("enabled", true)
         && script == withChecksum(script.mid(script.indexOf('\n') + 1));
+}
+
+bool hasOtherCsvSettings(const PropertyTree &step, const Table &table)
+{
+    const QString inbound = step.string("script").section(u"\nMapping.inbound = "_s, 1);
+    return table.inbound.kind == Format::Kind::Csv && hasFunctionsTitle(step)
+        && inbound.startsWith(u"Mapping.csv({header")
+        && !inbound.startsWith(formatScript(table.inbound));
+}
+
+PropertyTree digitsStep(const Table &table)
+{
+    return javaScriptStep(
+        u"Keep the digits of numbers"_s,
+        QLatin1String(digitsRemark)
+            + u"%1 = Mapping.withDigits(%1);"_s.arg(Scope{table}.root(Side::Target)));
+}
+
+bool isDigitsStep(const PropertyTree &step)
+{
+    const QByteArray script = step.value("script");
+    return script.startsWith(digitsRemark) && step.flag("enabled", true)
+        && (script == digitsStep({.inbound = {}, .outbound = {}, .isInPlace = true}).value("script")
+            || script == digitsStep({}).value("script"));
 }
 
 void readFormatSettings(const PropertyTree &step, Table &table)
@@ -190,7 +221,10 @@ void readFormatSettings(const PropertyTree &step, Table &table)
             format.structure = text.string().value_or(QString());
         if (format.structure == commonHl7Structure())
             format.structure.clear();
-        format.hasHeader = format.kind == Format::Kind::Csv && text.skip(u"csv({hasHeader: true");
+        if (format.kind == Format::Kind::Csv && text.skip(u"csv({hasHeader: "))
+            format.hasHeader = text.skip(u"true");
+        else if (format.kind == Format::Kind::Csv && side == u"outbound")
+            format.hasHeader = text.skip(u"csv({header: true");
     };
     read(u"inbound"_s, table.inbound);
     read(u"outbound"_s, table.outbound);
@@ -199,8 +233,13 @@ void readFormatSettings(const PropertyTree &step, Table &table)
         table.outbound.hasHeader = true;
 }
 
-Result<void> addFunctionsStep(std::vector<PropertyTree> &steps, const Table &table)
+Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table)
 {
+    static const QRegularExpression keepsDigits(
+        uR"(Mapping\.decimal\(|Mapping\.row = .*\nMapping\.outbound\.paste\()"_s);
+    if (table.targetFormat().kind == Format::Kind::Json
+        && textOf(steps, StepFilter::All).contains(keepsDigits))
+        steps.push_back(digitsStep(table));
     const auto edited = std::ranges::find_if(steps, hasFunctionsTitle);
     const QStringList setup = setupStatements(table) + takeStatements(steps);
     QStringList needed = setup;
@@ -211,7 +250,9 @@ Result<void> addFunctionsStep(std::vector<PropertyTree> &steps, const Table &tab
         script += definition.text + u'\n';
     }
     if (edited == steps.end()) {
-        const QByteArray whole = withChecksum(QString(script + setup.join(u'\n')).toUtf8());
+        const QByteArray whole = functionsRemark
+            + withChecksum(QString(script + setup.join(u'\n')).toUtf8());
+        // Errors leave out the step with this name; see script/realm/script_failure.cpp.
         steps.insert(steps.begin(),
                      javaScriptStep(u"Mapping functions"_s, QString::fromUtf8(whole)));
         return {};

@@ -11,10 +11,22 @@
 namespace millrace::authoring::mapping {
 
 /// Sets the structures and header rows of the formats if `step` has them, even if it was edited.
+/// Only version 1.1 kept the inbound header there, and not in the data type.
 void readFormatSettings(const PropertyTree &step, Table &table);
 
-/// Puts a step before `steps` that has the functions which they use. If they include an edited copy
-/// of that step, adds nothing, and fails with Invalid if the copy lacks something.
-Result<void> addFunctionsStep(std::vector<PropertyTree> &steps, const Table &table);
+/// Returns whether `step` defines the functions, and is of any version and unedited.
+bool isFunctionsStep(const PropertyTree &step);
+
+/// Returns whether `step` defines the functions for other settings of CSV than those of `table`.
+bool hasOtherCsvSettings(const PropertyTree &step, const Table &table);
+
+/// Returns the step that writes JSON numbers with their digits. It has to come last.
+PropertyTree digitsStep(const Table &table);
+bool isDigitsStep(const PropertyTree &step);
+
+/// Puts a step before `steps` that has the functions which they use, and digitsStep() after them if
+/// they need it. If they include an edited copy of the first, keeps that, and fails with Invalid if
+/// it lacks something.
+Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table);
 
 } // namespace millrace::authoring::mapping

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_reader.h"
 
+#include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/base/literals.h"
@@ -63,7 +64,7 @@ Path readReference(TextCursor &text, Side side, const Scope &scope)
 
 Source readSource(TextCursor text, const Scope &scope)
 {
-    if (text.skip(u"Mapping.inbound.get("))
+    if (text.skip(u"Mapping.inbound.read(") || text.skip(u"Mapping.inbound.get("))
         return {Source::Kind::Field, readReference(text, Side::Source, scope)};
     if (text.skip(u"Mapping.text($("))
         return {Source::Kind::Variable, {}, text.string().value_or(QString())};
@@ -96,7 +97,7 @@ Conversion readConversion(TextCursor text)
         return {Kind::UpperCase};
     if (text.skip(u"mappedValue.toLower"))
         return {Kind::LowerCase};
-    if (text.skip(u"Mapping.number"))
+    if (text.skip(u"Mapping.decimal") || text.skip(u"Mapping.number"))
         return {Kind::Number};
     return {text.skip(u"Mapping.flag") ? Kind::Boolean : Kind::Trim};
 }
@@ -106,6 +107,8 @@ Assignment readAssignment(const QString &script, const Scope &scope)
     Assignment assignment;
     for (const QString &statement : script.split(u";\n"_s)) {
         TextCursor text(statement);
+        if (text.skip(u"Mapping.row = "))
+            continue;
         if (text.skip(u"var mappedValue = ")) {
             assignment.sources = {readSource(text, scope)};
         } else if (text.skip(u"mappedValue = Mapping.join(mappedValue, ")) {
@@ -115,7 +118,7 @@ Assignment readAssignment(const QString &script, const Scope &scope)
             assignment.sources.push_back(readSource(text, scope));
         } else if (text.skip(u"mappedValue = ")) {
             assignment.conversions.push_back(readConversion(text));
-        } else if (text.skip(u"Mapping.outbound.set(")) {
+        } else if (text.skip(u"Mapping.outbound.write(") || text.skip(u"Mapping.outbound.set(")) {
             assignment.target = readReference(text, Side::Target, scope);
         } else if (text.skip(u"Mapping.outbound.paste(")) {
             assignment.copy = Assignment::Copy::Whole;
@@ -171,16 +174,28 @@ std::optional<RecognizedStep> recognizeGenerated(const PropertyTree &step, const
     Row::Content guess = RemoveEmptyValues();
     if (step.name == iteratorStepClass)
         guess = readLoop(step.string("properties/target"), script, scope);
+    else if (const std::optional<Assignment> plain = guessPlainAssignment(script))
+        guess = *plain;
     else if (!script.startsWith(u"//"))
         guess = readAssignment(script, scope);
-    const Result<PropertyTree> again = generateStep(guess, scope);
-    if (!again || again->name != step.name || leadingScript(*again) != script)
-        return std::nullopt;
-    for (const char *property : {"properties/target", "properties/indexVariable"}) {
-        if (again->value(property) != step.value(property))
-            return std::nullopt;
+    std::optional<RecognizedStep> found;
+    for (const Style style : {Style::Functions, Style::Plain, Style::Version1}) {
+        const Result<PropertyTree> again = generateStep(guess, {scope.table, scope.levels, style});
+        if (!again)
+            break;
+        const auto isSame = [&](const char *key) { return again->value(key) == step.value(key); };
+        if (again->name != step.name || leadingScript(*again) != script
+            || !isSame("properties/target") || !isSame("properties/indexVariable"))
+            continue;
+        if (!found)
+            found = {guess, true, again->string("name"), {}, style};
+        // The versions of a loop may differ only in its name.
+        if (isSame("name")) {
+            found->generatedName = step.string("name");
+            break;
+        }
     }
-    return RecognizedStep{guess, true, again->string("name")};
+    return found;
 }
 
 // Reads an expression such as msg['OBX'][i]['OBX.5']. Returns an empty path for anything else.

@@ -15,6 +15,7 @@ struct RecognizedStep
     bool isGenerated = false; ///< Whether generateStep() gives this step, and not OIE's editor.
     QString generatedName = {}; ///< The name that generateStep() gives it.
     QString indexVariable = {}; ///< Set only for an Iterator from OIE's editor.
+    Style style = Style::Functions; ///< Only if `isGenerated`.
 };
 
 /// Returns the meaning of `step` in `scope`, without the rows of a loop.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_writer.h"
 
+#include "engine/authoring/mapping/plain_steps.h"
+#include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/workspace_xml.h"
@@ -15,8 +17,25 @@ namespace millrace::authoring::mapping {
 
 namespace {
 
-// In OIE, a Message Builder assigns Java strings, which JSON.stringify() turns into ordinary ones.
+// In OIE, a Message Builder assigns Java strings, so a value need not be of type 'string'.
 const char removeEmptyValuesScript[] =
+    R"(// FHIR allows no empty strings, arrays or objects. Keep this step after those that set values.
+(function isEmpty(value) {
+    var isArray = Array.isArray(value);
+    if (value === undefined || value === null)
+        return true;
+    if (!isArray && (typeof value != 'object' || Object.getPrototypeOf(value) !== Object.prototype))
+        return String(value) === '';
+    for (var keys = Object.keys(value), n = (isArray ? value : keys).length - 1; n >= 0; n--) {
+        if (isArray && isEmpty(value[n]))
+            value.splice(n, 1);
+        else if (!isArray && isEmpty(value[keys[n]]))
+            delete value[keys[n]];
+    }
+    return Object.keys(value).length == 0;
+})(%1);)";
+
+const char removeEmptyValuesScriptOfVersion1[] =
     R"(// FHIR allows no empty strings, arrays or objects. Keep this step last.
 %1 = JSON.parse(JSON.stringify(%1), function (key, value) {
     if (Array.isArray(value))
@@ -57,12 +76,13 @@ bool isHl7Path(const Path &path, PathUse use)
             return false;
         parent = part.name;
     }
-    return use == PathUse::List || depth > 0;
+    return use != PathUse::Field || depth > 0;
 }
 
 bool isXmlPath(const Path &path, PathUse use)
 {
-    static const QRegularExpression name(uR"(\A@?[\p{L}_][\p{L}\p{N}_.-]*\z)"_s);
+    static const QRegularExpression name(
+        uR"(\A(@([\p{L}_][\p{L}\p{N}_.-]*:)?)?[\p{L}_][\p{L}\p{N}_.-]*\z)"_s);
     return std::ranges::all_of(path, [&](const PathPart &part) {
         const bool mayBeAttribute = &part == &path.back() && use == PathUse::Field
             && part.index == PathPart::single;
@@ -112,8 +132,8 @@ Result<QString> reference(const Path &path, PathUse use, Side side, const Scope 
         const Path item = firstParts(path, at + 1);
         const std::optional<size_t> level = scope.levelOf(item, side);
         if (!level) {
-            return invalid(
-                u"%1 is not inside a loop over %2"_s.arg(pathText(path), pathText(item)));
+            return invalid(u"%1 is not inside a loop over %2"_s.arg(scope.text(path, side),
+                                                                    scope.text(item, side)));
         }
         const auto &[loop, indexVariable] = scope.levels[*level];
         if (indexVariable.isEmpty()) {
@@ -127,13 +147,16 @@ Result<QString> reference(const Path &path, PathUse use, Side side, const Scope 
     return u"%1, [%2]"_s.arg(start, keys.join(u", "_s));
 }
 
-Result<QString> sourceScript(const Source &source, const Scope &scope)
+enum class Reading { FirstText, All };
+
+Result<QString> sourceScript(const Source &source, const Scope &scope, Reading reading)
 {
     switch (source.kind) {
     case Source::Kind::Field: {
         ASSIGN_OR_RETURN(const QString field,
                          reference(source.field, PathUse::Field, Side::Source, scope));
-        return u"Mapping.inbound.get(%1)"_s.arg(field);
+        const bool readsAll = reading == Reading::All && scope.style != Style::Version1;
+        return u"Mapping.inbound.%1(%2)"_s.arg(readsAll ? u"read"_s : u"get"_s, field);
     }
     case Source::Kind::Variable: return u"Mapping.text($(%1))"_s.arg(literal(source.text));
     case Source::Kind::Constant: return literal(source.text);
@@ -164,7 +187,7 @@ Result<QString> codesScript(const Conversion &conversion)
         rows.join(u','), conversion.fallback ? u", "_s + literal(*conversion.fallback) : QString());
 }
 
-Result<QString> conversionScript(const Conversion &conversion)
+Result<QString> conversionScript(const Conversion &conversion, Style style)
 {
     static const QRegularExpression dateFormat(
         uR"(\A(HL7|ISO|ISO date|((yyyy|MM?+|dd?+|HH?+|mm|ss)(?!(?<=y)y|(?<=M)M|(?<=d)d|(?<=H)H)|T|[^A-Za-z'])+)\z)"_s);
@@ -180,23 +203,26 @@ Result<QString> conversionScript(const Conversion &conversion)
                                                           literal(conversion.to));
     case Conversion::Kind::UpperCase: return u"mappedValue.toUpperCase()"_s;
     case Conversion::Kind::LowerCase: return u"mappedValue.toLowerCase()"_s;
-    case Conversion::Kind::Trim: return u"mappedValue.trim()"_s;
+    case Conversion::Kind::Trim:
+        return style == Style::Version1 ? u"mappedValue.trim()"_s : u"Mapping.trim(mappedValue)"_s;
     case Conversion::Kind::Default:
         return u"mappedValue || %1"_s.arg(literal(conversion.fallback.value_or(QString())));
     case Conversion::Kind::Codes: return codesScript(conversion);
-    case Conversion::Kind::Number: return u"Mapping.number(mappedValue)"_s;
+    case Conversion::Kind::Number:
+        return u"Mapping.%1(mappedValue)"_s.arg(style == Style::Version1 ? u"number"_s
+                                                                         : u"decimal"_s);
     case Conversion::Kind::Boolean: break;
     }
     return u"Mapping.flag(mappedValue)"_s;
 }
 
-Result<QString> targetReference(const Path &target, const Scope &scope)
+Result<QString> targetReference(const Path &target, PathUse use, const Scope &scope)
 {
-    static const QRegularExpression delimiters(uR"(\A(MSH|FHS|BHS)\.[12](\.|\z))"_s);
+    static const QRegularExpression delimiters(uR"(\A(MSH|FHS|BHS)(\.[12](\..*)?)?\z)"_s);
     if (scope.format(Side::Target).kind == Format::Kind::Hl7 && !target.empty()
         && target.back().name.contains(delimiters))
         return invalid(u"the delimiters can be changed only in the template"_s);
-    return reference(target, PathUse::Field, Side::Target, scope);
+    return reference(target, use, Side::Target, scope);
 }
 
 Result<QString> wholeCopyScript(const Assignment &assignment, const Scope &scope)
@@ -205,9 +231,9 @@ Result<QString> wholeCopyScript(const Assignment &assignment, const Scope &scope
     if (assignment.sources.size() > 1 || source.kind != Source::Kind::Field
         || !assignment.conversions.empty() || !assignment.variable.isEmpty())
         return invalid(u"a whole field is copied from one field to another, unconverted"_s);
-    ASSIGN_OR_RETURN(const QString to, targetReference(assignment.target, scope));
+    ASSIGN_OR_RETURN(const QString to, targetReference(assignment.target, PathUse::Whole, scope));
     ASSIGN_OR_RETURN(const QString from,
-                     reference(source.field, PathUse::Field, Side::Source, scope));
+                     reference(source.field, PathUse::Whole, Side::Source, scope));
     const Format::Kind kind = scope.table.inbound.kind;
     const PathPart &read = source.field.back();
     const PathPart &written = assignment.target.back();
@@ -215,19 +241,23 @@ Result<QString> wholeCopyScript(const Assignment &assignment, const Scope &scope
         || (kind == Format::Kind::Hl7 && read.name.count(u'.') != written.name.count(u'.'))
         || (kind == Format::Kind::Xml
             && (read.name.startsWith(u'@') || written.name.startsWith(u'@'))))
-        return invalid(
-            u"%1 has other parts, and cannot be copied whole"_s.arg(pathText(source.field)));
-    if (kind == Format::Kind::Hl7 && read.index == PathPart::single
+        return invalid(u"%1 has other parts, and cannot be copied whole"_s.arg(
+            scope.text(source.field, Side::Source)));
+    if (kind == Format::Kind::Hl7 && read.name.contains(u'.') && read.index == PathPart::single
         && written.index != PathPart::single)
-        return invalid(u"one repetition cannot take all of %1"_s.arg(pathText(source.field)));
+        return invalid(
+            u"one repetition cannot take all of %1"_s.arg(scope.text(source.field, Side::Source)));
     return u"Mapping.outbound.paste(%1, Mapping.inbound.copy(%2));"_s.arg(to, from);
 }
 
 Result<QString> storeScript(const Assignment &assignment, const Scope &scope)
 {
+    const bool isVersion1 = scope.style == Style::Version1;
     if (assignment.variable.isEmpty()) {
-        ASSIGN_OR_RETURN(const QString field, targetReference(assignment.target, scope));
-        return u"Mapping.outbound.set(%1, mappedValue);"_s.arg(field);
+        ASSIGN_OR_RETURN(const QString field,
+                         targetReference(assignment.target, PathUse::Field, scope));
+        return u"Mapping.outbound.%1(%2, mappedValue);"_s.arg(isVersion1 ? u"set"_s : u"write"_s,
+                                                              field);
     }
     // A Mapper in an Iterator collects a list, which an edit must not turn into the last value.
     if (!scope.levels.empty())
@@ -236,7 +266,9 @@ Result<QString> storeScript(const Assignment &assignment, const Scope &scope)
             return assignment.map == QLatin1String(map.second);
         }))
         return invalid(u"there is no map %1"_s.arg(literal(assignment.map)));
-    return u"%1.put(%2, mappedValue);"_s.arg(assignment.map, literal(assignment.variable));
+    return u"%1.put(%2, %3);"_s.arg(assignment.map, literal(assignment.variable),
+                                    isVersion1 ? u"mappedValue"_s
+                                               : u"Mapping.result(mappedValue)"_s);
 }
 
 Result<QString> assignmentScript(const Assignment &assignment, const Scope &scope)
@@ -247,7 +279,7 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
         return wholeCopyScript(assignment, scope);
     QString script;
     for (const Source &source : assignment.sources) {
-        ASSIGN_OR_RETURN(const QString value, sourceScript(source, scope));
+        ASSIGN_OR_RETURN(const QString value, sourceScript(source, scope, Reading::All));
         script += script.isEmpty() ? u"var mappedValue = %1;\n"_s.arg(value)
                                    : u"mappedValue = Mapping.join(mappedValue, %1, %2);\n"_s.arg(
                                          literal(assignment.separator), value);
@@ -259,7 +291,7 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
             && (&conversion != &assignment.conversions.back()
                 || scope.format(Side::Target).kind != Format::Kind::Json))
             return invalid(u"a number or Boolean must be the last conversion for JSON"_s);
-        ASSIGN_OR_RETURN(const QString value, conversionScript(conversion));
+        ASSIGN_OR_RETURN(const QString value, conversionScript(conversion, scope.style));
         script += u"mappedValue = %1;\n"_s.arg(value);
     }
     ASSIGN_OR_RETURN(const QString store, storeScript(assignment, scope));
@@ -268,12 +300,24 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
 
 Result<PropertyTree> assignmentStep(const Assignment &assignment, const Scope &scope)
 {
-    const QString target = assignment.variable.isEmpty() ? pathText(assignment.target)
-                                                         : assignment.variable;
+    const QString target = targetText(assignment, scope.table);
     const Result<QString> script = assignmentScript(assignment, scope);
     if (!script)
         return invalid(u"Cannot set %1: %2"_s.arg(target, script.error().message));
-    return javaScriptStep(u"Set %1"_s.arg(target), *script);
+    switch (scope.style) {
+    case Style::Version1:
+        return javaScriptStep(u"Set %1"_s.arg(assignment.variable.isEmpty()
+                                                  ? pathText(assignment.target)
+                                                  : assignment.variable),
+                              *script);
+    case Style::Plain:
+        if (const std::optional<QString> plain = plainScript(assignment, scope))
+            return javaScriptStep(u"Set %1"_s.arg(target), *plain);
+        break;
+    case Style::Functions: break;
+    }
+    return javaScriptStep(u"Set %1"_s.arg(target),
+                          u"Mapping.row = %1;\n%2"_s.arg(literal(target), *script));
 }
 
 Result<QString> itemsScript(const Loop &loop, const Scope &scope)
@@ -285,13 +329,13 @@ Result<QString> itemsScript(const Loop &loop, const Scope &scope)
         return all;
     if (loop.condition->subject.kind == Source::Kind::Counter)
         return invalid(u"a condition cannot use the counter"_s);
+    // A code is the first text of its field, but a field is empty only if all of it is.
+    const bool testsEmptiness = loop.condition->values == QStringList(QString());
     ASSIGN_OR_RETURN(const QString subject,
-                     sourceScript(loop.condition->subject, scope.inside({loop.source})));
-    QStringList values;
-    for (const QString &value : loop.condition->values)
-        values << literal(value);
+                     sourceScript(loop.condition->subject, scope.inside({loop.source}),
+                                  testsEmptiness ? Reading::All : Reading::FirstText));
     return u"%1.filter(function (%2) { return [%3].indexOf(%4) %5 0; })"_s.arg(
-        all, numbered("inItem", scope.levels.size()), values.join(u", "_s), subject,
+        all, numbered("inItem", scope.levels.size()), literals(loop.condition->values), subject,
         loop.condition->test == Condition::Test::OneOf ? u">="_s : u"<"_s);
 }
 
@@ -319,9 +363,10 @@ Result<QString> newItemScript(const Loop &loop, const Scope &scope)
 
 Result<PropertyTree> loopStep(const Loop &loop, const Scope &scope)
 {
-    for (const Path *list : {&loop.source, &loop.target}) {
+    for (const auto &[list, side] :
+         {std::pair(&loop.source, Side::Source), std::pair(&loop.target, Side::Target)}) {
         if (!list->empty() && list->back().index != PathPart::current)
-            return invalid(u"%1 is not a list"_s.arg(pathText(*list)));
+            return invalid(u"%1 is not a list"_s.arg(scope.text(*list, side)));
     }
     const size_t level = scope.levels.size();
     const QString items = numbered("inItems", level);
@@ -334,6 +379,8 @@ Result<PropertyTree> loopStep(const Loop &loop, const Scope &scope)
         fetch += u"\nvar %1 = %2;"_s.arg(numbered("outItem", level), added);
         name = u"One %1 for each %2"_s.arg(pathText(loop.target), pathText(loop.source));
     }
+    if (scope.style != Style::Version1)
+        name = rowText(loop, scope.table).section(u'\n', 0, 0);
     PropertyTree step = newStep(iteratorStepClass, name);
     // An Iterator evaluates its target before every pass, but the items are collected only once.
     step.set("properties/target", u"%1 = %2 > 0 ? %1 : %3"_s.arg(items, index, all).toUtf8());
@@ -360,8 +407,8 @@ Result<PropertyTree> generateStep(const Row::Content &content, const Scope &scop
     if (const auto *loop = std::get_if<Loop>(&content)) {
         Result<PropertyTree> step = loopStep(*loop, scope);
         if (!step) {
-            return invalid(
-                u"Cannot loop over %1: %2"_s.arg(pathText(loop->source), step.error().message));
+            return invalid(u"Cannot loop over %1: %2"_s.arg(scope.text(loop->source, Side::Source),
+                                                            step.error().message));
         }
         return step;
     }
@@ -369,14 +416,49 @@ Result<PropertyTree> generateStep(const Row::Content &content, const Scope &scop
         return invalid(u"A script row has no step"_s);
     if (scope.format(Side::Target).kind != Format::Kind::Json || !scope.levels.empty())
         return invalid(u"Empty values can be removed only from JSON, and outside loops"_s);
-    return javaScriptStep(
-        u"Remove empty values"_s,
-        QString::fromLatin1(removeEmptyValuesScript).arg(scope.root(Side::Target)));
+    return javaScriptStep(u"Remove empty values"_s,
+                          QString::fromLatin1(scope.style == Style::Version1
+                                                  ? removeEmptyValuesScriptOfVersion1
+                                                  : removeEmptyValuesScript)
+                              .arg(scope.root(Side::Target)));
 }
 
 Result<QString> fieldScript(const Path &field, const Scope &scope)
 {
-    return sourceScript({Source::Kind::Field, field}, scope);
+    return sourceScript({Source::Kind::Field, field}, scope, Reading::FirstText);
+}
+
+Result<QString> elementScript(const Path &path, Side side, const Scope &scope)
+{
+    const Format::Kind kind = scope.format(side).kind;
+    // Only the functions know the groups of HL7 and the titles of CSV.
+    size_t found = kind == Format::Kind::Csv ? path.size() : boundLength(path);
+    while (kind == Format::Kind::Hl7 && found < path.size() && !path[found].name.contains(u'.'))
+        ++found;
+    const PathUse use = path.size() == 1 && kind == Format::Kind::Csv ? PathUse::List
+                                                                      : PathUse::Whole;
+    Path start = firstParts(path, found);
+    if (use == PathUse::List)
+        start.push_back({u"column1"_s});
+    ASSIGN_OR_RETURN(const QString item, reference(start, PathUse::Whole, side, scope));
+    QString script = item.section(u',', 0, 0);
+    if (kind == Format::Kind::Json) {
+        script = u"%1.owner[%1.key]"_s.arg(script);
+    } else if (use != PathUse::List && !item.endsWith(u"[]")) {
+        script = side == Side::Source ? u"Mapping.inbound.find(%1)"_s.arg(item)
+                                      : u"Mapping.outbound.find(%1, true)"_s.arg(item);
+        script += kind == Format::Kind::Csv ? u".*"_s : QString();
+    }
+    for (size_t at = found; at < path.size(); ++at) {
+        const PathPart &part = path[at];
+        if (kind == Format::Kind::Xml && !part.name.startsWith(u'@'))
+            script += u".*::"_s;
+        if (!part.name.isEmpty())
+            script += u"[%1]"_s.arg(literal(part.name));
+        if (part.index > 0 || (part.index == 0 && kind == Format::Kind::Json))
+            script += u"[%1]"_s.arg(part.index);
+    }
+    return script;
 }
 
 Result<void> checkPath(const Path &path, PathUse use, const Format &format)
@@ -393,7 +475,8 @@ Result<void> checkPath(const Path &path, PathUse use, const Format &format)
     }
     if (!isValid) {
         return invalid(u"%1 is not a %2 of this data type"_s.arg(
-            pathText(path), use == PathUse::List ? u"list"_s : u"field"_s));
+            fieldText(path, format, FirstItem::Named),
+            use == PathUse::List ? u"list"_s : u"field"_s));
     }
     return {};
 }

@@ -29,11 +29,18 @@ PropertyTree javaScriptStep(const QString &name, const QString &script);
 /// cannot run in `scope`.
 Result<PropertyTree> generateStep(const Row::Content &content, const Scope &scope);
 
-/// Returns the expression that reads an inbound field. Fails like generateStep().
+/// Returns the expression that reads the first text of an inbound field. Fails like generateStep().
 Result<QString> fieldScript(const Path &field, const Scope &scope);
+/// Returns the expression for the element or the JSON value itself, which a script can assign to.
+/// Fails like generateStep().
+Result<QString> elementScript(const Path &path, Side side, const Scope &scope);
 
 /// What a path is used for.
-enum class PathUse { Field, List };
+enum class PathUse {
+    Field,
+    Whole, ///< A field or an HL7 segment.
+    List,
+};
 /// Fails with Invalid unless `path` can lead to a field or a list in a message of `format`.
 Result<void> checkPath(const Path &path, PathUse use, const Format &format);
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/scope.h"
 
+#include "engine/authoring/mapping/row_text.h"
 #include "engine/base/literals.h"
+
+#include <algorithm>
 
 namespace millrace::authoring::mapping {
 
@@ -15,6 +18,12 @@ Scope Scope::inside(const Loop &loop, const QString &indexVariable) const
 const Format &Scope::format(Side side) const
 {
     return side == Side::Source ? table.inbound : table.targetFormat();
+}
+
+QString Scope::text(const Path &path, Side side) const
+{
+    return side == Side::Source ? fieldText(path, table.inbound, FirstItem::Named)
+                                : targetText({path}, table);
 }
 
 QString Scope::root(Side side) const
@@ -45,6 +54,13 @@ Scope scopeInside(const Table &table, const RowPath &path)
     return scope;
 }
 
+size_t boundLength(const Path &path)
+{
+    return size_t(
+        path.rend()
+        - std::ranges::find(path.rbegin(), path.rend(), PathPart::current, &PathPart::index));
+}
+
 namespace {
 
 // Binds the paths of a moved row. The loops in that row are not entered: what was a particular
@@ -57,8 +73,9 @@ struct Binder
 
     int indexOutsideLoop(const Path &item, Side side) const
     {
-        const auto level = earlier && side == Side::Target ? earlier->levelOf(item, side)
-                                                           : std::nullopt;
+        if (side == Side::Source)
+            return item.back().name.isEmpty() ? 0 : PathPart::single;
+        const auto level = earlier ? earlier->levelOf(item, side) : std::nullopt;
         return level ? earlier->levels[*level].loop.templateItem.value_or(0) : 0;
     }
 
@@ -82,8 +99,11 @@ struct Binder
     {
         if (auto *assignment = std::get_if<Assignment>(&row.content)) {
             bind(assignment->target, assignment->target.size(), Side::Target, scope);
-            for (Source &source : assignment->sources)
+            for (Source &source : assignment->sources) {
+                const int index = source.field.empty() ? 0 : source.field.back().index;
                 bind(source.field, source.field.size(), Side::Source, scope);
+                keepCopiedItem(*assignment, index, scope.table.inbound.kind);
+            }
         } else if (auto *loop = std::get_if<Loop>(&row.content)) {
             bind(loop->source, std::max<size_t>(loop->source.size(), 1) - 1, Side::Source, scope);
             bind(loop->target, std::max<size_t>(loop->target.size(), 1) - 1, Side::Target, scope);

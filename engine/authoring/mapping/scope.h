@@ -11,6 +11,13 @@ namespace millrace::authoring::mapping {
 /// Selects the message that a path leads into.
 enum class Side { Source, Target };
 
+/// The forms that the step of a row can have.
+enum class Style {
+    Functions, ///< It calls those of the first step.
+    Plain, ///< See plain_steps.h.
+    Version1, ///< As Functions, but as version 1.1 wrote it. Only needed to recognize such steps.
+};
+
 /// The surroundings of a row.
 struct Scope
 {
@@ -22,10 +29,13 @@ struct Scope
 
     const Table &table;
     std::vector<Level> levels = {}; ///< Outermost first.
+    Style style = Style::Functions;
 
     /// Returns the scope of the rows in `loop`.
     Scope inside(const Loop &loop, const QString &indexVariable = {}) const;
     const Format &format(Side side) const;
+    /// Returns `path` as the table shows it.
+    QString text(const Path &path, Side side) const;
     /// Returns "msg" or "tmp".
     QString root(Side side) const;
     /// Returns the innermost level whose current item is `item`. In place, the item that a loop
@@ -36,8 +46,11 @@ struct Scope
 /// Returns the scope of the rows in the loop at `path`, which must exist or be empty.
 Scope scopeInside(const Table &table, const RowPath &path);
 
+/// Returns the number of parts up to the last current item.
+size_t boundLength(const Path &path);
+
 /// Adapts the paths in `row` to a new place. The current item of a loop that is not in `scope`
-/// becomes the first item or, in a target, the template item of that loop in the `earlier` scope.
+/// loses its index or, in a target, becomes the template item of that loop in the `earlier` scope.
 /// Any item of a loop from level `firstEntered` on becomes the current one.
 void bindToLoops(Row &row, const Scope &scope, size_t firstEntered, const Scope *earlier = nullptr);
 

@@ -21,6 +21,14 @@ QString literal(const QString &text)
     return result + u'\'';
 }
 
+QString literals(const QStringList &texts)
+{
+    QStringList all;
+    for (const QString &text : texts)
+        all << literal(text);
+    return all.join(u", "_s);
+}
+
 bool TextCursor::skip(QStringView text)
 {
     if (!m_rest.startsWith(text))

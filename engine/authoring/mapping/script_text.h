@@ -14,6 +14,9 @@ namespace millrace::authoring::mapping {
 /// Returns `text` as a string literal on one line.
 QString literal(const QString &text);
 
+/// Returns the literals of `texts`, with commas between them.
+QString literals(const QStringList &texts);
+
 /// Reads a text from left to right. A function that finds something else than it expects consumes
 /// nothing.
 class TextCursor

@@ -2,16 +2,13 @@
 #include "engine/authoring/mapping/steps.h"
 
 #include "engine/authoring/mapping/functions_step.h"
+#include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_reader.h"
+#include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/model/script_elements.h"
-
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -20,6 +17,8 @@ namespace millrace::authoring::mapping {
 namespace {
 
 using Steps = std::vector<PropertyTree>;
+
+const char headerRecordsKey[] = "inboundProperties/batchProperties/batchSkipRecords";
 
 Steps inExecutionOrder(const PropertyTree *list)
 {
@@ -85,10 +84,11 @@ std::vector<Row> readRows(const Steps &steps, const Scope &scope, std::vector<in
 {
     std::vector<Row> rows;
     for (const PropertyTree &step : steps) {
-        if (!scope.levels.empty() || !isFunctionsStep(step)) {
+        if (!scope.levels.empty() || !isHelperStep(step)) {
             const RecognizedStep found = recognizeStep(step, scope);
-            Row row{found.content, {},       givenName(step, found), step.flag("enabled", true),
-                    step,          position, found.isGenerated};
+            Row row{
+                found.content, {},       givenName(step, found), step.flag("enabled", true),
+                step,          position, found.isGenerated,      found.style == Style::Version1};
             if (const auto *loop = std::get_if<Loop>(&row.content)) {
                 Steps inner = inExecutionOrder(step.find("properties/children"));
                 if (found.isGenerated)
@@ -113,15 +113,27 @@ bool containsJavaScript(const Row &row)
         || std::ranges::any_of(row.rows, containsJavaScript);
 }
 
-// Writes the steps of a table, except for the one with the functions.
+// Writes the steps of a table, except for the helper steps.
 class RowsWriter
 {
 public:
     Result<Steps> write(const std::vector<Row> &rows, const Scope &scope)
     {
         Steps steps;
+        std::vector<Row> earlier;
         for (const Row &row : rows) {
-            ASSIGN_OR_RETURN(PropertyTree step, write(row, scope));
+            const auto *assignment = std::get_if<Assignment>(&row.content);
+            const bool isPlain = assignment && plainScript(*assignment, scope)
+                && staysInOrder(*assignment, earlier);
+            ASSIGN_OR_RETURN(
+                PropertyTree step,
+                write(row, {scope.table, scope.levels, isPlain ? Style::Plain : Style::Functions}));
+            // A caller may pass a step from OIE as a script, so that it is not rewritten.
+            if (std::holds_alternative<Script>(earlier.emplace_back(row).content)) {
+                if (const Row::Content meaning = recognizeStep(step, scope).content;
+                    std::holds_alternative<Assignment>(meaning))
+                    earlier.back().content = meaning;
+            }
             steps.push_back(std::move(step));
         }
         return steps;
@@ -135,7 +147,9 @@ private:
         PropertyTree step = row.step;
         const bool isScript = std::holds_alternative<Script>(row.content);
         RecognizedStep found = isScript ? RecognizedStep() : recognizeStep(step, scope);
-        if (step.name.isEmpty() || found.content != row.content) {
+        const bool hasOtherStyle = found.isGenerated && found.style != scope.style
+            && (found.style != Style::Version1 || !row.isOutdated);
+        if (step.name.isEmpty() || found.content != row.content || hasOtherStyle) {
             const QString index = step.trimmed("properties/indexVariable");
             if (!index.isEmpty() && !index.startsWith(u"itemIndex") && containsJavaScript(row)) {
                 return Error{
@@ -144,13 +158,13 @@ private:
                     "the index variable %2"_s.arg(step.trimmed("properties/target"), index)};
             }
             ASSIGN_OR_RETURN(step, generateStep(row.content, scope));
-            found = {row.content, true, step.string("name")};
+            found = {row.content, true, step.string("name"), {}, scope.style};
         }
         if (row.name != givenName(step, found))
             step.set("name", (row.name.isEmpty() ? found.generatedName : row.name).toUtf8());
         if (row.isEnabled != step.flag("enabled", true))
             step.set("enabled", row.isEnabled ? "true" : "false");
-        m_needsFunctions |= found.isGenerated
+        m_needsFunctions |= found.isGenerated && found.style != Style::Plain
             && !std::holds_alternative<RemoveEmptyValues>(row.content);
 
         if (const auto *loop = std::get_if<Loop>(&row.content)) {
@@ -169,6 +183,37 @@ private:
     bool m_needsFunctions = false;
 };
 
+// Whether `rows` make JSON numbers, which RemoveEmptyValues of version 1.1 would rewrite.
+bool keepsDigits(const std::vector<Row> &rows)
+{
+    return std::ranges::any_of(rows, [](const Row &row) {
+        const auto *assignment = std::get_if<Assignment>(&row.content);
+        return keepsDigits(row.rows) || (assignment && !row.isOutdated);
+    });
+}
+
+void replaceCodeOfRows(PropertyTree &list, const std::vector<Row> &rows, const Table &table)
+{
+    const std::vector<size_t> order = scriptElementOrder(list);
+    for (const Row &row : rows) {
+        PropertyTree &step = list.children[order[size_t(row.position.back())]];
+        if (PropertyTree *inner = step.find("properties/children"); inner && !row.rows.empty())
+            replaceCodeOfRows(*inner, row.rows, table);
+        if (!row.isGenerated || std::holds_alternative<RemoveEmptyValues>(row.content))
+            continue;
+        const QByteArray text = rowText(row.content, table).toUtf8()
+            + (row.isOutdated ? "\nAs version 1.1 wrote it" : "");
+        if (PropertyTree *inner = step.find("properties/children")) {
+            inner->children.erase(inner->children.begin()
+                                  + qsizetype(scriptElementOrder(*inner).front()));
+            step.set("properties/target", text);
+            step.set("properties/indexVariable", {});
+        } else {
+            step.set("script", text);
+        }
+    }
+}
+
 } // namespace
 
 QByteArray outboundTemplateOf(const PropertyTree &transformer)
@@ -180,39 +225,33 @@ QByteArray outboundTemplateOf(const PropertyTree &transformer)
     return (isEncoded ? QByteArray::fromBase64(element->text) : element->text).trimmed();
 }
 
-int maxTemplateItems(const PropertyTree &transformer, const Path &list)
+bool isHelperStep(const PropertyTree &step)
 {
-    MILLRACE_CHECK(!list.empty());
-    const QString text = QString::fromUtf8(outboundTemplateOf(transformer));
-    const QString name = QRegularExpression::escape(list.back().name);
-    const auto count = [&text](const QString &pattern) {
-        return int(text.count(QRegularExpression(pattern)));
-    };
-    switch (kindOf(transformer, "outbound")) {
-    case Format::Kind::Hl7:
-        // MSH-2 has one repetition separator, and each further one adds an item to some field.
-        return list.back().name.contains(u'.') ? int(text.count(text.mid(5, 1)))
-                                               : count(uR"([\r\n]%1)"_s.arg(name));
-    case Format::Kind::Csv: return 1 + count(uR"([\r\n][^\r\n])"_s);
-    case Format::Kind::Json: break;
-    default: return count(uR"((?<![/\w])%1\b)"_s.arg(name));
-    }
-    const QJsonDocument document = QJsonDocument::fromJson(text.toUtf8());
-    QJsonValue value = document.isArray() ? QJsonValue(document.array()) : document.object();
-    for (const PathPart &part : list) {
-        if (!part.name.isEmpty())
-            value = value.toObject().value(part.name);
-        if (part.index != PathPart::single && &part != &list.back())
-            value = value.toArray().at(std::max(part.index, 0));
-    }
-    return int(value.toArray().size());
+    return isFunctionsStep(step) || isDigitsStep(step);
 }
 
-Table readFormats(const PropertyTree &transformer)
+Arrival arrivalAt(const PropertyTree &connector)
+{
+    return connector.flag("properties/sourceConnectorProperties/processBatch", false)
+        ? Arrival::Split
+        : Arrival::Whole;
+}
+
+Table readFormats(const PropertyTree &transformer, Arrival arrival)
 {
     Table table{{kindOf(transformer, "inbound")},
                 {kindOf(transformer, "outbound")},
                 outboundTemplateOf(transformer).isEmpty()};
+    table.arrival = arrival;
+    if (table.inbound.kind == Format::Kind::Csv) {
+        table.inbound.hasHeader = arrival == Arrival::Whole
+            && transformer.number(headerRecordsKey, 0) == 1;
+        if (const PropertyTree *names = transformer.find(
+                "inboundProperties/serializationProperties/columnNames")) {
+            for (const PropertyTree &name : names->children)
+                table.inbound.columnNames << QString::fromUtf8(name.text);
+        }
+    }
     if (table.targetFormat().kind == Format::Kind::Xml)
         table.delimiters = outboundDelimiters(transformer);
     if (const PropertyTree *list = transformer.child("elements")) {
@@ -222,9 +261,9 @@ Table readFormats(const PropertyTree &transformer)
     return table;
 }
 
-Table readTable(const PropertyTree &transformer)
+Table readTable(const PropertyTree &transformer, Arrival arrival)
 {
-    Table table = readFormats(transformer);
+    Table table = readFormats(transformer, arrival);
     table.rows = readRows(inExecutionOrder(transformer.child("elements")), {table}, {0});
     return table;
 }
@@ -233,17 +272,25 @@ Result<void> writeTable(PropertyTree &transformer, const Table &table)
 {
     const Steps before = inExecutionOrder(transformer.child("elements"));
     RowsWriter writer;
-    ASSIGN_OR_RETURN(Steps steps, writer.write(table.rows, {table}));
+    std::vector<Row> rows = table.rows;
+    for (Row &row : rows) {
+        if (std::holds_alternative<RemoveEmptyValues>(row.content) && keepsDigits(rows))
+            row.isOutdated = false;
+    }
+    ASSIGN_OR_RETURN(Steps steps, writer.write(rows, {table}));
     // Scripts may use the functions too, for example after a generated step has been edited.
     const bool keepsFunctions = std::ranges::any_of(before, isFunctionsStep)
         && std::ranges::any_of(steps, [](const PropertyTree &step) {
                                     return writeProperties(step).contains("Mapping.");
                                 });
-    const auto hasSettings = [](const Format &format) { return format != Format{format.kind}; };
-    if (writer.needsFunctions() || keepsFunctions || hasSettings(table.inbound)
-        || hasSettings(table.targetFormat()) || table.outbound.hasHeader)
-        RETURN_IF_ERROR(addFunctionsStep(steps, table));
+    // Only that step holds these settings.
+    if (writer.needsFunctions() || keepsFunctions || !table.inbound.structure.isEmpty()
+        || !table.targetFormat().structure.isEmpty() || table.outbound.hasHeader)
+        RETURN_IF_ERROR(addHelperSteps(steps, table));
 
+    if (table.inbound.kind == Format::Kind::Csv && table.arrival == Arrival::Whole
+        && table.inbound.hasHeader != (transformer.number(headerRecordsKey, 0) == 1))
+        transformer.set(headerRecordsKey, table.inbound.hasHeader ? "1" : "0");
     steps = renumbered(std::move(steps));
     if (steps != renumbered(before)) {
         transformer.set("elements", {});
@@ -258,12 +305,42 @@ Result<void> checkTable(const Table &table)
     return writeTable(transformer, table);
 }
 
-Result<QString> fieldExpression(const Table &table, const RowPath &loop, const Path &field)
+Result<QString> fieldExpression(const Table &table, const RowPath &loop, const Path &field,
+                                FieldUse use)
 {
     const Scope scope = scopeInside(table, loop);
-    Row row{Assignment{{}, {{Source::Kind::Field, field}}}};
+    Row row{Assignment{field, {{Source::Kind::Field, field}}}};
     bindToLoops(row, scope, 0);
-    return fieldScript(std::get<Assignment>(row.content).sources.front().field, scope);
+    const auto &bound = std::get<Assignment>(row.content);
+    if (use == FieldUse::InboundText)
+        return fieldScript(bound.sources.front().field, scope);
+    const Side side = use == FieldUse::InboundElement ? Side::Source : Side::Target;
+    const Path &path = side == Side::Source ? bound.sources.front().field : bound.target;
+    if (boundLength(path) == 0)
+        return Error{ErrorCode::NotFound, u"The field is outside the loop"_s};
+    return elementScript(path, side, scope);
+}
+
+PropertyTree withRowTexts(PropertyTree document)
+{
+    if (document.name != "transformer" && document.name != "responseTransformer") {
+        for (PropertyTree &child : document.children)
+            child = withRowTexts(std::move(child));
+    } else if (PropertyTree *list = document.child("elements")) {
+        const Table table = readTable(document);
+        replaceCodeOfRows(*list, table.rows, table);
+        for (PropertyTree &step : list->children) {
+            if (isFunctionsStep(step)) {
+                step.set("script",
+                         step.string("script")
+                             .section(u"Checksum: "_s, 1)
+                             .left(8)
+                             .prepend(u"Version "_s)
+                             .toUtf8());
+            }
+        }
+    }
+    return document;
 }
 
 } // namespace millrace::authoring::mapping

@@ -10,27 +10,27 @@
 
 namespace millrace::authoring::mapping {
 
-/// Returns the steps as rows, in execution order. What is not recognized is a Script. The first
-/// step that writeTable() adds, which defines functions, has no row.
-Table readTable(const PropertyTree &transformer);
+/// Returns how messages reach the transformer of `connector`, an element of a channel.
+Arrival arrivalAt(const PropertyTree &connector);
+
+/// Returns the steps as rows, in execution order. What is not recognized is a Script. The helper
+/// steps that writeTable() adds have no rows.
+Table readTable(const PropertyTree &transformer, Arrival arrival = Arrival::Whole);
 
 /// Like readTable(), but leaves out the rows, which is much faster.
-Table readFormats(const PropertyTree &transformer);
+Table readFormats(const PropertyTree &transformer, Arrival arrival = Arrival::Whole);
 
 /// Returns the outbound template without the whitespace around it.
 QByteArray outboundTemplateOf(const PropertyTree &transformer);
 
-/// Returns a number that the items of `list` in the outbound template do not exceed. It is exact
-/// for JSON. For other formats, it counts all that have the name of the list.
-int maxTemplateItems(const PropertyTree &transformer, const Path &list);
-
-/// Returns whether `step` is the one that defines the functions, of any version, and is unedited.
-bool isFunctionsStep(const PropertyTree &step);
+/// Returns whether `step` is one that writeTable() adds for the rows, of any version and unedited:
+/// the first, which defines functions, or the last, which writes JSON numbers with their digits.
+bool isHelperStep(const PropertyTree &step);
 
 /// Replaces the steps, so that readTable() returns `table`. The steps of unchanged rows are kept,
 /// and renumbered if anything else changes. The steps depend on the data types and on whether
 /// there is a template. After changing those, read the table, give it its earlier rows and write
-/// it.
+/// it. An inbound header row is written to the data type's Header records.
 ///
 /// Fails with Invalid, naming the field, if a row cannot run. Nothing is changed then.
 Result<void> writeTable(PropertyTree &transformer, const Table &table);
@@ -38,8 +38,17 @@ Result<void> writeTable(PropertyTree &transformer, const Table &table);
 /// Fails like writeTable().
 Result<void> checkTable(const Table &table);
 
-/// Returns the JavaScript that reads `field` for a script in the generated loop at `loop`, where
-/// any item stands for the current one. Fails like writeTable().
-Result<QString> fieldExpression(const Table &table, const RowPath &loop, const Path &field);
+/// What a script wants of a field.
+enum class FieldUse { InboundText, InboundElement, OutboundElement };
+
+/// Returns the JavaScript for `field` in a script in the generated loop at `loop`, where any item
+/// stands for the current one. Fails like writeTable(), or with NotFound if the field is in none of
+/// the loops' items.
+Result<QString> fieldExpression(const Table &table, const RowPath &loop, const Path &field,
+                                FieldUse use);
+
+/// Returns `document` with the text of each generated row in place of its code, and with only the
+/// checksum of the functions. That is for comparing versions.
+PropertyTree withRowTexts(PropertyTree document);
 
 } // namespace millrace::authoring::mapping

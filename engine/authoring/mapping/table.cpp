@@ -51,6 +51,16 @@ Row *rowAt(Table &table, const RowPath &path)
     return const_cast<Row *>(rowAt(std::as_const(table), path));
 }
 
+const std::vector<Row> &rowsIn(const Table &table, const RowPath &loop)
+{
+    return loop.empty() ? table.rows : rowAt(table, loop)->rows;
+}
+
+std::vector<Row> &rowsIn(Table &table, const RowPath &loop)
+{
+    return loop.empty() ? table.rows : rowAt(table, loop)->rows;
+}
+
 QString pathText(const Path &path)
 {
     QStringList parts;
@@ -81,6 +91,30 @@ Path withoutFirstIndexes(Path path)
     return path;
 }
 
+Path withAllItems(Path path, size_t from)
+{
+    for (size_t at = path.size(); at-- > from && path[at].index <= 0;) {
+        if (path[at].index == 0 && !path[at].name.isEmpty())
+            path[at].index = PathPart::single;
+        else if (path[at].index == 0 && path.size() > 1) // An array in JSON that has no name.
+            path.erase(path.begin() + qsizetype(at));
+    }
+    return path;
+}
+
+void keepCopiedItem(Assignment &assignment, int index, Format::Kind kind)
+{
+    if (assignment.copy != Assignment::Copy::Whole || assignment.target.empty()
+        || assignment.sources.front().field.empty())
+        return;
+    const PathPart &target = assignment.target.back();
+    if (int &copied = assignment.sources.front().field.back().index; copied == PathPart::single
+        && (kind == Format::Kind::Json
+            || (kind == Format::Kind::Hl7 && target.name.contains(u'.')
+                && target.index != PathPart::single)))
+        copied = index == PathPart::current ? 0 : index;
+}
+
 bool touches(const Path &path, Path field, Format::Kind kind)
 {
     if (path.empty() || field.empty())
@@ -99,6 +133,25 @@ bool touches(const Path &path, Path field, Format::Kind kind)
             return false;
     }
     return !isSegment(path, shared) && !isSegment(field, shared);
+}
+
+std::vector<Path> fieldsReadBy(const Row &row, Format::Kind kind)
+{
+    const auto &assignment = std::get<Assignment>(row.content);
+    std::vector<Path> paths;
+    for (const Source &source : assignment.sources) {
+        if (source.field.empty())
+            continue;
+        Path &path = paths.emplace_back(source.field);
+        if (!row.isOutdated && kind != Format::Kind::Csv) {
+            for (PathPart &part : path)
+                part.index = part.index == PathPart::single ? PathPart::current : part.index;
+        } else if (kind == Format::Kind::Hl7 && assignment.copy == Assignment::Copy::Text) {
+            while (path.back().name.count(u'.') < 3)
+                path.push_back({path.back().name + u".1"_s});
+        }
+    }
+    return paths;
 }
 
 bool hasGeneratedRows(const std::vector<Row> &rows)

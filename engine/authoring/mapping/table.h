@@ -17,7 +17,8 @@ namespace millrace::authoring::mapping {
 /// One level of a Path.
 struct PathPart
 {
-    static constexpr int single = -1; ///< The index of something that does not repeat.
+    /// No index. A source then stands for all items that there are, and a target for the first.
+    static constexpr int single = -1;
     static constexpr int current = -2; ///< The index of the item that a loop has reached.
 
     QString name; ///< Empty for a JSON array that is the root or an item of another.
@@ -38,7 +39,7 @@ using Path = std::vector<PathPart>;
 struct Source
 {
     enum class Kind {
-        Field, ///< Unescaped. A missing one is empty.
+        Field, ///< Unescaped, with all its parts. A missing one is empty.
         Variable, ///< From any map, as with `$()`.
         Constant,
         Counter, ///< The number of the innermost loop's item, from 1.
@@ -55,8 +56,8 @@ struct Source
 /// Inbound codes, each with its outbound code.
 using CodeTable = std::vector<std::pair<QString, QString>>;
 
-/// A change of a text. What Date, Number or Boolean cannot convert passes unchanged, so that the
-/// mistake shows in the output.
+/// A change of a text. What Date, Codes, Number or Boolean cannot convert passes unchanged, with a
+/// warning.
 struct Conversion
 {
     enum class Kind {
@@ -87,8 +88,8 @@ struct Assignment
 {
     enum class Copy {
         Text, ///< The text is converted, and escaped for the target.
-        /// One field is copied with its parts, within one format. An HL7 field without an index
-        /// stands for all its repetitions.
+        /// One field or HL7 segment is copied as it is, within one format. An HL7 field without an
+        /// index stands for all its repetitions.
         Whole,
     };
 
@@ -154,9 +155,11 @@ struct Row
     /// Where readTable() found `step`: its position in the transformer, and then in each Iterator.
     std::vector<int> position = {};
     bool isGenerated = false; ///< Whether `step` is from writeTable(), and not from OIE's editor.
+    /// Whether `step` is as version 1.1 wrote it. It then reads only the first text of each source.
+    bool isOutdated = false;
 
-    /// Compares `step` only for a Script, and without its sequence numbers. Ignores `position` and
-    /// `isGenerated`.
+    /// Compares `step` only for a Script, and without its sequence numbers. Ignores the members
+    /// after it.
     bool operator==(const Row &other) const;
 };
 
@@ -168,13 +171,22 @@ struct Format
     Kind kind = Kind::Other;
     /// Only for Hl7: the result of hl7StructureOf(). If empty, the most common groups are assumed.
     QString structure = {};
-    bool hasHeader = false; ///< Only for Csv: the first row has titles, and is not counted.
+    /// Only for Csv: the first row of a message has titles, and is not counted. For the inbound
+    /// format, that is the data type's Header records, unless a batch has dropped those.
+    bool hasHeader = false;
+    QStringList columnNames = {}; ///< Only for inbound Csv: the data type's Column names.
 
     bool operator==(const Format &) const = default;
 };
 
-/// The steps of a transformer. The kinds of the formats, `isInPlace` and `delimiters` follow from
-/// its data types and template, which writing a table does not change.
+/// How messages reach a transformer.
+enum class Arrival {
+    Whole,
+    Split, ///< It is that of a source with Process Batch.
+};
+
+/// The steps of a transformer. All but the rows, the structures and the headers follow from its
+/// settings, which writing a table does not change.
 struct Table
 {
     Format inbound;
@@ -184,6 +196,7 @@ struct Table
     /// Set if the outbound data type has no escape sequences: what no value may contain. It is
     /// empty for X12, where each message has its own delimiters.
     std::optional<QStringList> delimiters = {};
+    Arrival arrival = Arrival::Whole;
 
     const Format &targetFormat() const { return isInPlace ? inbound : outbound; }
     bool operator==(const Table &) const = default;
@@ -196,7 +209,12 @@ using RowPath = std::vector<int>;
 const Row *rowAt(const Table &table, const RowPath &path);
 Row *rowAt(Table &table, const RowPath &path);
 
-/// Returns `path` for names and errors, such as "OBR[2]/OBX/OBX.3.1". Items count from 1.
+/// Returns the rows of the loop at `loop`, which must exist, or those of the table if it is empty.
+std::vector<Row> &rowsIn(Table &table, const RowPath &loop);
+const std::vector<Row> &rowsIn(const Table &table, const RowPath &loop);
+
+/// Returns `path` as a key, such as "OBR[2]/OBX/OBX.3.1". Items count from 1. For the user, see
+/// fieldText().
 QString pathText(const Path &path);
 
 /// Returns whether `path` is `prefix` or leads through it.
@@ -208,9 +226,20 @@ Path firstParts(const Path &path, size_t count);
 /// Returns `path` without the indexes of first items, which is how steps from OIE name them.
 Path withoutFirstIndexes(Path path);
 
+/// Returns `path` without the indexes of first items from part `from` on, so that a source reads
+/// all items there. Those before a later item stay, because they lead to it.
+Path withAllItems(Path path, size_t from);
+
+/// Gives the source of a whole copy its last `index` again if it could not copy a list of such
+/// items: in JSON, or into one repetition of an HL7 field.
+void keepCopiedItem(Assignment &assignment, int index, Format::Kind kind);
+
 /// Returns whether the path of a row leads to, into or through `field`, a path in a message of the
 /// given kind. Its current items match any item. An HL7 segment does not contain its group.
 bool touches(const Path &path, Path field, Format::Kind kind);
+
+/// Returns the paths with which touches() finds the fields that an assignment reads.
+std::vector<Path> fieldsReadBy(const Row &row, Format::Kind kind);
 
 /// Returns whether any of `rows`, at any depth, is generated or has no step yet.
 bool hasGeneratedRows(const std::vector<Row> &rows);

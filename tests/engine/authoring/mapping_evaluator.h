@@ -142,6 +142,42 @@ private:
         }
     }
 
+    // Returns null for an item that lacks the rest of the path.
+    Nodes findAll(const Path &path) const
+    {
+        if (path.empty() || path.back().index == PathPart::current)
+            return {find(path, Access::Read)};
+        Nodes all;
+        for (const NodePointer &parent : findAll(parentOf(path))) {
+            Nodes items = parent ? parent->named(path.back().name) : Nodes();
+            if (const int index = path.back().index; index >= 0)
+                items = {size_t(index) < items.size() ? items[size_t(index)] : nullptr};
+            if (m_table.inbound.kind == Format::Kind::Csv && path.size() == 1
+                && path[0].index < 0) {
+                std::erase_if(items, std::mem_fn(&Node::isBlank));
+                items.resize(1);
+            }
+            items.resize(std::max<size_t>(items.size(), 1));
+            all.insert(all.end(), items.begin(), items.end());
+        }
+        return all;
+    }
+
+    static QStringList orEmpty(const QStringList &texts)
+    {
+        return texts.join(u""_s).isEmpty() ? QStringList(QString()) : texts;
+    }
+
+    QStringList repetitionsOf(const Source &source) const
+    {
+        if (source.kind != Source::Kind::Field)
+            return {textOf(source)};
+        QStringList texts;
+        for (const NodePointer &node : findAll(source.field))
+            texts << (node ? node->text : QString());
+        return orEmpty(texts);
+    }
+
     QString textOf(const Source &source) const
     {
         switch (source.kind) {
@@ -183,19 +219,51 @@ private:
 
     void assignText(const Assignment &assignment)
     {
-        QStringList parts;
-        for (const Source &source : assignment.sources)
-            parts << textOf(source);
-        parts.removeAll(QString());
-        QString text = parts.join(assignment.separator);
-        for (const Conversion &conversion : assignment.conversions)
-            text = converted(text, conversion);
-        const bool creates = !text.isEmpty() || m_kind == Format::Kind::Csv;
-        if (!assignment.variable.isEmpty())
-            m_variables[assignment.variable] = text;
-        else if (const auto node = find(assignment.target,
-                                        creates ? Access::Create : Access::Clear))
-            node->text = text;
+        QStringList texts{QString()};
+        for (const Source &source : assignment.sources) {
+            const QStringList left = std::exchange(texts, {});
+            const QStringList right = repetitionsOf(source);
+            for (qsizetype at = 0; at < std::max(left.size(), right.size()); ++at) {
+                QStringList pair{left.value(left.size() == 1 ? 0 : at),
+                                 right.value(right.size() == 1 ? 0 : at)};
+                pair.removeAll(QString());
+                texts << pair.join(assignment.separator);
+            }
+        }
+        for (const Conversion &conversion : assignment.conversions) {
+            for (QString &text : texts) {
+                if (!text.isEmpty() || texts.size() == 1)
+                    text = converted(text, conversion);
+            }
+            texts = orEmpty(texts);
+        }
+        Path target = assignment.target;
+        const auto field = std::ranges::find_if(
+            target, [](const PathPart &part) { return part.name.count(u'.') == 1; });
+        if (m_kind != Format::Kind::Hl7 || field == target.end()
+            || field->index != PathPart::single) {
+            while (texts.size() > 1 && texts.first().isEmpty())
+                texts.removeFirst();
+            while (texts.size() > 1 && texts.last().isEmpty())
+                texts.removeLast();
+            texts = {texts.join(u'\n')};
+        } else if (const NodePointer segment = find(parentOf(target), Access::Clear);
+                   segment && field + 1 == target.end()) {
+            const Nodes repetitions = segment->named(field->name);
+            for (size_t at = 1; at < repetitions.size(); ++at)
+                std::erase(segment->children, repetitions[at]);
+        }
+        if (!assignment.variable.isEmpty()) {
+            m_variables[assignment.variable] = texts.first();
+            return;
+        }
+        for (int at = 0; at < texts.size(); ++at) {
+            const bool creates = !texts[at].isEmpty() || at > 0 || m_kind == Format::Kind::Csv;
+            if (at > 0)
+                field->index = at;
+            if (const auto node = find(target, creates ? Access::Create : Access::Clear))
+                node->text = texts[at];
+        }
     }
 
     void copyWhole(const Path &from, const Path &to)
@@ -204,10 +272,8 @@ private:
             return m_kind == Format::Kind::Hl7 && path.back().index == PathPart::single;
         };
         Nodes items;
-        if (const NodePointer first = find(from, Access::Read)) {
-            for (const NodePointer &item : isAll(from)
-                     ? find(parentOf(from), Access::Read)->named(from.back().name)
-                     : Nodes{first})
+        for (const NodePointer &item : findAll(from)) {
+            if (item && (items.empty() || isAll(from)))
                 items.push_back(item->copy());
         }
         if ((m_kind == Format::Kind::Hl7 && std::ranges::all_of(items, &Node::isBlank))
@@ -258,8 +324,10 @@ private:
 
     void runLoop(const Loop &loop, const std::vector<Row> &rows)
     {
-        const NodePointer parent = find(parentOf(loop.source), Access::Read);
-        Nodes items = parent ? parent->named(loop.source.back().name) : Nodes();
+        Path list = loop.source;
+        list.back().index = PathPart::single;
+        Nodes items = list.size() == 1 ? m_input->named(list.back().name) : findAll(list);
+        std::erase(items, nullptr);
         const Format::Kind kind = m_table.inbound.kind;
         std::erase_if(items, [&](const NodePointer &item) {
             if (item->isBlank() && (kind == Format::Kind::Csv || isHl7Field(kind, loop.source)))
@@ -268,9 +336,12 @@ private:
                 return false;
             const Loop reading{loop.source};
             m_passes.push_back({&reading, item, nullptr, 0});
-            const bool isListed = loop.condition->values.contains(textOf(loop.condition->subject));
+            const auto &[subject, test, values] = *loop.condition;
+            const bool isListed = values.contains(values == QStringList(QString())
+                                                      ? repetitionsOf(subject).join(u""_s)
+                                                      : textOf(subject));
             m_passes.pop_back();
-            return isListed == (loop.condition->test == Condition::Test::NoneOf);
+            return isListed == (test == Condition::Test::NoneOf);
         });
         int number = 0;
         for (const NodePointer &item : items) {

@@ -27,20 +27,37 @@ inline PropertyTree newTransformer(const QByteArray &inbound, const QByteArray &
 class TransformerRunner
 {
 public:
-    /// Returns the encoded content for each input, or else its error or warnings.
-    QStringList run(const PropertyTree &transformer, const QStringList &inputs)
+    struct Outcome
     {
-        const TransformerConfig config{readScriptElements(*transformer.child("elements")),
-                                       {transformer.string("inboundDataType"), {}},
-                                       {transformer.string("outboundDataType"), {}},
-                                       {},
-                                       transformer.value("outboundTemplate")};
+        QString encoded;
+        QStringList complaints; ///< The error, or else the warnings.
+    };
+
+    std::vector<Outcome> outcomes(const PropertyTree &transformer, const QStringList &inputs)
+    {
+        const PropertyTree *inbound = transformer.child("inboundProperties");
+        const TransformerConfig config{
+            readScriptElements(*transformer.child("elements")),
+            {transformer.string("inboundDataType"), inbound ? *inbound : PropertyTree()},
+            {transformer.string("outboundDataType"), {}},
+            {},
+            transformer.value("outboundTemplate")};
         const auto compiled = FilterTransformer::create(
             {u"Source"_s, CodeContext::SourceFilterTransformer}, {}, config, *m_scripts.pool,
             m_types);
-        QStringList outputs;
+        std::vector<Outcome> all;
         for (const QString &input : inputs)
-            outputs << (compiled ? process(**compiled, input) : compiled.error().message);
+            all.push_back(compiled ? process(**compiled, input)
+                                   : Outcome{{}, {compiled.error().message}});
+        return all;
+    }
+
+    /// Returns the encoded content for each input, or else its error or warnings.
+    QStringList run(const PropertyTree &transformer, const QStringList &inputs)
+    {
+        QStringList outputs;
+        for (const auto &[encoded, complaints] : outcomes(transformer, inputs))
+            outputs << (complaints.isEmpty() ? encoded : complaints.join(u'\n'));
         return outputs;
     }
 
@@ -64,17 +81,17 @@ public:
     }
 
 private:
-    QString process(const FilterTransformer &transformer, const QString &input)
+    Outcome process(const FilterTransformer &transformer, const QString &input)
     {
         ConnectorMessage message;
         message.raw = Content{input.toUtf8(), transformer.inbound().name()};
         m_scripts.channelMap.clear();
+        ScriptContext context = m_scripts.context;
+        context.warn = [&message](const QString &text) { message.addWarning(text); };
         Timings timings;
-        if (transformer.run(message, m_scripts.context, {}, timings)
-            != FilterTransformer::Verdict::Accepted)
-            return message.processingError;
-        return message.warnings.isEmpty() ? QString::fromUtf8(message.encoded->data)
-                                          : message.warnings.join(u'\n');
+        if (transformer.run(message, context, {}, timings) != FilterTransformer::Verdict::Accepted)
+            return {{}, {message.processingError}};
+        return {QString::fromUtf8(message.encoded->data), message.warnings};
     }
 
     ScriptFixture m_scripts;

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Makes tables from random drags, edits, moves and deletions, and compares what the engine makes of
 // their steps with an independent evaluation. Every value is unique, so one that lands in the wrong
-// place cannot go unnoticed.
+// place cannot go unnoticed. A second oracle, in dragged_mapping.h, looks only for lost values.
 //
 // MILLRACE_MAPPINGS sets the number of tables, and MILLRACE_MAPPINGS_SEED the first seed. With
 // MILLRACE_MAPPINGS_FOLDER, each table is also written there, to be run on OIE.
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/documents.h"
-#include "engine/authoring/mapping/edits.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
-#include "tests/engine/authoring/mapping_fixture.h"
-#include "tests/engine/authoring/mapping_messages.h"
+#include "tests/engine/authoring/dragged_mapping.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -30,7 +28,7 @@ public:
     explicit GeneratedMapping(int seed) : m_random(quint32(seed))
     {
         inbound = anyDialect();
-        const bool isInPlace = oneIn(5);
+        const bool isInPlace = oneIn(inbound.format.kind == Format::Kind::Hl7 ? 3 : 5);
         outbound = isInPlace ? inbound : anyDialect();
         // As in OIE, a template without a namespace gets that of the message.
         if (inbound.format.kind == Format::Kind::Xml && inbound.isUnusual)
@@ -57,12 +55,12 @@ public:
         const int action = paths.size() < 2 ? 0 : below(16);
         if (action < 7) {
             const Assignment dropped = anyDrop();
-            const auto choices = planDrop(table, dropped);
+            const auto choices = planDrop(table, dropped, {{size_t(below(4))}});
             if (!choices && dropped.copy == Assignment::Copy::Text
                 && dropped.sources[0].kind != Source::Kind::Counter)
                 qFatal("An ordinary drop is refused: %s", qPrintable(choices.error().message));
-            if (choices) // The later choices have more loops.
-                edited = (oneIn(2) ? choices->back() : any(*choices)).table;
+            if (choices)
+                edited = (oneIn(2) ? choices->front() : any(*choices)).table;
         } else if (action < 12) {
             change(*rowAt(edited, any(paths)));
         } else if (action < 14) {
@@ -300,9 +298,13 @@ struct Fault
 
 // Writes a folder with channel.xml, the inputs in messages/ and the source's Encoded content for
 // each in encoded/. The channel has a Channel Reader, and the default properties of its data types.
-void writeChannel(const QDir &folder, int seed, const GeneratedMapping &mapping,
+void writeChannel(const QString &kind, int seed, const PropertyTree &mapping,
                   const QStringList &inputs, const QStringList &outputs)
 {
+    const QString title = u"%1_%2"_s.arg(kind).arg(seed);
+    if (!qEnvironmentVariableIsSet("MILLRACE_MAPPINGS_FOLDER"))
+        return;
+    const QDir folder(qEnvironmentVariable("MILLRACE_MAPPINGS_FOLDER") + u'/' + title);
     const auto write = [&folder](const QString &name, const QByteArray &content) {
         QFile file(folder.filePath(name));
         if (!folder.mkpath(QFileInfo(file).path()) || !file.open(QIODevice::WriteOnly)
@@ -313,7 +315,7 @@ void writeChannel(const QDir &folder, int seed, const GeneratedMapping &mapping,
     QVERIFY(file.open(QIODevice::ReadOnly));
     PropertyTree channel = need(authoring::readElement(file.readAll()));
     channel.set("id", u"00000000-0000-4000-8000-%1"_s.arg(seed, 12, 10, QChar(u'0')).toUtf8());
-    channel.set("name", "mapping_" + QByteArray::number(seed));
+    channel.set("name", title.toUtf8());
     const auto setType = [](PropertyTree &transformer, const QByteArray &side,
                             const QString &name) {
         const auto type = std::ranges::find(authoring::dataTypes(), name,
@@ -333,11 +335,16 @@ void writeChannel(const QDir &folder, int seed, const GeneratedMapping &mapping,
                                {"version", "4.5.2"}};
     };
     PropertyTree &source = *channel.find("sourceConnector/transformer");
-    setType(source, "inbound", mapping.transformer.string("inboundDataType"));
-    setType(source, "outbound", mapping.transformer.string("outboundDataType"));
+    setType(source, "inbound", mapping.string("inboundDataType"));
+    setType(source, "outbound", mapping.string("outboundDataType"));
+    const char namesKey[] = "inboundProperties/serializationProperties/columnNames";
+    if (const PropertyTree *names = mapping.find(namesKey)) {
+        source.set(namesKey, {});
+        *source.find(namesKey) = *names;
+    }
     source.set("elements", {});
-    *source.child("elements") = *mapping.transformer.child("elements");
-    source.set("outboundTemplate", mapping.transformer.value("outboundTemplate").toBase64());
+    *source.child("elements") = *mapping.child("elements");
+    source.set("outboundTemplate", mapping.value("outboundTemplate").toBase64());
     source.child("outboundTemplate")->attributes = {{"encoding", "base64"}};
     for (const QByteArray side : {"inbound", "outbound"})
         setType(*channel.find("destinationConnectors/connector/transformer"), side, u"RAW"_s);
@@ -371,11 +378,12 @@ QString problemOf(int seed, const Fault &fault = {})
     QStringList inputs;
     for (const NodePointer &input : mapping.inputs)
         inputs << mapping.inbound.write(*input);
-    const QStringList outputs = TransformerRunner().run(mapping.transformer, inputs);
-    if (const QString folder = qEnvironmentVariable("MILLRACE_MAPPINGS_FOLDER");
-        !folder.isEmpty() && fault.right.isEmpty())
-        writeChannel(QDir(u"%1/mapping_%2"_s.arg(folder).arg(seed)), seed, mapping, inputs,
-                     outputs);
+    QStringList outputs;
+    for (const auto &[encoded, complaints] :
+         TransformerRunner().outcomes(mapping.transformer, inputs))
+        outputs << (encoded.isEmpty() ? complaints.join(u'\n') : encoded);
+    if (fault.right.isEmpty())
+        writeChannel(u"mapping"_s, seed, mapping.transformer, inputs, outputs);
     for (qsizetype at = 0; at < inputs.size(); ++at) {
         Evaluator evaluator(mapping.table, *mapping.inputs[size_t(at)], mapping.outboundTemplate);
         const QString expected = mapping.outbound.normalized(
@@ -389,6 +397,27 @@ QString problemOf(int seed, const Fault &fault = {})
                 .replace(u'\r', u"\\r"_s);
         }
     }
+    return {};
+}
+
+// Likewise, by the oracle that knows only what was dragged.
+QString lossOf(int seed)
+{
+    const DraggedMapping mapping(seed);
+    if (mapping.mostAnswers > 2)
+        return u"A drag has %1 answers"_s.arg(mapping.mostAnswers);
+    TransformerRunner runner;
+    QStringList inputs;
+    QStringList outputs;
+    for (const DraggedMapping::Input &input : mapping.inputs) {
+        const auto outcomes = runner.outcomes(mapping.transformer, input.messages);
+        if (const QString problem = mapping.problemOf(input, outcomes); !problem.isEmpty())
+            return problem;
+        inputs += input.messages;
+        for (const TransformerRunner::Outcome &outcome : outcomes)
+            outputs << outcome.encoded;
+    }
+    writeChannel(u"dragged"_s, seed, mapping.transformer, inputs, outputs);
     return {};
 }
 
@@ -411,6 +440,20 @@ private Q_SLOTS:
         QCOMPARE(failures, 0);
     }
 
+    void defaultAnswersLoseNothing()
+    {
+        const int first = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS_SEED");
+        const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
+        int failures = 0;
+        for (int seed = first; seed < first + (asked > 0 ? asked : 40) && failures < 5; ++seed) {
+            if (const QString problem = lossOf(seed); !problem.isEmpty()) {
+                qWarning("Seed %d: %s", seed, qPrintable(problem));
+                ++failures;
+            }
+        }
+        QCOMPARE(failures, 0);
+    }
+
     void catchesPlantedFaults_data()
     {
         QTest::addColumn<QByteArray>("right");
@@ -420,13 +463,13 @@ private Q_SLOTS:
                             int firstSeed = 0) {
             QTest::newRow(name) << QByteArray(right) << QByteArray(wrong) << firstSeed;
         };
-        row("HL7 text is not escaped", "encode(text, delimitersOf(node))", "text", 4);
+        row("HL7 text is not escaped", "encode(Mapping.plain(text), marks)", "text");
         row("every item gets the first values", "inItems1[itemIndex1]", "inItems1[0]");
         row("an order gets the results of all orders", "var scope = scopeOf(node, name), found",
             "var scope = scopeOf(node.parent(), name), found");
         row("a new segment splits a group", "at = itemAt(last).to", "at = last + 1");
-        row("the header row becomes an item", ".slice(skipped(parent))", "", 12);
-        row("the value for other codes is ignored", "? text : other", "? text : text", 28);
+        row("the header row becomes an item", "n = skipped(node)", "n = 0", 12);
+        row("the value for other codes is ignored", "(code), other)", "(code), code)", 10);
     }
 
     void catchesPlantedFaults()

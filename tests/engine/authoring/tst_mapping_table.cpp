@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests what tst_generated_mappings cannot judge: the readings of a drag, steps from elsewhere,
 // errors, and messages of other shapes than its own.
+#include "engine/authoring/document_changes.h"
+#include "engine/authoring/documents.h"
+#include "engine/authoring/mapping/csv_rows.h"
+#include "engine/authoring/mapping/drop_planner.h"
 #include "engine/authoring/mapping/edits.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
+#include "engine/authoring/mapping/row_text.h"
+#include "engine/authoring/mapping/table_problems.h"
 #include "tests/engine/authoring/mapping_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -61,6 +67,16 @@ PropertyTree script(const char *text)
     return oieStep("plugins.javascriptstep.JavaScriptStep", {{"script", text}});
 }
 
+// The checksum makes the functions of any version those of the table.
+PropertyTree functionsOfVersion1(const QByteArray &functions)
+{
+    const QByteArray checksum =
+        QCryptographicHash::hash(functions, QCryptographicHash::Sha256).toHex().left(8);
+    return script(QByteArray("// Functions for the steps of the mapping table. Checksum: "
+                             + checksum + '\n' + functions)
+                      .constData());
+}
+
 class TestMappingTable : public QObject
 {
     Q_OBJECT
@@ -71,11 +87,10 @@ private Q_SLOTS:
         start("DELIMITED", "HL7V2", header + u"PID|1\rOBX|1|NM|||||||||F\r"_s);
         table.inbound.hasHeader = true;
         QVERIFY(!drop(copy("row[0]/mrn", "PID/PID.2")));
-        QVERIFY(drop(copy("row[0]/units", "OBX[0]/OBX.6")));
-        const auto choices = need(planDrop(table, copy("row[0]/value", "OBX[0]/OBX.5")));
-        QCOMPARE(choices.size(), 2u);
-        QVERIFY(mustAsk(choices) && choices[0].newLoops.empty());
+        const auto choices = need(planDrop(table, copy("row[0]/units", "OBX[0]/OBX.6")));
+        QVERIFY(choices.size() == 2 && choices[1].kind == DropChoice::Kind::OneItem);
         table = choices[1].table;
+        QVERIFY(drop(copy("row[0]/value", "OBX[0]/OBX.5"))); // The loop takes that row in.
         QVERIFY(!drop(copy("row[1]/test", "OBX[0]/OBX.3"))); // Any row stands for the current one.
         QVERIFY(!drop({path("OBX[0]/OBX.1"), {{Source::Kind::Counter}}}));
         QCOMPARE(run(u"mrn,test,value,units\n7,GLU,5|4,\n7,WBC,6,10^9/L\n\n"_s),
@@ -85,8 +100,11 @@ private Q_SLOTS:
         QCOMPARE(run(u"mrn,test,value,units\n"_s), header + u"PID|1\r"_s);
         QVERIFY(run(u"mrn,code,value,units\n7,a,b,c\n"_s).contains(u"no column \"test\""));
         QCOMPARE(steps()[2].find("properties/children")->children[2].value("script"),
-                 "var mappedValue = Mapping.inbound.get(inItem1, ['value']);\n"
-                 "Mapping.outbound.set(outItem1, ['OBX.5'], mappedValue);");
+                 "Mapping.row = 'OBX-5';\n"
+                 "var mappedValue = Mapping.inbound.read(inItem1, ['value']);\n"
+                 "Mapping.outbound.write(outItem1, ['OBX.5'], mappedValue);");
+        QCOMPARE(run(u"mrn,test,value,units\n7,a,b,c\n8,a,b,c\n"_s),
+                 u"PID-2: The rows have different values, and only the first was read."_s);
     }
 
     void mapsOrdersToABundle()
@@ -95,18 +113,267 @@ private Q_SLOTS:
         table.rows = {{RemoveEmptyValues()}};
         Assignment value = copy("OBR[1]/OBX[0]/OBX.5", "entry[0]/value");
         value.conversions = {{Conversion::Kind::Number}};
-        table = need(planDrop(table, value)).back().table;
+        QVERIFY(drop(value));
         QVERIFY(!drop(copy("OBR[0]/ORC/ORC.2", "entry[0]/order")));
-        QVERIFY(drop(copy("OBR[0]/OBX[0]/NTE[0]/NTE.3", "entry[0]/note")));
-        const auto choices = need(planDrop(table, copy("PID/PID.3", "entry[0]/id")));
-        QCOMPARE(choices.size(), 2u); // For each entry, or an entry of its own.
-        table = choices[1].table;
+        QVERIFY(!drop(copy("OBR[0]/OBX[0]/NTE[0]/NTE.3[0]", "entry[0]/note")));
+        QVERIFY(!drop(copy("PID/PID.3[0]", "entry[0]/id")));
         QCOMPARE(run(header
-                     + u"PID|||p\\T\\q\rORC||a\rOBR|1\rNTE|||o\rOBX|||||1.5\r"
-                       "ORC||b\rOBR|2\rOBX|||||<2\rNTE|||n\r"_s),
-                 uR"({"entry":[{"id":"p&q"},{"type":"Observation","value":1.5,"order":"a"},)"
-                 R"({"type":"Observation","note":"n","value":"<2","order":"b"}]})"_s);
-        QVERIFY(run(header + u"PID|1\rPID|2\r"_s).contains(u"expect one PID"));
+                     + u"PID|||p\\T\\q\rORC||a\rOBR|1\rNTE|||o\rOBX|||||1.50\r"
+                       "ORC||b\rOBR|2\rOBX|||||2\rNTE|||m~n\rNTE|||o\r"_s),
+                 uR"({"entry":[{"type":"Observation","value":1.50,"order":"a","id":"p&q"},)"
+                 R"({"type":"Observation","note":"m\nn\no","value":2,"order":"b","id":"p&q"}]})"_s);
+        QCOMPARE(run(header + u"OBR|1\rOBX|||||<2\r"_s),
+                 u"value: A value is not one number, and was not converted."_s);
+        const QString error = run(header + u"PID|1\rPID|2\rOBR|\rOBX|\r"_s);
+        QVERIFY2(error.contains(u"id: The steps expect one PID")
+                     && error.contains(u"'For each OBR'") && !error.contains(u"Mapping"),
+                 qPrintable(error));
+    }
+
+    void readsAllThatAPathNames_data()
+    {
+        QTest::addColumn<QByteArray>("type");
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<QByteArray>("source");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("field");
+        const auto row = [](const char *type, const QString &input, const char *source,
+                            const QString &text, const QString &field) {
+            QTest::addRow("%s %s", type, source)
+                << QByteArray(type) << input << QByteArray(source) << text << field;
+        };
+        const QString hl7 = header + u"OBX|||||a^b&c~d\\.br\\e\\S\\\rOBX|||||^f\r"_s;
+        row("HL7V2", hl7, "OBX/OBX.5", uR"(a^b&c\nd\ne^\n^f)"_s, uR"(a^b&c~d\.br\e\S\~^f)"_s);
+        row("HL7V2", hl7, "OBX/OBX.5/OBX.5.2", uR"(b&c\n\nf)"_s, u"b&c~~f"_s);
+        row("HL7V2", hl7, "OBX[0]/OBX.5[0]", u"a^b&c"_s, u"a^b&c"_s);
+        row("JSON", uR"({"a":[{"b":[1.50,"c"]},{"b":true}]})"_s, "a/b", uR"(1.5\nc\ntrue)"_s,
+            u"1.5~c~true"_s);
+        row("XML", u"<r><a>1<br/>2 <b>3</b></a><a>4</a></r>"_s, "a", uR"(1 2 3\n4)"_s,
+            u"1 2 3~4"_s);
+        row("XML", u"<r xmlns:i='u'><a i:type='1' type='x'/><a i:type='2'/></r>"_s, "a/@xsi:type",
+            uR"(1\n2)"_s, u"1~2"_s);
+        row("EDI/X12", u"HI*a:b~HI*c~"_s, "HI/HI.01", uR"(a^b\nc)"_s, u"a^b~c"_s);
+    }
+
+    void readsAllThatAPathNames()
+    {
+        QFETCH(QByteArray, type);
+        QFETCH(QString, input);
+        QFETCH(QByteArray, source);
+        QFETCH(QString, text);
+        QFETCH(QString, field);
+        start(type.constData(), "JSON", u"{}"_s);
+        table.rows = {{copy(source.constData(), "v")}};
+        QCOMPARE(run(input), uR"({"v":"%1"})"_s.arg(text));
+        start(type.constData(), "HL7V2", header);
+        table.rows = {{copy(source.constData(), "NTE/NTE.1")}};
+        QCOMPARE(run(input), header + u"NTE|%1\r"_s.arg(field));
+    }
+
+    void warnsOfWhatItCannotConvert()
+    {
+        using enum Conversion::Kind;
+        const auto convert = [this](const Conversion &conversion, const QString &field) {
+            start("HL7V2", "JSON", u"{}"_s);
+            Assignment assignment = copy("PID/PID.1", "v");
+            assignment.conversions = {conversion};
+            table.rows = {{assignment}};
+            return run(header + u"PID|%1\r"_s.arg(field));
+        };
+        Conversion codes{.kind = Codes, .codes = {{u"F"_s, u"female"_s}}};
+        QCOMPARE(convert(codes, u"F~F"_s), uR"({"v":"female\nfemale"})"_s);
+        QCOMPARE(convert(codes, u"F~X"_s),
+                 u"v: A value is not in the table of codes, and was not converted."_s);
+        codes.fallback = u"other"_s;
+        QCOMPARE(convert(codes, u"X"_s), uR"({"v":"other"})"_s);
+        const Conversion date{Date, u"HL7"_s, u"ISO date"_s};
+        QCOMPARE(convert(date, u"194402111200"_s), uR"({"v":"1944-02-11"})"_s);
+        for (const Conversion &conversion : {date, Conversion{Number}, Conversion{Boolean}}) {
+            QVERIFY(convert(conversion, u"2/11/1944"_s).endsWith(u"and was not converted."));
+            QCOMPARE(convert(conversion, {}), u"{}"_s);
+        }
+    }
+
+    void offersTheAnswerThatLosesNothingFirst()
+    {
+        const auto answers = [this](const Assignment &dropped, const DropContext &context = {}) {
+            QStringList texts;
+            for (const DropChoice &choice : need(planDrop(table, dropped, context))) {
+                QStringList parts;
+                for (const Loop &loop : choice.newLoops)
+                    parts << rowText(loop, table).section(u'\n', 0, 0);
+                parts << rowText(rowAt(choice.table, choice.row)->content, table);
+                texts << parts.join(u", "_s);
+            }
+            return texts.join(u" | "_s);
+        };
+        start("HL7V2", "JSON", u"{}"_s);
+        QCOMPARE(answers(copy("OBR[0]/OBX[0]/OBX.3/OBX.3.1", "entry[0]/code/coding[0]/code")),
+                 u"For each OBR, One entry for each OBX, code.coding[0].code ← OBX-3.1 | "
+                 "entry[0].code.coding[0].code ← OBR[1]/OBX[1]-3.1"_s);
+        drop(copy("OBR[0]/OBX[0]/OBX.3/OBX.3.1", "entry[0]/code"));
+        QCOMPARE(answers(copy("OBR[0]/OBX[0]/OBX.5[0]", "entry[0]/value"), {{1, 2}}),
+                 u"value ← OBX-5"_s);
+        QCOMPARE(answers(copy("OBR[0]/OBX[0]/NTE[0]/NTE.3[0]", "entry[0]/note[0]/text")),
+                 u"One note for each OBX/NTE, text ← OBX/NTE-3 | note[0].text ← OBX/NTE[1]-3"_s);
+        QCOMPARE(answers(copy("PID/PID.3[0]/PID.3.1", "id"), {{1}}),
+                 u"id ← PID-3.1 | id ← PID-3[1].1"_s);
+        drop(copy("PID/PID.5[0]/PID.5.2", "name[0]/given[0]"));
+        QCOMPARE(answers(copy("PID/PID.5[0]/PID.5.3", "name[0]/given[0]")),
+                 u"given[1] ← PID-5.3 | given[0] ← PID-5.3"_s);
+        start("HL7V2", "HL7V2", header);
+        QCOMPARE(answers(copy("PID/PID.3[0]/PID.3.1", "PID/PID.4[0]/PID.4.1")),
+                 u"PID-4.1 ← PID-3.1"_s);
+    }
+
+    void makesAMessageOfEachRow()
+    {
+        start("DELIMITED", "HL7V2", header);
+        table.inbound.hasHeader = true;
+        const auto choices = need(
+            planDrop(table, copy("row[0]/last name", "PID/PID.3[0]"), {{0}, true}));
+        QVERIFY(choices.size() == 2 && choices[0].kind == DropChoice::Kind::MessageForEachRow);
+        need(writeTable(transformer, choices[0].table));
+        QCOMPARE(transformer.value("inboundProperties/batchProperties/batchSkipRecords"), "1");
+
+        // Process Batch alone leaves the steps without their header.
+        PropertyTree channel = inChannel();
+        channel.set("sourceConnector/properties/sourceConnectorProperties/processBatch", "true");
+        QVERIFY(checkTables(channel).at(0).text.contains(u"\"One message for each row\""));
+        QVERIFY(
+            TransformerRunner().run(transformer, {u"7,Doe\n"_s}).first().contains(u"no column"));
+
+        need(splitIntoRows(channel, {u"mrn"_s, u"last name"_s, u"2nd"_s}));
+        QVERIFY(checkTables(channel).empty());
+        transformer = *channel.find("sourceConnector/transformer");
+        const Table split = readTable(transformer, Arrival::Split);
+        QCOMPARE(split.inbound.columnNames, u"mrn last_name _2nd"_s.split(u' '));
+        QCOMPARE(TransformerRunner().run(transformer, {u"7,Doe\n"_s, u"7\n"_s, u",\n"_s}),
+                 (QStringList{header + u"PID|||Doe\r"_s, header,
+                              u"PID-3: The message has only blank rows."_s}));
+        Table misspelled = split;
+        misspelled.rows = {{copy("row/lastname", "PID/PID.3")}};
+        need(writeTable(transformer, misspelled));
+        QVERIFY(TransformerRunner()
+                    .run(transformer, {u"7\n"_s})
+                    .first()
+                    .contains(u"lack \"lastname\""));
+    }
+
+    void writesConstantsAndCopiesInPlaceWithoutFunctions()
+    {
+        start("HL7V2", "HL7V2");
+        Assignment whole = copy("PID/PID.3", "PID/PID.4");
+        whole.copy = Assignment::Copy::Whole;
+        table.rows = {{constant(u"EHR"_s, "MSH/MSH.5/MSH.5.1")},
+                      {whole},
+                      {constant({}, "PID/PID.1")},
+                      {constant(u"I"_s, "PV1/PV1.2")},
+                      {copy("PID/PID.3/PID.3.2", "PV1/PV1.4/PV1.4.2")}};
+        QCOMPARE(run(header + u"PID|1||a^ b &c~d^e\rOBX|1\r"_s),
+                 u"MSH|^~\\&|A||EHR\rPID|||a^ b &c~d^e|a^ b &c~d^e\rPV1||I||^ b &c~^e\rOBX|1\r"_s);
+        QCOMPARE(steps().size(), table.rows.size());
+        QVERIFY(run(header + u"PID|1\rPID|2\r"_s).contains(u"expects one PID"));
+
+        // OIE would write PV1-3 after the PV1-4 that the row before has created.
+        table.rows.push_back({constant(u"W"_s, "PV1/PV1.3")});
+        QVERIFY(run(header + u"PID|||a^b\r"_s).endsWith(u"PV1||I|W|^b\r"));
+        QVERIFY(isHelperStep(steps().front()));
+        need(moveRow(table, {5}, {4}));
+        QVERIFY(run(header + u"PID|||a^b\r"_s).endsWith(u"PV1||I|W|^b\r"));
+        QVERIFY(!isHelperStep(steps().front()));
+    }
+
+    void copiesWholeSegments()
+    {
+        start("HL7V2", "HL7V2", header + u"OBX|x|y|z|z\r"_s);
+        Assignment whole = copy("OBX[0]", "OBX[0]");
+        whole.copy = Assignment::Copy::Whole;
+        QVERIFY(drop(whole));
+        const QString results = header + u"OBX|1||a^b~c\rOBX|2\r"_s;
+        QCOMPARE(run(results), results);
+        whole.target = whole.sources[0].field = path("MSH");
+        QVERIFY(planDrop(table, whole).error().message.contains(u"delimiters"));
+    }
+
+    void repeatsAttributesWithPrefixes()
+    {
+        start("JSON", "XML", u"<r xmlns:xsi=\"u\"><v xsi:type=\"\"/></r>"_s);
+        QVERIFY(drop(copy("a[0]/t", "v[0]/@xsi:type")));
+        QVERIFY(!drop(copy("a[0]/t", "v[0]/@xsi:nil")));
+        QCOMPARE(
+            run(uR"({"a":[{"t":"PQ"},{"t":"ST"}]})"_s),
+            uR"(<r xmlns:xsi="u"><v xsi:nil="PQ" xsi:type="PQ"/><v xsi:nil="ST" xsi:type="ST"/></r>)"_s);
+    }
+
+    void scriptsInALoopNameItsItems_data()
+    {
+        QTest::addColumn<QByteArray>("type");
+        QTest::addColumn<QByteArray>("list");
+        QTest::addColumn<QByteArray>("field");
+        QTest::addColumn<QString>("message");
+        const auto row = [](const char *type, const char *list, const char *field,
+                            const QString &message) {
+            QTest::newRow(type) << QByteArray(type) << QByteArray(list) << QByteArray(field)
+                                << message;
+        };
+        row("HL7V2", "OBX", "OBX.1", header + u"OBX|%1\rOBX|%2\r"_s);
+        row("XML", "a", "b", u"<r><a><b>%1</b></a><a><b>%2</b></a></r>"_s);
+        row("JSON", "a", "b", uR"({"a":[{"b":"%1"},{"b":"%2"}]})"_s);
+        row("DELIMITED", "row", "column1", u"%1\n%2\n"_s);
+    }
+
+    void scriptsInALoopNameItsItems()
+    {
+        QFETCH(QByteArray, type);
+        QFETCH(QByteArray, list);
+        QFETCH(QByteArray, field);
+        QFETCH(QString, message);
+        start(type.constData(), type.constData());
+        table.rows = {{Loop{path(QByteArray(list + "[*]").constData())}}};
+        const Path dragged = path(QByteArray(list + "[0]/" + field).constData());
+        const QString code = u"%1 = String(%2) + '!';"_s.arg(
+            need(fieldExpression(table, {0}, dragged, FieldUse::OutboundElement)),
+            need(fieldExpression(table, {0}, dragged, FieldUse::InboundText)));
+        table.rows[0].rows = {{.content = Script(), .step = script(code.toUtf8().constData())}};
+        QCOMPARE(run(message.arg(u"x"_s, u"y"_s)), message.arg(u"x!"_s, u"y!"_s));
+    }
+
+    void rowsFollowTheItemsOfTheTemplate()
+    {
+        const auto follow = [this](const char *segments) {
+            start("HL7V2", "HL7V2", header + u"OBX|a\rOBX|b\rOBX|c\r"_s);
+            table.rows = {{constant(u"x"_s, "OBX[0]/OBX.2")},
+                          {constant(u"y"_s, "OBX[1]/OBX.2")},
+                          {Loop{path("OBX[*]"), path("OBX[*]"), 2}}};
+            for (Row &row : table.rows)
+                row.isGenerated = true;
+            const TemplateItems before(transformer);
+            transformer.set("outboundTemplate",
+                            QByteArray(header.toLatin1() + segments).replace(' ', '\r'));
+            followTemplateItems(table.rows, before, TemplateItems(transformer));
+            table = withNumbering(table, Numbering::Steps);
+            return run(header + u"OBX|\rOBX|\r"_s).mid(header.size()).simplified();
+        };
+        QCOMPARE(follow("OBX|c OBX|b OBX|a"), u"OBX|b|y OBX|a|x OBX|c OBX|c"_s);
+        QCOMPARE(follow("OBX|b OBX|c"), u"OBX|b|y OBX||x OBX|c OBX|c"_s);
+        QCOMPARE(follow("OBX|new OBX|a1 OBX|b OBX|c"), u"OBX|new OBX|a1|x OBX|b|y OBX|c OBX|c"_s);
+    }
+
+    void revisionsShowRows()
+    {
+        start("HL7V2", "JSON", u"{}"_s);
+        drop(copy("PID/PID.8", "name[0]/sex"));
+        need(writeTable(transformer, table));
+        const PropertyTree before = inChannel();
+        table = readTable(transformer);
+        table.rows[0].content = copy("PID/PID.9", "name[0]/sex");
+        need(writeTable(transformer, table));
+        const auto changes = authoring::compareDocuments(before, inChannel());
+        QCOMPARE(changes.size(), 1u);
+        QVERIFY(changes[0].title.contains(u"Set name[0].sex"));
+        QCOMPARE(changes[0].lines,
+                 (QStringList{u"- 1  name[0].sex ← PID-8"_s, u"+ 1  name[0].sex ← PID-9"_s}));
     }
 
     void followsGroups_data()
@@ -161,7 +428,7 @@ private Q_SLOTS:
         QVERIFY(!drop(constant(u"I"_s, "PV1/PV1.2")));
         table = need(planDrop(table, constant(u"F"_s, "OBX[1]/OBX.2"))).back().table;
         QCOMPARE(run(header + u"PID|||a^b&c~\\H\\d\rZPI|z\rOBX|1\rOBX|2\rAL1|1\r"_s),
-                 header + u"PID||||a^b&c~\\H\\d\rZPI|z\rPV1||I\rOBX|1|F\rOBX|2|F\rAL1|1\r"_s);
+                 header + u"PID||||a^b&c~\\H\\d\rPV1||I\rZPI|z\rOBX|1|F\rOBX|2|F\rAL1|1\r"_s);
     }
 
     void asksBeforeOverwritingOrMixing()
@@ -172,10 +439,11 @@ private Q_SLOTS:
         QVERIFY(!drop(sex));
         auto choices = need(planDrop(table, copy("row[0]/column2", "PID/PID.8")));
         QVERIFY(mustAsk(choices) && choices[0].overwrites && !choices[0].mixesRepetitions);
-        sex.sources[0].field = path("row[0]/column2");
+        sex.sources[0].field = path("row/column2");
         QVERIFY(choices[0].table.rows == std::vector<Row>{{sex}}); // The codes are kept.
         Assignment trimmed = copy("row[0]/column2", "PID/PID.8");
         trimmed.conversions = {{Conversion::Kind::Trim}};
+        trimmed.sources = sex.sources;
         for (const Assignment &other : {constant({}, "PID/PID.8"), trimmed}) {
             choices = need(planDrop(table, other));
             QVERIFY(choices[0].table.rows == std::vector<Row>{{other}});
@@ -183,13 +451,13 @@ private Q_SLOTS:
         }
         QVERIFY(need(planDrop(table, constant({}, "PID/PID.8/PID.8.2")))[0].overwrites);
 
-        drop(copy("row[0]/column1", "OBX[0]/OBX.3"));
-        QVERIFY(need(planDrop(table, copy("row[1]/column2", "OBX[0]/OBX.5")))[0].mixesRepetitions);
-        QVERIFY(!need(planDrop(table, copy("row[1]/column2", "OBX[1]/OBX.5")))[0].mixesRepetitions);
+        table.rows = {{copy("row[0]/column1", "OBX[0]/OBX.3")}};
+        QVERIFY(need(planDrop(table, copy("row[1]/column2", "OBX[0]/OBX.5")))[1].mixesRepetitions);
+        QVERIFY(!need(planDrop(table, copy("row[1]/column2", "OBX[1]/OBX.5")))[1].mixesRepetitions);
 
         start("HL7V2", "HL7V2", header);
         table.rows = {{Loop{path("OBX[*]"), path("OBX[*]")}}};
-        QVERIFY(need(planDrop(table, copy("NK1[0]/NK1.2", "OBX[0]/OBX.5")))[0].mixesRepetitions);
+        QVERIFY(need(planDrop(table, copy("NK1[1]/NK1.2", "OBX[0]/OBX.5")))[0].mixesRepetitions);
     }
 
     void movesRowsIntoAndOutOfLoops()
@@ -204,10 +472,10 @@ private Q_SLOTS:
         QCOMPARE(need(moveRow(table, {0, 0}, {0, 3})), RowPath({0, 2}));
         QVERIFY(*rowAt(table, {0, 2}) == Row{copy("row[0]/column2", "OBX[*]/OBX.4")});
         QCOMPARE(need(moveRow(table, {0, 1}, {1})), RowPath({1}));
-        QVERIFY(*rowAt(table, {1}) == Row{copy("row[0]/column1", "OBX[0]/OBX.3")});
+        QVERIFY(*rowAt(table, {1}) == Row{copy("row/column1", "OBX[0]/OBX.3")});
         const Table before = table;
         QCOMPARE(moveRow(table, {0, 0}, {0}).error().message,
-                 u"Cannot set OBX[1]/OBX.1: a counter needs a loop"_s);
+                 u"Cannot set OBX-1: a counter needs a loop"_s);
         QVERIFY(!moveRow(table, {0}, {0, 1}) && !moveRow(table, {0}, {1, 0}));
         QVERIFY(table == before);
     }
@@ -219,15 +487,21 @@ private Q_SLOTS:
                       {copy("b", "c")},
                       {copy("a[2]/x", "c")},
                       {copy("b", "entry[0]/x")}};
-        QCOMPARE(maxTemplateItems(transformer, path("entry[*]")), 2);
+        QCOMPARE(TemplateItems(transformer).of(path("entry[*]")).size(), 2);
         QVERIFY(passesUnchanged(table, {1}, {0}));
         QVERIFY(!passesUnchanged(table, {2}, {0}) && !passesUnchanged(table, {3}, {0}));
         Table moved = table;
         need(moveRow(moved, {0, 0}, {1}));
-        QVERIFY(moved.rows[1] == Row{copy("a[0]/x", "entry[1]/x")});
+        QVERIFY(moved.rows[1] == Row{copy("a/x", "entry[1]/x")});
         QVERIFY(passesUnchanged(moved, {1}, {0}));
-        table.rows.push_back({copy("b", "entry[2]/x")});
-        QVERIFY(moveRow(table, {0, 0}, {1}).error().message.contains(u"another entry"));
+        QVERIFY(checkItems(table, moved, TemplateItems(transformer)).ok());
+        // With a later item in the template or in a row, the index would lead to that one.
+        Table filled = moved;
+        filled.rows.push_back({copy("b", "entry[2]/x")});
+        QVERIFY(!checkItems(table, filled, TemplateItems(transformer)));
+        transformer.set("outboundTemplate", "{\"entry\":[{},{},{}]}");
+        QCOMPARE(checkItems(table, moved, TemplateItems(transformer)).error().message,
+                 u"Outside the loop, entry[1].x would fill another item of the template"_s);
     }
 
     void keepsScriptsWithTheirLoops()
@@ -257,7 +531,9 @@ private Q_SLOTS:
         row("tmp.OBX[1]['OBX.5']", true);
         row("Mapping.outbound.set(tmp, ['OBX', 2, 'OBX.5'], '')", true);
         row("tmp['OBX'][0]['OBX.5']", false);
-        row("tmp['NTE'][2]['NTE.3']", false);
+        row("tmp['OBX'][last]['OBX.5']", true);
+        row("tmp['NTE'][1]['NTE.3']", true); // The first leaves with the loop's item.
+        row("tmp['AL1'][2]['AL1.3']", false);
         row("msg['OBX'][2]['OBX.5']", false);
     }
 
@@ -267,16 +543,17 @@ private Q_SLOTS:
         QFETCH(bool, isShifted);
         for (const PropertyTree &step :
              {script(code.constData()), builder(code.constData(), "'x'")}) {
-            start("HL7V2", "HL7V2", header + u"OBX|1\rOBX|2\rOBX|3\r"_s);
+            start("HL7V2", "HL7V2", header + u"OBX|1\rOBX|2\rNTE|a\rOBX|3\rNTE|b\r"_s);
             steps() = {step};
             const Table before = table = readTable(transformer);
             table.rows.push_back({Loop{path("OBX[*]"), path("OBX[*]"), 1}});
             need(writeTable(transformer, table));
             Table after = readTable(transformer);
-            QCOMPARE(checkFixedIndexes(before, after).ok(), !isShifted);
-            QCOMPARE(checkFixedIndexes(after, before).ok(), !isShifted);
+            const TemplateItems items(transformer);
+            QCOMPARE(checkItems(before, after, items).ok(), !isShifted);
+            QCOMPARE(checkItems(after, before, items).ok(), !isShifted);
             after.rows[0].isEnabled = false;
-            QVERIFY(checkFixedIndexes(before, after).ok());
+            QVERIFY(checkItems(before, after, items).ok());
         }
     }
 
@@ -332,9 +609,9 @@ private Q_SLOTS:
         number.conversions = {{Conversion::Kind::Number}};
         table.rows = {{number}};
         for (const QString &pair :
-             {uR"(9007199254740993 "9007199254740993")"_s, u"9007199254740991 9007199254740991"_s,
-              uR"(0.12345678901234567891 "0.12345678901234567891")"_s, u"-01.50 -1.5"_s,
-              u"100 100"_s, u"0.0 0"_s, u"0.00000012 1.2e-7"_s}) {
+             {u"9007199254740993 9007199254740993"_s, u"9007199254740991 9007199254740991"_s,
+              u"0.12345678901234567891 0.12345678901234567891"_s, u"-01.50 -1.50"_s, u"100 100"_s,
+              u"0.0 0.0"_s, u"+.00000012 0.00000012"_s, u"5. 5"_s}) {
             QCOMPARE(run(uR"({"a":"%1"})"_s.arg(pair.section(u' ', 0, 0))),
                      uR"({"a":%1})"_s.arg(pair.section(u' ', 1)));
         }
@@ -348,6 +625,13 @@ private Q_SLOTS:
         QCOMPARE(TransformerRunner::portabilityWarnings(transformer), QStringList());
         for (const QChar mark : u"*~:"_s)
             QVERIFY(run(uR"({"a":"x%1y"})"_s.arg(mark)).contains(u"NM1.01.1 contains a delimiter"));
+
+        start("EDI/X12", "EDI/X12", u"NM1*IL~"_s);
+        transformer.set("inboundProperties/serializationProperties/elementDelimiter", "|");
+        Assignment whole = copy("NM1/NM1.01", "NM1/NM1.01");
+        whole.copy = Assignment::Copy::Whole;
+        drop(whole);
+        QVERIFY(run(u"NM1|a*b~"_s).contains(u"contains a delimiter"));
 
         start("NCPDP", "NCPDP");
         transformer.set("outboundProperties/deserializationProperties/fieldDelimiter", "!");
@@ -460,23 +744,48 @@ private Q_SLOTS:
                    "Mapping.outbound.set(outItem1, ['d'], mappedValue);"),
             script(
                 "Mapping.outbound.paste(outItem1, ['e'], Mapping.inbound.copy(inItem1, ['e']));")};
-        // The checksum makes the functions of any version those of the table.
-        const QByteArray functions = "var Mapping = {};";
         start("JSON", "JSON", u"{}"_s);
-        steps() = {
-            script(QByteArray("// Functions for the steps of the mapping table. Checksum: "
-                              + QCryptographicHash::hash(functions, QCryptographicHash::Sha256)
-                                    .toHex()
-                                    .left(8)
-                              + '\n' + functions)
-                       .constData()),
-            loop,
-            script("var mappedValue = 'Y';\nmappedValue = Mapping.flag(mappedValue);\n"
-                   "channelMap.put('v', mappedValue);")};
+        steps() = {functionsOfVersion1("var Mapping = {};"), loop,
+                   script("var mappedValue = 'Y';\nmappedValue = Mapping.flag(mappedValue);\n"
+                          "channelMap.put('v', mappedValue);")};
         table = readTable(transformer);
         QCOMPARE(table.rows.size(), 2u);
         for (const RowPath &row : {RowPath{0}, {0, 0}, {0, 1}, {1}})
             QVERIFY(rowAt(table, row) && rowAt(table, row)->isGenerated);
+    }
+
+    void updatesTablesOfVersion1OnlyOnRequest()
+    {
+        QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/engine/authoring/table_of_1_1.xml"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        transformer = need(authoring::readElement(file.readAll()));
+        const QString input = header + u"OBR|\rOBX|||||5.90|a^b~c\r"_s;
+        const QString cut = uR"({"entry":[{"value":5.9,"text":"a"}]})"_s;
+        QCOMPARE(TransformerRunner().run(transformer, {input}).first(), cut);
+        table = readTable(transformer);
+        QVERIFY(table.rows.size() == 2 && rowAt(table, {0, 0, 1})->isOutdated);
+        table.rows[0].name = u"Orders"_s;
+        QCOMPARE(run(input), cut);
+
+        const std::vector<ChannelProblem> problems = checkTables(inChannel());
+        QVERIFY(problems.size() == 1 && problems[0].location.field == outdatedTableField);
+        QVERIFY(problems[0].text.contains(u": value, text."));
+        need(updateTable(transformer, {}));
+        QVERIFY(checkTables(inChannel()).empty());
+        QCOMPARE(TransformerRunner().run(transformer, {input}).first(),
+                 uR"({"entry":[{"value":5.90,"text":"a^b\nc"}]})"_s);
+    }
+
+    void refusesTheHeaderOfVersion1InABatch()
+    {
+        const QByteArray functions =
+            "var Mapping = {};\nMapping.inbound = Mapping.csv({hasHeader: true});";
+        start("DELIMITED", "DELIMITED");
+        steps() = {functionsOfVersion1(functions)};
+        PropertyTree channel = inChannel();
+        QVERIFY(readTable(transformer).inbound.hasHeader && checkTables(channel).empty());
+        channel.set("sourceConnector/properties/sourceConnectorProperties/processBatch", "true");
+        QVERIFY(checkTables(channel).at(0).isError());
     }
 
     void writesOnlyTheFunctionsInUse()
@@ -527,13 +836,17 @@ private Q_SLOTS:
              {u"HL7 ISO 202603021015-0330 2026-03-02T10:15:00-03:30"_s, u"HL7 ISO 202603 2026-03"_s,
               u"ISO HL7 2026-03-02T10:15:21.5Z 20260302101521.5+0000"_s,
               u"HL7 yyyy-MM-dd 202603021015 2026-03-02"_s, u"M/d/yyyy HL7 3/2/2026 20260302"_s,
-              u"M/d/yyyy HL7 13/2/2026 13/2/2026"_s, u"HL7 ISO 20260230 20260230"_s,
-              u"HL7 dd.MM.yyyy 2026 2026"_s}) {
+              u"M/d/yyyy HL7 13/2/2026"_s, u"HL7 ISO 20260230"_s, u"HL7 dd.MM.yyyy 2026"_s}) {
             const QStringList parts = text.split(u' ');
             Assignment date = copy("a", "a");
             date.conversions = {{Conversion::Kind::Date, parts[0], parts[1]}};
             table.rows = {{date}};
-            QCOMPARE(run(uR"({"a":"%1"})"_s.arg(parts[2])), uR"({"a":"%1"})"_s.arg(parts[3]));
+            QCOMPARE(
+                run(uR"({"a":"%1"})"_s.arg(parts[2])),
+                parts.size() > 3
+                    ? uR"({"a":"%1"})"_s.arg(parts[3])
+                    : u"a: A value is not a date that goes from %1 to %2, and was not converted."_s
+                          .arg(parts[0], parts[1]));
         }
     }
 
@@ -544,8 +857,8 @@ private Q_SLOTS:
             const auto choices = planDrop(table, assignment);
             return choices ? QString() : choices.error().message;
         };
-        QCOMPARE(error(copy("PID/PV1.2", "PID/PID.2")),
-                 u"Cannot set PID/PID.2: PID/PV1.2 is not a field of this data type"_s);
+        QCOMPARE(error(copy("PV1", "PID/PID.2")),
+                 u"Cannot set PID-2: PV1 is not a field of this data type"_s);
         QVERIFY(error(constant(u"#"_s, "MSH/MSH.1")).contains(u"delimiters"));
         Assignment assignment{path("PID/PID.7"), {{Source::Kind::Expression, {}, u"1 +"_s}}};
         QVERIFY(error(assignment).contains(u"syntax error"));
@@ -577,6 +890,11 @@ private:
     {
         transformer = newTransformer(inbound, outbound, outboundTemplate);
         table = readTable(transformer);
+    }
+
+    PropertyTree inChannel() const
+    {
+        return {"channel", {}, {}, {{"sourceConnector", {}, {}, {transformer}}}};
     }
 
     std::vector<PropertyTree> &steps() { return transformer.child("elements")->children; }

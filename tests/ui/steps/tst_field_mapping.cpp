@@ -30,6 +30,7 @@ const QByteArray header = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\r";
 const QByteArray sample = header
     + "PID|1||7^^^H||Doe^Jane^M||19800229|F|||Street||555\rOBX|1|NM|K||5.6|||||F||||"
       "20260302083015\r";
+const QString onlyTheFirst = u"Only the first"_s;
 constexpr StepList transformer{0, StepPart::Transformer};
 
 class TestFieldMapping : public QObject
@@ -60,7 +61,7 @@ class TestFieldMapping : public QObject
                 | Qt::MatchRecursive);
         return model.textAt(found.value(0)).value();
     }
-    // Maps as a drag does, and takes the reading with this text, or else the first.
+    // Maps as a drag does, and takes the first answer that begins with this text.
     void map(const char *source, const char *target, const QString &answer = {})
     {
         const FieldDrag from = field(TemplateSide::Inbound, u"['%1']"_s.arg(QLatin1String(source)));
@@ -70,11 +71,13 @@ class TestFieldMapping : public QObject
                      {to.field,
                       {{mapping::Source::Kind::Field, from.field}},
                       {},
-                      proposeConversions(from, to)})
+                      proposeConversions(from, to)},
+                     {answer == onlyTheFirst ? std::vector<size_t>{0} : std::vector<size_t>()})
                 .value();
-        prepareChoices(choices);
-        const auto chosen = answer.isEmpty() ? choices.begin()
-                                             : std::ranges::find(choices, answer, choiceText);
+        std::ranges::for_each(choices, countSetIds);
+        const auto chosen = std::ranges::find_if(choices, [&](const mapping::DropChoice &choice) {
+            return choiceText(choice).startsWith(answer);
+        });
         QVERIFY2(chosen != choices.end(), qPrintable(choiceText(choices.back())));
         QVERIFY(setTable(m_document, transformer, chosen->table));
     }
@@ -133,9 +136,9 @@ private Q_SLOTS:
     void mapsTheFirstResultWithItsTypes()
     {
         setFhirResource(m_document, transformer, u"Observation"_s);
-        map("OBX.3.1", "['code']['coding'][0]['code']");
-        map("OBX.5.1", "['valueQuantity']['value']");
-        map("OBX.14.1", "['effectiveDateTime']");
+        map("OBX.3.1", "['code']['coding'][0]['code']", onlyTheFirst);
+        map("OBX.5.1", "['valueQuantity']['value']", onlyTheFirst);
+        map("OBX.14.1", "['effectiveDateTime']", onlyTheFirst);
         const QByteArray start = "{'resourceType':'Observation','code':{'coding':[{'code':'K'}]},'"
                                  "valueQuantity':{'value':";
         QCOMPARE(json(sample + "OBX|2|NM|NA||140\r"),
@@ -160,7 +163,9 @@ private Q_SLOTS:
              {std::pair("OBX.5.1", "['OBX'][0]['OBX.5'][0]['OBX.5.1']"),
               std::pair("OBX.1.1", "['OBX'][0]['OBX.1']['OBX.1.1']")}) {
             map(source, target,
-                repeated == QLatin1String(source) ? u"One OBX for each OBX"_s : QString());
+                repeated == QLatin1String(source) ? u"One OBX for each OBX"_s
+                    : repeated == u"OBX.1.1"      ? onlyTheFirst
+                                                  : QString());
         }
         QCOMPARE(output(sample + "OBX|2||||140\rOBX|3\r"),
                  header + "OBX|1|ST|||5.6\rOBX|2|ST|||140\rOBX|3|ST|||\rZZZ|1\r");
@@ -172,7 +177,7 @@ private Q_SLOTS:
         map("PID.5.1", "['name'][0]['family']");
         QVERIFY(output(header + "PID|1||7\rPID|2||8\r").contains("expect one PID"));
         QCOMPARE(json(header + "PID|1||||van Berg&van&Berg\r"),
-                 "{'resourceType':'Patient','name':[{'family':'van Berg'}]}");
+                 "{'resourceType':'Patient','name':[{'family':'van Berg&van&Berg'}]}");
     }
 
     void rowsFollowTheTemplateAndStepsFromOieDoNot()
@@ -207,6 +212,23 @@ private Q_SLOTS:
         QVERIFY(*stepHolder(m_document, transformer)->child("elements") == steps);
     }
 
+    void rowsFollowATemplateWhileItIsTyped()
+    {
+        setMessageTemplate(m_document, transformer, TemplateSide::Outbound,
+                           header + "NTE|a\rNTE|b\r");
+        mapping::Table table = tableOf(m_document, transformer);
+        table.rows = {{mapping::Assignment{{{u"NTE"_s, 0}, {u"NTE.2"_s}},
+                                           {{mapping::Source::Kind::Constant, {}, u"x"_s}}}}};
+        QVERIFY(setTable(m_document, transformer, table));
+        const PropertyTree earlier = *stepHolder(m_document, transformer);
+        for (const char *segments : {"NTE|b\r", "NTE|b\rNTE|a\r"}) { // Cut, and paste.
+            edit([&](PropertyTree &tree) {
+                setOutboundTemplate(tree, transformer, header + segments, earlier);
+            });
+        }
+        QCOMPARE(output(header), header + "NTE|b\rNTE|a|x\r");
+    }
+
     void readsTypedSources_data()
     {
         QTest::addColumn<QString>("typed");
@@ -214,17 +236,21 @@ private Q_SLOTS:
         const auto row = [](const char *typed, const char *shown) {
             QTest::newRow(typed) << QString::fromUtf8(typed) << QString::fromUtf8(shown);
         };
-        row("pid.3.1", "PID-3[1].1");
+        row("pid.3.1", "PID-3.1");
+        row("PID-3[1].1", "PID-3[1].1");
         row("PID-3[2].4.2", "PID-3[2].4.2");
         row("OBX-5", "OBX-5");
         row("OBX[2]-5", "OBX[2]-5");
-        row("NK1-2.1", "NK1[1]-2[1].1");
+        row("NK1-2.1", "NK1-2.1");
         row("ABC-1", "\"ABC-1\"");
         row("http://loinc.org", "\"http://loinc.org\"");
         row("A+", "\"A+\"");
         row("\"say \"\"a + b\"\"\"", "\"say \"\"a + b\"\"\"");
         row("'R-'+#+$('site')", "\"R-\" + Count from 1 + ${site}");
         row("= 1 + 2", "=1 + 2");
+        row("PID5.1", "\"PID5.1\" is not an inbound field. Put text in quotation marks.");
+        row("msg['PID']", "\"msg['PID']\" is not an inbound field. Put text in quotation marks.");
+        row(" ", "The source is missing. To clear the target, type \"\".");
         row("PID-8 + sex", "\"sex\" is not an inbound field. Put text in quotation marks.");
     }
     void readsTypedSources()

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/csv_rows.h"
+
+#include "engine/authoring/mapping/steps.h"
+#include "engine/base/literals.h"
+
+#include <QRegularExpression>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+QStringList columnNamesFor(const QStringList &titles)
+{
+    // This is the rule of OIE's editor.
+    static const QRegularExpression forbidden(uR"([^A-Za-z0-9_.-]|^(?=[^A-Za-z_]))"_s);
+    QStringList names;
+    for (const QString &title : titles) {
+        const QString name = QString(title).replace(forbidden, u"_"_s);
+        names << (name.isEmpty() || names.contains(name) ? u"column%1"_s.arg(names.size() + 1)
+                                                         : name);
+    }
+    return names;
+}
+
+void renameColumns(std::vector<Row> &rows, const Table &table, const QStringList &titles)
+{
+    const auto rename = [&](Path &path) {
+        if (const qsizetype at = path.size() == 2 ? titles.indexOf(path[1].name) : -1; at >= 0)
+            path[1].name = table.inbound.columnNames.at(at);
+    };
+    for (Row &row : rows) {
+        renameColumns(row.rows, table, titles);
+        if (auto *assignment = std::get_if<Assignment>(&row.content);
+            assignment && row.isGenerated) {
+            for (Source &source : assignment->sources)
+                rename(source.field);
+            if (table.isInPlace)
+                rename(assignment->target);
+        } else if (auto *loop = std::get_if<Loop>(&row.content); loop && loop->condition) {
+            rename(loop->condition->subject.field);
+        }
+    }
+}
+
+Result<void> takeSingleRows(PropertyTree &connector, const QStringList &titles)
+{
+    PropertyTree &transformer = *connector.child("transformer");
+    const Arrival arrival = arrivalAt(connector);
+    Table table = readTable(transformer, arrival);
+    table.inbound.hasHeader = false;
+    if (!titles.isEmpty()) {
+        const char namesKey[] = "inboundProperties/serializationProperties/columnNames";
+        table.inbound.columnNames = columnNamesFor(titles);
+        renameColumns(table.rows, table, titles);
+        transformer.set(namesKey, {});
+        std::vector<PropertyTree> &names = transformer.find(namesKey)->children;
+        names.clear();
+        for (const QString &name : std::as_const(table.inbound.columnNames))
+            names.push_back({"string", {}, name.toUtf8(), {}});
+        if (arrival == Arrival::Split)
+            transformer.set("inboundProperties/batchProperties/batchSkipRecords", "1");
+    }
+    return writeTable(transformer, table);
+}
+
+bool readsCsv(const PropertyTree &connector)
+{
+    return connector.trimmed("transformer/inboundDataType") == u"DELIMITED";
+}
+
+bool passesCsvOn(const PropertyTree &source)
+{
+    return source.trimmed("transformer/outboundDataType") == u"DELIMITED"
+        && outboundTemplateOf(*source.child("transformer")).isEmpty();
+}
+
+} // namespace
+
+bool maySplitIntoRows(const PropertyTree &channel, MetaDataId connector)
+{
+    const PropertyTree *source = channel.child("sourceConnector");
+    return source && readsCsv(*source) && (connector == sourceMetaDataId || passesCsvOn(*source));
+}
+
+Result<void> splitIntoRows(PropertyTree &channel, const QStringList &titles)
+{
+    PropertyTree edited = channel;
+    PropertyTree &source = *edited.child("sourceConnector");
+    source.set("properties/sourceConnectorProperties/processBatch", "true");
+    source.set("transformer/inboundProperties/batchProperties/splitType", "Record");
+    RETURN_IF_ERROR(takeSingleRows(source, titles));
+    if (PropertyTree *destinations = edited.child("destinationConnectors")) {
+        for (PropertyTree &destination : destinations->children) {
+            if (passesCsvOn(source) && readsCsv(destination))
+                RETURN_IF_ERROR(takeSingleRows(destination, titles));
+        }
+    }
+    channel = std::move(edited);
+    return {};
+}
+
+} // namespace millrace::authoring::mapping

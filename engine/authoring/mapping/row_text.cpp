@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/row_text.h"
+
+#include "engine/base/literals.h"
+
+#include <algorithm>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+// HL7 counts from 1, and JSON and XML from 0, as the trees do.
+QString indexText(const PathPart &part, FirstItem first, int base)
+{
+    return part.index > 0 || (part.index == 0 && first == FirstItem::Named)
+        ? u"[%1]"_s.arg(part.index + base)
+        : QString();
+}
+
+QString hl7FieldText(const Path &path, FirstItem first)
+{
+    const auto count = size_t(std::ranges::count_if(
+        path, [](const PathPart &part) { return !part.name.contains(u'.'); }));
+    QString text;
+    for (size_t at = 0; at < path.size(); ++at) {
+        const PathPart &part = path[at];
+        const QString index = indexText(part, first, 1);
+        if (at >= count)
+            text += (at == count ? u"-"_s : u"."_s) + part.name.section(u'.', -1) + index;
+        else if (at + 1 == count)
+            text += part.name + index;
+        else if (!index.isEmpty() || path[at + 1].name == u"NTE")
+            text += part.name + index + u'/';
+    }
+    return text;
+}
+
+QString conversionLines(const Conversion &conversion)
+{
+    static const QStringList names =
+        u"Date,Upper case,Lower case,Trim,Default,Table of codes,Number,Boolean"_s.split(u',');
+    QString text = names.at(int(conversion.kind));
+    if (conversion.kind == Conversion::Kind::Date)
+        text += u" %1 → %2"_s.arg(conversion.from, conversion.to);
+    for (const auto &[from, to] : conversion.codes)
+        text += u"\n    %1 → %2"_s.arg(quotedConstant(from), quotedConstant(to));
+    if (conversion.fallback) {
+        text += (conversion.kind == Conversion::Kind::Codes ? u"\n    Other codes → "_s : u" "_s)
+            + quotedConstant(*conversion.fallback);
+    }
+    return text;
+}
+
+QString loopLines(const Loop &loop, const Table &table)
+{
+    const QString source = fieldText(loop.source, table.inbound, FirstItem::Named);
+    QString text = loop.target.empty()
+        ? u"For each %1"_s.arg(source)
+        : u"One %1 for each %2"_s.arg(targetText({loop.target}, table), source);
+    if (loop.templateItem && !loop.target.empty()) {
+        const Path item{{loop.target.back().name, *loop.templateItem}};
+        text += u"\nStarts as a copy of %1 in the template"_s.arg(
+            fieldText(item, table.targetFormat(), FirstItem::Named));
+    }
+    if (const std::optional<Condition> &condition = loop.condition) {
+        QStringList values;
+        for (const QString &value : condition->values)
+            values << quotedConstant(value);
+        text += u"\nIf %1 %2 %3"_s.arg(sourceText(condition->subject, table.inbound),
+                                       condition->test == Condition::Test::OneOf ? u"="_s : u"!="_s,
+                                       values.join(u", "_s));
+    }
+    return text;
+}
+
+} // namespace
+
+QString fieldText(const Path &path, const Format &format, FirstItem first)
+{
+    if (path.empty())
+        return {};
+    if (format.kind == Format::Kind::Hl7)
+        return hl7FieldText(path, first);
+    if (format.kind == Format::Kind::Csv) {
+        if (path.size() == 1 || indexText(path.front(), first, 1).isEmpty())
+            return path.back().name;
+        const int index = path.front().index;
+        return (index == 0 ? u"first row: "_s : u"row %1: "_s.arg(index + 1)) + path.back().name;
+    }
+    const bool isJson = format.kind == Format::Kind::Json;
+    QString text;
+    for (const PathPart &part : path) {
+        if (!text.isEmpty() && !part.name.isEmpty())
+            text += isJson ? u'.' : u'/';
+        text += part.name + indexText(part, isJson ? FirstItem::Named : first, 0);
+        if (part.index == PathPart::current && &part != &path.back())
+            text.clear();
+    }
+    return text.isEmpty() ? u"[0]"_s : text;
+}
+
+QString targetText(const Assignment &assignment, const Table &table)
+{
+    if (!assignment.variable.isEmpty())
+        return u"${%1}"_s.arg(assignment.variable);
+    // In place, it matters that the other items keep their values.
+    return fieldText(assignment.target, table.targetFormat(),
+                     table.isInPlace ? FirstItem::Named : FirstItem::Implied);
+}
+
+QString quotedConstant(QString text)
+{
+    return u'"' + text.replace(u'"', u"\"\""_s) + u'"';
+}
+
+QString sourceText(const Source &source, const Format &inbound)
+{
+    switch (source.kind) {
+    case Source::Kind::Field: return fieldText(source.field, inbound, FirstItem::Named);
+    case Source::Kind::Variable: return u"${%1}"_s.arg(source.text);
+    case Source::Kind::Counter: return u"#"_s;
+    case Source::Kind::Expression: return u'=' + source.text;
+    case Source::Kind::Constant: break;
+    }
+    return quotedConstant(source.text);
+}
+
+QString rowText(const Row::Content &content, const Table &table)
+{
+    if (const auto *loop = std::get_if<Loop>(&content))
+        return loopLines(*loop, table);
+    const auto &assignment = std::get<Assignment>(content);
+    QStringList sources;
+    for (const Source &source : assignment.sources) {
+        if (!sources.isEmpty() && !assignment.separator.isEmpty())
+            sources << quotedConstant(assignment.separator);
+        sources << sourceText(source, table.inbound);
+    }
+    QString text = u"%1 ← %2"_s.arg(targetText(assignment, table), sources.join(u" + "_s));
+    if (assignment.copy == Assignment::Copy::Whole)
+        text += u", whole"_s;
+    if (!assignment.map.isEmpty() && assignment.map != u"channelMap")
+        text += u", in %1"_s.arg(assignment.map);
+    for (const Conversion &conversion : assignment.conversions)
+        text += u'\n' + conversionLines(conversion);
+    return text;
+}
+
+} // namespace millrace::authoring::mapping

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The text of a row, as the table shows it. The names of steps, errors and revisions use it too,
+/// so it is English. See docs/reference/mapping.md. Reentrant.
+
+#include "engine/authoring/mapping/table.h"
+
+namespace millrace::authoring::mapping {
+
+/// Whether the text of a path says that it names the first item of a list.
+enum class FirstItem { Implied, Named };
+
+/// Returns a text such as "PID-3[1].1", "row 2: mrn" or "name[0].family". It leaves out what the
+/// enclosing loops say.
+QString fieldText(const Path &path, const Format &format, FirstItem first);
+
+/// Returns how the table shows `target`, or "${name}" for a variable.
+QString targetText(const Assignment &assignment, const Table &table);
+
+/// Returns `text` in quotation marks, with those in it doubled.
+QString quotedConstant(QString text);
+
+/// Returns a text such as `PID-5.1`, `"F"`, `${site}`, `#` or `=1 + 2`.
+QString sourceText(const Source &source, const Format &inbound);
+
+/// Returns all that an assignment or a loop means: its target and sources, and then a line for each
+/// conversion and code.
+QString rowText(const Row::Content &content, const Table &table);
+
+} // namespace millrace::authoring::mapping

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/table_problems.h"
+
+#include "engine/authoring/mapping/functions_step.h"
+#include "engine/authoring/mapping/row_text.h"
+#include "engine/authoring/mapping/scope.h"
+#include "engine/authoring/mapping/steps.h"
+#include "engine/model/script_elements.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+// Calls `visit` with each generated row, at any depth.
+template<typename Rows, typename Visit>
+void visitGeneratedRows(Rows &rows, const Visit &visit)
+{
+    for (auto &row : rows) {
+        if (row.isGenerated)
+            visit(row);
+        visitGeneratedRows(row.rows, visit);
+    }
+}
+
+std::vector<Path> sourceFieldsOf(const Row &row)
+{
+    std::vector<Path> fields;
+    if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
+        for (const Source &source : assignment->sources)
+            fields.push_back(source.field);
+    } else if (const auto *loop = std::get_if<Loop>(&row.content); loop && loop->condition) {
+        fields.push_back(loop->condition->subject.field);
+    }
+    std::erase(fields, Path());
+    return fields;
+}
+
+// A cell of CSV has no parts, and a constant has nothing to lose.
+bool mayLoseValue(const Row &row, const Table &table)
+{
+    const auto *assignment = std::get_if<Assignment>(&row.content);
+    if (!row.isOutdated || !row.isEnabled || !assignment)
+        return false;
+    const auto mayFail = [](const Conversion &conversion) {
+        using enum Conversion::Kind;
+        return conversion.kind == Date || conversion.kind == Number || conversion.kind == Boolean
+            || (conversion.kind == Codes && !conversion.fallback);
+    };
+    return std::ranges::any_of(assignment->conversions, mayFail)
+        || std::ranges::any_of(sourceFieldsOf(row), [&](const Path &field) {
+               if (table.inbound.kind == Format::Kind::Csv)
+                   return field.front().index != PathPart::current && field.front().index <= 0;
+               return assignment->copy == Assignment::Copy::Text
+                   || table.inbound.kind != Format::Kind::Hl7 || withAllItems(field, 0) != field;
+           });
+}
+
+class TableChecker
+{
+public:
+    TableChecker(const PropertyTree &connector, ProblemPart part,
+                 std::vector<ChannelProblem> &found)
+        : m_connector(connector), m_part(part), m_found(found)
+    {}
+
+    void check(const PropertyTree &transformer)
+    {
+        const PropertyTree *steps = transformer.child("elements");
+        if (!steps || std::ranges::none_of(steps->children, isHelperStep))
+            return;
+        const Table table = readTable(transformer,
+                                      m_part == ProblemPart::Transformer ? arrivalAt(m_connector)
+                                                                         : Arrival::Whole);
+        // Each message is one row, which the steps would skip.
+        if (table.inbound.hasHeader && table.arrival == Arrival::Split
+            && (transformer.trimmed("inboundProperties/batchProperties/splitType", u"Record"_s)
+                    == u"Record"
+                || transformer.number("inboundProperties/batchProperties/batchSkipRecords", 0)
+                    > 0)) {
+            return report(ProblemSeverity::Error, {},
+                          u"with Process Batch, the table takes the first row of each message as a "
+                          "header and skips it. %1"_s.arg(splitAdvice()));
+        }
+        checkColumns(table);
+        const std::vector<size_t> order = scriptElementOrder(*steps);
+        for (const size_t at : order) {
+            const PropertyTree &step = steps->children[at];
+            if (hasOtherCsvSettings(step, table)) {
+                return report(ProblemSeverity::Warning, outdatedTableField,
+                              u"the header or the Column names have changed since the steps of the "
+                              "table were written. Update the table."_s);
+            }
+            if (isDigitsStep(step) && at != order.back()) {
+                return report(ProblemSeverity::Warning, outdatedTableField,
+                              u"the steps after \"%1\" may have no effect. Update the table."_s.arg(
+                                  step.string("name")));
+            }
+        }
+        checkOutdatedRows(table);
+    }
+
+private:
+    static QString splitAdvice()
+    {
+        return u"Choose \"One message for each row\" above the Inbound tree."_s;
+    }
+
+    void checkColumns(const Table &table)
+    {
+        static const QRegularExpression numbered(uR"(\Acolumn\d+\z)"_s);
+        if (table.inbound.kind != Format::Kind::Csv || table.inbound.hasHeader)
+            return;
+        QStringList unknown;
+        visitGeneratedRows(table.rows, [&](const Row &row) {
+            for (const Path &field : sourceFieldsOf(row)) {
+                const QString &name = field.back().name;
+                if (row.isEnabled && !name.contains(numbered)
+                    && !table.inbound.columnNames.contains(name))
+                    unknown << name;
+            }
+        });
+        if (unknown.removeDuplicates(); !unknown.isEmpty()) {
+            report(ProblemSeverity::Warning, {},
+                   u"the table reads %1, which the Column names of the data type lack. %2"_s.arg(
+                       unknown.join(u", "_s),
+                       table.arrival == Arrival::Split
+                           ? splitAdvice()
+                           : u"Add them, or choose \"CSV with header\"."_s));
+        }
+    }
+
+    void checkOutdatedRows(const Table &table)
+    {
+        constexpr qsizetype maxNamed = 3;
+        QStringList targets;
+        visitGeneratedRows(table.rows, [&](const Row &row) {
+            if (mayLoseValue(row, table))
+                targets << targetText(std::get<Assignment>(row.content), table);
+        });
+        if (targets.isEmpty())
+            return;
+        if (targets.size() > maxNamed)
+            targets = targets.first(maxNamed) << u"…"_s;
+        report(
+            ProblemSeverity::Warning, outdatedTableField,
+            u"rows from version 1.1 can drop repetitions, components, rows or digits, or fail to "
+            "convert a value, without a warning: %1. Update the table."_s.arg(
+                targets.join(u", "_s)));
+    }
+
+    void report(ProblemSeverity severity, const QByteArray &field, const QString &text)
+    {
+        const auto id = MetaDataId(m_connector.number("metaDataId", 0));
+        const QString where = u"%1, %2"_s.arg(
+            id == sourceMetaDataId
+                ? u"Source"_s
+                : u"Destination %1 \"%2\""_s.arg(QString::number(id), m_connector.string("name")),
+            m_part == ProblemPart::Transformer ? u"transformer"_s : u"response transformer"_s);
+        m_found.push_back({severity, ProblemKind::Step, {id, m_part, {}, 0, field}, where, text});
+    }
+
+    const PropertyTree &m_connector;
+    const ProblemPart m_part;
+    std::vector<ChannelProblem> &m_found;
+};
+
+} // namespace
+
+std::vector<ChannelProblem> checkTables(const PropertyTree &channel)
+{
+    std::vector<ChannelProblem> problems;
+    const auto check = [&problems](const PropertyTree &connector) {
+        for (const auto &[name, part] :
+             {std::pair("transformer", ProblemPart::Transformer),
+              std::pair("responseTransformer", ProblemPart::ResponseTransformer)}) {
+            if (const PropertyTree *transformer = connector.child(name);
+                transformer && connector.flag("enabled", true))
+                TableChecker(connector, part, problems).check(*transformer);
+        }
+    };
+    if (const PropertyTree *source = channel.child("sourceConnector"))
+        check(*source);
+    if (const PropertyTree *destinations = channel.child("destinationConnectors"))
+        std::ranges::for_each(destinations->children, check);
+    return problems;
+}
+
+Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connector)
+{
+    Table table = readTable(
+        transformer, transformer.name == "transformer" ? arrivalAt(connector) : Arrival::Whole);
+    std::vector<Path> read;
+    visitGeneratedRows(table.rows, [&read](const Row &row) {
+        std::ranges::copy(sourceFieldsOf(row), std::back_inserter(read));
+    });
+    const auto withAllItemsUnlessChosen = [&read](const Path &field) {
+        size_t from = 0;
+        for (const Path &other : read) {
+            const auto [own, others] = std::ranges::mismatch(field, other);
+            if (own != field.end() && others != other.end() && own->name == others->name
+                && others->index > 0)
+                from = std::max(from, size_t(own - field.begin()) + 1);
+        }
+        return withAllItems(field, from);
+    };
+    visitGeneratedRows(table.rows, [&](Row &row) {
+        auto *assignment = std::get_if<Assignment>(&row.content);
+        if (!std::exchange(row.isOutdated, false) || !assignment)
+            return;
+        for (Source &source : assignment->sources) {
+            const int index = source.field.empty() ? 0 : source.field.back().index;
+            source.field = withAllItemsUnlessChosen(source.field);
+            keepCopiedItem(*assignment, index, table.inbound.kind);
+        }
+    });
+    return writeTable(transformer, table);
+}
+
+} // namespace millrace::authoring::mapping

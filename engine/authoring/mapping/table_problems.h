@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Finds mapping tables that can lose a value, and updates them. Thread-safe.
+
+#include "engine/base/result.h"
+#include "engine/model/channel_problem.h"
+#include "engine/model/property_tree.h"
+
+namespace millrace::authoring::mapping {
+
+/// The ProblemLocation::field of a problem that updateTable() solves.
+inline constexpr char outdatedTableField[] = "outdated table";
+
+/// Returns the problems of the tables in the document of a channel.
+std::vector<ChannelProblem> checkTables(const PropertyTree &channel);
+
+/// Writes the steps of a table again, in the present form. Version 1.1 gave a dragged field the
+/// index of its first item without asking, so a source loses that index, unless another row reads a
+/// later item. `connector` contains `transformer`. Fails like writeTable().
+Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connector);
+
+} // namespace millrace::authoring::mapping

@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The second oracle of generated mappings. It drags fields of one sample, takes each default
+/// answer, and remembers only what was dragged. It never looks at a row: every value that an input
+/// has under a dragged field must be somewhere in the output, unless the engine complains.
+
+#include "engine/authoring/mapping/csv_rows.h"
+#include "engine/authoring/mapping/drop_planner.h"
+#include "engine/authoring/mapping/edits.h"
+#include "tests/engine/authoring/mapping_fixture.h"
+#include "tests/engine/authoring/mapping_messages.h"
+
+#include <QRandomGenerator>
+
+namespace millrace::test::evaluation {
+
+class DraggedMapping
+{
+public:
+    /// How an input differs from the sample.
+    enum class Variation {
+        Values, ///< It has the sample's shape.
+        /// Fields and items are missing. Each list keeps one, because a value that is repeated in
+        /// the items of a loop has no place without any.
+        Fewer,
+        MoreParts, ///< Any field may have further repetitions, components and subcomponents.
+        MoreRows, ///< As before, with more rows of CSV and with values that cannot be converted.
+    };
+    struct Input
+    {
+        Variation variation;
+        QStringList messages; ///< Several if the user has chosen one for each row.
+        QStringList expected; ///< The values under dragged fields, after their conversion.
+    };
+
+    explicit DraggedMapping(int seed) : m_random(quint32(seed))
+    {
+        m_inbound = anyDialect();
+        const bool isInPlace = m_inbound.format.kind != Format::Kind::Csv && below(5) == 0;
+        m_outbound = isInPlace ? m_inbound : anyDialect();
+        m_mostInSample = 1 + below(2);
+        Node outboundTemplate;
+        fillTemplate(outboundTemplate, m_outbound.shape());
+        transformer = newTransformer(m_inbound.dataType(), m_outbound.dataType(),
+                                     isInPlace ? QString() : m_outbound.write(outboundTemplate));
+        Table table = readTable(transformer);
+        table.inbound = m_inbound.format;
+        if (!isInPlace)
+            table.outbound = m_outbound.format;
+        for (int drags = 1 + below(6); drags > 0; --drags)
+            drag(table);
+        need(writeTable(transformer, withNumbering(table, Numbering::Steps)));
+        for (const Variation variation :
+             {Variation::Values, Variation::Fewer, Variation::MoreParts, Variation::MoreRows})
+            inputs.push_back(inputWith(variation));
+    }
+
+    /// Returns what the engine did wrong with `input`, or an empty string.
+    QString problemOf(const Input &input,
+                      const std::vector<TransformerRunner::Outcome> &outcomes) const
+    {
+        QString output;
+        QStringList complaints;
+        for (const TransformerRunner::Outcome &outcome : outcomes) {
+            output += outcome.encoded;
+            complaints += outcome.complaints;
+        }
+        const auto lost = std::ranges::find_if(
+            input.expected, [&output](const QString &value) { return !output.contains(value); });
+        QString problem;
+        if (complaints.isEmpty() && lost != input.expected.end())
+            problem = u"%1 is lost without a word"_s.arg(*lost);
+        // Several values cannot be converted to one number, and further parts are no date or code.
+        const bool mayComplain = input.variation == Variation::MoreRows
+            || (input.variation == Variation::MoreParts && m_converts)
+            || (m_convertsNumbers && m_mostInSample > 1);
+        if (!complaints.isEmpty() && !mayComplain)
+            problem = u"A needless complaint: %1"_s.arg(complaints.front());
+        if (problem.isEmpty())
+            return {};
+        return u"%1\nInput:  %2\nOutput: %3"_s.arg(problem, input.messages.join(u""_s), output)
+            .replace(u'\r', u"\\r"_s);
+    }
+
+    PropertyTree transformer;
+    std::vector<Input> inputs;
+    size_t mostAnswers = 0; ///< To any drag.
+
+private:
+    enum class Values { Text, Upper, Date, Decimal, Code };
+
+    int below(int limit) { return m_random.bounded(limit); }
+
+    Dialect anyDialect()
+    {
+        Dialect dialect{{below(4) == 0 ? Format::Kind::Hl7 : Format::Kind(below(4))}};
+        dialect.format.hasHeader = dialect.format.kind == Format::Kind::Csv && below(3) > 0;
+        return dialect;
+    }
+
+    static void fillTemplate(Node &node, const Shape &shape)
+    {
+        for (const Shape &part : shape.children)
+            fillTemplate(*node.append({part.name, part.repeats ? 0 : PathPart::single}), part);
+    }
+
+    static QString keyOf(const Path &path)
+    {
+        QString key;
+        for (const PathPart &part : path)
+            key += part.name + u'/';
+        return key;
+    }
+
+    // Returns a field as a tree names it: with the index of the first item of each list.
+    Path anyField(const Dialect &dialect, bool mayHaveParts)
+    {
+        Path path;
+        for (Shape shape = dialect.shape(); !shape.children.empty();) {
+            shape = Shape(shape.children[size_t(below(int(shape.children.size())))]);
+            path.push_back({shape.name, shape.repeats ? 0 : PathPart::single});
+            if (mayHaveParts && shape.isComposite && below(2) == 0)
+                break;
+        }
+        return path;
+    }
+
+    void drag(Table &table)
+    {
+        const Path source = anyField(m_inbound, m_inbound.format.kind == Format::Kind::Hl7);
+        const Path target = anyField(m_outbound, false);
+        // A user who overwrites a field does not expect its value. Each field has one conversion.
+        const auto isUsed = [this](const QString &key) {
+            return std::ranges::any_of(m_usedFields, [&key](const QString &used) {
+                return used.startsWith(key) || key.startsWith(used);
+            });
+        };
+        const QString targetKey = (table.isInPlace ? QString() : u"tmp/"_s) + keyOf(target);
+        if (isUsed(keyOf(source)) || isUsed(targetKey) || targetKey.startsWith(keyOf(source)))
+            return;
+        auto values = Values(std::max(0, below(9) - 4));
+        if (values == Values::Decimal && m_outbound.format.kind != Format::Kind::Json)
+            values = Values::Text;
+        if (values > Values::Upper && !isLeaf(source))
+            values = Values::Upper;
+        Assignment dropped{target, {{Source::Kind::Field, source}}, {}, conversionsOf(values)};
+        DropContext context{{}, m_inbound.format.kind == Format::Kind::Csv && !m_isSplit};
+        for (size_t at = 0; at < source.size(); ++at) {
+            if (source[at].index == 0 && m_mostInSample > 1 && !m_isSplit)
+                context.repeatedLevels.push_back(at);
+        }
+        for (PathPart &part : dropped.sources.front().field) {
+            if (m_isSplit) // The tree now has the Column names.
+                part.name.replace(u' ', u'_').replace(u'\'', u'_');
+        }
+        const std::vector<DropChoice> answers = need(planDrop(table, dropped, context));
+        mostAnswers = std::max(mostAnswers, answers.size());
+        if (answers.front().overwrites)
+            return;
+        table = answers.front().table;
+        if (answers.front().kind == DropChoice::Kind::MessageForEachRow)
+            split(table);
+        m_usedFields << keyOf(source) << targetKey;
+        m_dragged.insert(keyOf(source), values);
+        m_converts |= values > Values::Upper;
+        m_convertsNumbers |= values == Values::Decimal;
+    }
+
+    void split(Table &table)
+    {
+        m_isSplit = true;
+        need(writeTable(transformer, withNumbering(table, Numbering::Steps)));
+        PropertyTree channel{"channel", {}, {}, {{"sourceConnector", {}, {}, {transformer}}}};
+        const QString header = m_inbound.write({}).trimmed();
+        need(splitIntoRows(channel, header.split(u',', Qt::SkipEmptyParts)));
+        transformer = *channel.find("sourceConnector/transformer");
+        table = withNumbering(readTable(transformer, Arrival::Split), Numbering::Template);
+    }
+
+    bool isLeaf(const Path &path) const
+    {
+        Shape shape = m_inbound.shape();
+        for (const PathPart &part : path)
+            shape = Shape(*std::ranges::find(shape.children, part.name, &Shape::name));
+        return shape.children.empty();
+    }
+
+    static constexpr int listedCodes = 150;
+
+    std::vector<Conversion> conversionsOf(Values values) const
+    {
+        switch (values) {
+        case Values::Text: return {};
+        case Values::Upper: return {{Conversion::Kind::UpperCase}};
+        case Values::Date: return {{Conversion::Kind::Date, u"HL7"_s, u"ISO"_s}};
+        case Values::Decimal: return {{Conversion::Kind::Number}};
+        case Values::Code: break;
+        }
+        Conversion codes{Conversion::Kind::Codes};
+        for (int code = 0; code < listedCodes; ++code)
+            codes.codes.emplace_back(u"c%1c"_s.arg(code), u"k%1k"_s.arg(code));
+        return {codes};
+    }
+
+    // Returns a unique value for the field `key`, and adds what must become of it to `input`.
+    QString newValue(const QString &key, Input &input)
+    {
+        const int number = ++m_count;
+        QString value = u"v%1v"_s.arg(number);
+        for (const auto &[dragged, values] : m_dragged.asKeyValueRange()) {
+            if (!key.startsWith(dragged))
+                continue;
+            QString converted = values == Values::Upper ? value.toUpper() : value;
+            const QDate date = QDate(1990, 1, 1).addDays(number);
+            if (values > Values::Upper && input.variation == Variation::MoreRows && below(8) == 0) {
+                converted = u"a complaint about "_s + value;
+            } else if (values == Values::Date) {
+                value = date.toString(u"yyyyMMdd");
+                converted = date.toString(u"yyyy-MM-dd");
+            } else if (values == Values::Decimal) {
+                value = converted = u"7%1.%2"_s.arg(number).arg(below(2) == 0 ? 50 : 25);
+            } else if (values == Values::Code) {
+                const int code = m_codes++ % listedCodes;
+                value = u"c%1c"_s.arg(code);
+                converted = u"k%1k"_s.arg(code);
+            }
+            input.expected << converted;
+        }
+        return value;
+    }
+
+    int countOf(const Shape &part, const Shape &parent, Variation variation)
+    {
+        const int inSample = part.repeats ? m_mostInSample : 1;
+        if (variation == Variation::Values)
+            return inSample;
+        if (variation == Variation::Fewer)
+            return part.repeats || !part.children.empty() || &part == &parent.children.front()
+                ? 1
+                : below(2);
+        if (m_inbound.format.kind == Format::Kind::Csv)
+            return part.repeats && variation == Variation::MoreRows ? 2 + below(3) : inSample;
+        // Senders repeat what the sample has once, but not an attribute, or a part of an HL7 field.
+        const bool mayRepeat = m_inbound.format.kind == Format::Kind::Hl7
+            ? part.name.count(u'.') == 1
+            : !part.name.startsWith(u'@');
+        return part.repeats ? 1 + below(3) : mayRepeat && below(4) == 0 ? 2 : 1;
+    }
+
+    void fill(Node &node, Shape shape, const QString &key, Input &input)
+    {
+        const qsizetype depth = shape.name.count(u'.');
+        if (shape.children.empty() && input.variation >= Variation::MoreParts && depth > 0
+            && depth < 3 && below(3) == 0)
+            shape.children = {{shape.name + u".1"_s}, {shape.name + u".3"_s}};
+        if (shape.children.empty())
+            node.text = newValue(key, input);
+        for (const Shape &part : shape.children) {
+            const int count = countOf(part, shape, input.variation);
+            for (int item = 0; item < count; ++item) {
+                fill(*node.append({part.name, part.repeats || count > 1 ? 0 : PathPart::single}),
+                     part, key + part.name + u'/', input);
+            }
+        }
+    }
+
+    Input inputWith(Variation variation)
+    {
+        Input input{variation, {}, {}};
+        Node root;
+        m_codes = 0;
+        if (m_inbound.format.kind == Format::Kind::Json)
+            root.append({u"resourceType"_s})->text = u"Bundle"_s;
+        do
+            fill(root, m_inbound.shape(), {}, input);
+        while (m_inbound.write(root).isEmpty());
+        input.messages = {m_inbound.write(root)};
+        if (m_isSplit) {
+            input.messages = input.messages.front()
+                                 .split(u'\n', Qt::SkipEmptyParts)
+                                 .mid(m_inbound.format.hasHeader ? 1 : 0);
+        }
+        return input;
+    }
+
+    QRandomGenerator m_random;
+    Dialect m_inbound;
+    Dialect m_outbound;
+    int m_mostInSample = 1; // The number of items in each list of the sample.
+    QStringList m_usedFields;
+    QMap<QString, Values> m_dragged;
+    bool m_isSplit = false;
+    bool m_converts = false;
+    bool m_convertsNumbers = false;
+    int m_count = 0;
+    int m_codes = 0;
+};
+
+} // namespace millrace::test::evaluation
