@@ -732,8 +732,8 @@
         <translation>in der Notiz, die einen Fehlschlag erledigt hat</translation>
     </message>
     <message>
-        <source>outcome: expects failed, waiting, resolved, delivered or filtered</source>
-        <translation>outcome: erwartet failed, waiting, resolved, delivered oder filtered</translation>
+        <source>outcome: expects failed, waiting, unconfirmed, resolved, delivered or filtered</source>
+        <translation>outcome: erwartet failed, waiting, unconfirmed, resolved, delivered oder filtered</translation>
     </message>
     <message>
         <source>No outcome matches all of these terms</source>
@@ -961,6 +961,22 @@
     <message>
         <source>The document has not reached the broker</source>
         <translation>Das Dokument hat den Broker nicht erreicht</translation>
+    </message>
+    <message>
+        <source>Unconfirmed</source>
+        <translation>Unbestätigt</translation>
+    </message>
+    <message>
+        <source>A NACK was ignored because Validate Response is off</source>
+        <translation>Ein NACK wurde ignoriert, weil „Antwort validieren“ ausgeschaltet ist</translation>
+    </message>
+    <message>
+        <source>A script ignored a failed router call</source>
+        <translation>Ein Skript hat einen fehlgeschlagenen router-Aufruf ignoriert</translation>
+    </message>
+    <message>
+        <source>The path ends in a channel that stores nothing or no longer has the message</source>
+        <translation>Der Pfad endet in einem Kanal, der nichts speichert oder die Nachricht nicht mehr hat</translation>
     </message>
     <message>
         <source>Failed, and was then pruned</source>

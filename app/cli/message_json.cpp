@@ -162,12 +162,15 @@ QJsonObject messageToJson(const Message &message)
         {u"connectorMessages"_s, connectorMessages},
         {u"attachments"_s, attachments},
     };
+    if (message.outcome() == MessageOutcome::Unconfirmed)
+        json.insert(u"doubt"_s,
+                    doubtName(doubtOf(message.connectorMessages, message.continuations)));
     QJsonArray transfers;
     for (const Continuation &next : message.continuations) {
         if (next.kind == Continuation::Kind::Transfer && next.id > 0
             && next.outcome != MessageOutcome::Waiting)
             transfers.append(next.id);
-        if (next.outcome >= MessageOutcome::Waiting && next.outcome == message.outcome()
+        if (next.outcome >= MessageOutcome::Unconfirmed && next.outcome == message.outcome()
             && !json.contains(u"decidedBy"_s))
             json.insert(u"decidedBy"_s, placeToJson(next.place));
     }

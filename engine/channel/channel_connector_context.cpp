@@ -210,8 +210,6 @@ ScriptMaps ChannelConnectorContext::sharedMaps() const
 Result<std::optional<Response>> ChannelConnectorContext::routeMessage(const ChannelId &target,
                                                                       RawMessage message)
 {
-    if (message.origin && !channel().compiled().storage.enabled)
-        message.origin->messageId = 0;
     return channel().compiled().host->routeMessage(target, std::move(message));
 }
 

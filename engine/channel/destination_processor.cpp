@@ -16,6 +16,7 @@
 #include "engine/channel/spi/file_warning.h"
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/store_outage.h"
+#include "engine/datatype/hl7v2/response_validator.h"
 
 #include <QDateTime>
 
@@ -109,6 +110,7 @@ DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &compiled,
 {
     WriteBatch status(compiled.config.id, compiled.storage, Transaction::Queued);
     status.updateStatus(message, MessageStatus::Queued);
+    status.updateDoubt(message);
     removeOnCompletion(compiled.config, message.messageId, status);
     for (StoreOutage::Waiter waiter(*compiled.storeOutage);;) {
         const Result<void> stored = PendingCommits(compiled, processing.stop)
@@ -131,7 +133,7 @@ DestinationProcessor::DestinationProcessor(const CompiledChannel &compiled,
                                            PendingCommits &pending)
     : m_compiled(compiled), m_destination(destination), m_settings(destination.settings()),
       m_message(message), m_processing(processing), m_pending(pending), m_stored(message.status),
-      m_storedWarnings(message.warnings)
+      m_storedWarnings(message.warnings), m_storedDoubt(message.doubt, message.routes)
 {}
 
 DestinationProcessor::Processed DestinationProcessor::process()
@@ -155,6 +157,7 @@ DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
     if (done) {
         if (processed->last) {
             storeWarnings(*processed->last);
+            storeDoubt(*processed->last);
             if (m_processing.mayBeProcessed && isCompleted(m_message.status))
                 removeOnCompletion(m_compiled.config, m_message.messageId, *processed->last);
         }
@@ -220,6 +223,8 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     m_message.setError(ErrorKind::Response, {});
     m_message.responseTransformed.reset();
     m_message.processedResponse.reset();
+    if (transformsInQueue() || m_message.doubt == Doubt::IgnoredNack)
+        m_message.doubt = Doubt::None;
     if (transformsInQueue())
         m_message.warnings.clear();
     else if (m_settings.regenerateTemplate)
@@ -229,6 +234,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     if (transformsInQueue()) {
         if (!m_message.raw)
             return endUnsendable(missingContentError(u"source's Encoded"_s));
+        m_message.routes = 0;
         m_message.transformed.reset();
         m_message.deferredTransformed.reset();
         m_message.encoded.reset();
@@ -343,6 +349,7 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     OutgoingMessage outgoing;
     outgoing.properties = &properties;
     outgoing.message = &m_message;
+    outgoing.isStored = m_processing.storage.enabled;
     outgoing.durability = m_processing.outputDurability;
     outgoing.trail = m_processing.trail;
     outgoing.scriptScope = [this] { return newScriptContext(); };
@@ -469,6 +476,9 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
 Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
 {
     const Budget::Scope budgetScope;
+    if (!m_doubtBeforeSending)
+        m_doubtBeforeSending.emplace(m_message.doubt, m_message.routes);
+    std::tie(m_message.doubt, m_message.routes) = *m_doubtBeforeSending;
     ++m_message.sendAttempts;
     m_message.sendDate = QDateTime::currentMSecsSinceEpoch();
     // This stays if the message exceeds its budget in the middle of the send.
@@ -508,12 +518,35 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
                          response.error.isEmpty() ? response.statusMessage : response.error);
     }
     m_message.sendResult = std::max(earlier, response.sendResult());
+    noteIgnoredNack(response, earlier);
     normalizeStatus(response, m_settings.queueEnabled);
     if (response.status == MessageStatus::Sent && hasUndecodableBytes(response.message))
         m_message.addWarning(
             u"The response has bytes that are invalid in its encoding (U+FFFD)."_s);
     m_message.responseDate = QDateTime::currentMSecsSinceEpoch();
     return response;
+}
+
+// The status stays SENT, as in OIE.
+void DestinationProcessor::noteIgnoredNack(const Response &response, SendResult earlier)
+{
+    const bool isValidated = response.check == ResponseCheck::Validate
+        && m_destination.responseTransformer().inbound().name() == u"HL7V2";
+    // The outcome in a channel that has the message says more than its response.
+    const bool isFromChannel = m_destination.connector().onlyRoutes()
+        || m_message.routes > m_doubtBeforeSending->second;
+    if (response.status != MessageStatus::Sent || isValidated || isFromChannel)
+        return;
+    const Budget::Suspension suspension; // As for the validation.
+    if (!isNegativeAcknowledgement(response.message))
+        return;
+    m_message.addDoubt(Doubt::IgnoredNack);
+    // A late answer to another message says nothing about this one.
+    const QByteArray controlId = acknowledgedControlId(response.message);
+    const std::optional<Content> &content = m_message.encoded ? m_message.encoded : m_message.sent;
+    const bool isForThis = content && content->data.contains(controlId);
+    m_message.sendResult = std::max(earlier,
+                                    isForThis ? SendResult::Refused : SendResult::MayHaveArrived);
 }
 
 // Queues the message without attempting to send it.
@@ -599,6 +632,7 @@ DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
     WriteBatch batch = newBatch();
     storeBuilt(batch);
     storeWarnings(batch);
+    storeDoubt(batch);
     batch.updateSend(m_message);
     if (m_processing.storage.storeResponse)
         batch.storeContent(m_message, ContentType::Response, response.toStored(),
@@ -672,7 +706,7 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
         // A response transformer that fails the message on purpose may have found a refusal in the
         // response, or may report a problem of its own.
         if (wasAccepted && response.status != MessageStatus::Sent)
-            m_message.sendResult = SendResult::MayHaveArrived;
+            m_message.sendResult = std::min(m_message.sendResult, SendResult::MayHaveArrived);
         // An error is the target's to answer for only if it is the target's own failure.
         if (response.status == MessageStatus::Sent
                 ? m_routing == Routing::Stored || m_routing == Routing::StoredFailure
@@ -685,6 +719,12 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
     }
     batch.storeErrors(m_message);
     m_message.status = response.status;
+    if (m_message.status == MessageStatus::Queued && m_doubtBeforeSending)
+        std::tie(m_message.doubt, m_message.routes) = *m_doubtBeforeSending;
+    if (m_message.status == MessageStatus::Sent && m_message.doubt == Doubt::IgnoredNack) {
+        m_message.addWarning(u"The receiver's NACK was ignored. Turn on Validate Response, with "
+                             "HL7 v2.x as the data type of the response."_s);
+    }
     logOutcome(response);
     batch.updateStatus(m_message, m_stored);
     if (m_message.status == MessageStatus::Queued && m_stage == Stage::Chain)
@@ -759,6 +799,13 @@ void DestinationProcessor::storeWarnings(WriteBatch &batch)
         return;
     batch.storeWarnings(m_message);
     reportWarnings(m_compiled, m_message, std::exchange(m_storedWarnings, m_message.warnings));
+}
+
+void DestinationProcessor::storeDoubt(WriteBatch &batch)
+{
+    const DoubtAndRoutes current(m_message.doubt, m_message.routes);
+    if (std::exchange(m_storedDoubt, current) != current)
+        batch.updateDoubt(m_message);
 }
 
 void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch,

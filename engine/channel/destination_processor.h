@@ -56,6 +56,7 @@ private:
     Response sendWithAttachments(const PropertyTree &properties);
     Response attempt(const PropertyTree &properties);
     Response sendAndValidate(const PropertyTree &properties);
+    void noteIgnoredNack(const Response &response, SendResult earlier);
     Processed queueUnsent();
     Processed endWithoutSend(FilterTransformer::Verdict verdict);
     Processed endUnsendable(const QString &reason);
@@ -70,6 +71,7 @@ private:
     WriteBatch newBatch() const;
     void storeBuilt(WriteBatch &batch) const;
     void storeWarnings(WriteBatch &batch); ///< Also reports the new ones.
+    void storeDoubt(WriteBatch &batch);
     void enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin) const;
     bool transformsInQueue() const
     {
@@ -90,6 +92,10 @@ private:
     Stage m_stage = Stage::Chain;
     MessageStatus m_stored; ///< The status in the database.
     QStringList m_storedWarnings;
+    using DoubtAndRoutes = std::pair<Doubt, int>;
+    DoubtAndRoutes m_storedDoubt;
+    /// What the transformer has left. An attempt that is repeated adds nothing to it.
+    std::optional<DoubtAndRoutes> m_doubtBeforeSending;
     QStringList m_unsetCredentials; ///< The labels of such settings in the latest properties.
     QString m_abandonment; ///< See ScriptContext::abandonment.
     bool m_isTransformed = false;

@@ -227,6 +227,9 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.revision = m_compiled.config.revision;
     m_source.receivedDate = wallClockTime();
     m_source.warnings = inputWarnings(raw);
+    // The script of a reader or a batch has run before there was a message.
+    if (std::ranges::any_of(m_source.warnings, isRoutingWarning))
+        m_source.addDoubt(Doubt::FailedRouting);
     m_source.sourceMap = std::move(raw.sourceMap);
     m_source.sourceMap.remove(inputWarningsKey);
     if (raw.batch) {
@@ -304,6 +307,8 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
     batch.storeContent(m_source, ContentType::Raw, m_source.raw->data, m_source.raw->dataType);
     if (!m_source.warnings.isEmpty())
         batch.storeWarnings(m_source);
+    if (m_source.doubt != Doubt::None)
+        batch.updateDoubt(m_source);
     if (!m_source.responseError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Response);
     if (!m_inputError.isEmpty()) // Recovery would send a RECEIVED message as it is.
@@ -535,6 +540,8 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Source);
     batch.updateStatus(m_source, MessageStatus::Received);
     storeNewWarnings(batch, knownWarnings);
+    if (m_source.doubt != Doubt::None || m_source.routes > 0)
+        batch.updateDoubt(m_source);
     batch.storeMetaData(m_source);
     batch.storeMaps(m_source);
     if (m_processing.storage.storeMaps)
@@ -717,6 +724,8 @@ void MessageProcessor::finish()
 
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Finish);
     storeNewWarnings(batch, std::exchange(m_source.warnings, merged.warnings));
+    if (merged.doubt != m_source.doubt || merged.routes != m_source.routes)
+        batch.updateDoubt(merged);
     if (!m_source.postprocessorError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Postprocessor);
     if (isIntact)

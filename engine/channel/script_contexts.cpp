@@ -17,6 +17,8 @@ namespace millrace {
 
 namespace {
 
+constexpr auto routingWarningStart = "router could not send a message to"_L1;
+
 // The script that routes a message.
 struct Sender
 {
@@ -35,8 +37,9 @@ QString routingWarning(const QString &target, const Error &error)
     const QString reason = error.code == ErrorCode::NotFound ? u"There is no such channel"_s
         : Log::reason(error).isConfidential                  ? u"It refused the message"_s
                                                              : error.message;
-    return u"router could not send a message to %1: %2"_s.arg(
-        target.contains(plainName) ? u"\"%1\""_s.arg(target) : u"its target"_s, reason);
+    return u"%1 %2: %3"_s.arg(
+        routingWarningStart, target.contains(plainName) ? u"\"%1\""_s.arg(target) : u"its target"_s,
+        reason);
 }
 
 // Few scripts look at the response, so the failure is also logged and stored with the message.
@@ -54,8 +57,10 @@ Response routingFailed(const Sender &sender, const QString &target, const Error 
                      sender.message && sender.message->messageId != 0
                          ? QString::number(sender.message->messageId)
                          : QString()}});
-        if (sender.message)
+        if (sender.message) {
             sender.message->addWarning(scriptWarning(warning));
+            sender.message->addDoubt(Doubt::FailedRouting);
+        }
     }
     return {MessageStatus::Error, {}, warning, error.message, ResponseCheck::None};
 }
@@ -74,9 +79,12 @@ std::optional<Response> route(ConnectorHost &host, const Sender &sender, const Q
         return response;
     }
     message.duringOutage = DuringOutage::Wait;
+    const bool isLinked = sender.message && message.origin && message.origin->messageId > 0;
     const auto outcome = host.routeMessage(id, std::move(message));
     if (!outcome)
         return routingFailed(sender, target, outcome.error());
+    if (isLinked)
+        ++sender.message->routes;
     return *outcome;
 }
 
@@ -146,6 +154,11 @@ ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
             message.origin = MessageOrigin{trail->channelId};
         return route(*host, sender, target, byId, std::move(message));
     };
+}
+
+bool isRoutingWarning(const QString &warning)
+{
+    return warning.startsWith(scriptWarning(routingWarningStart));
 }
 
 ScriptMaps sharedMaps(const CompiledChannel &compiled)

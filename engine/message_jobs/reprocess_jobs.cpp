@@ -107,6 +107,7 @@ ReprocessResult reprocessResultOf(const MessageSummary &message)
     switch (message.outcome()) {
     case MessageOutcome::Resolved:
     case MessageOutcome::Failed: return ReprocessResult::Failed;
+    case MessageOutcome::Unconfirmed: return ReprocessResult::MayHaveArrived;
     case MessageOutcome::Waiting: return ReprocessResult::Waiting;
     case MessageOutcome::Filtered: return ReprocessResult::Filtered;
     case MessageOutcome::Delivered: break;

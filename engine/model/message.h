@@ -179,6 +179,10 @@ struct ConnectorMessage
     /// The revision of the channel when the message reached this connector, or 0 if that is not
     /// known. Stored, but not exported.
     int revision = 0;
+    Doubt doubt = Doubt::None; ///< Makes the message Unconfirmed, unless it has failed or waits.
+    /// The number of `router` calls that another channel has taken. If fewer messages are found
+    /// there, the path has a gap.
+    int routes = 0;
 
     /// Return `transformed` and `sent`, or produce them if they were deferred.
     std::optional<Content> transformedContent() const
@@ -203,6 +207,7 @@ struct ConnectorMessage
 
     /// Appends `text` to `warnings` as one line, unless it is there already.
     void addWarning(const QString &text);
+    void addDoubt(Doubt added) { doubt = std::max(doubt, added); }
 
     bool isSource() const { return metaDataId == sourceMetaDataId; }
     /// Returns the ErrorKind bits of the errors that are set.

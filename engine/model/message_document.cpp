@@ -118,6 +118,10 @@ QJsonObject connectorToJson(const ConnectorMessage &row)
     const bool isSource = row.isSource();
     if (!isSource)
         object.insert(u"sendResult"_s, sendResultName(row.sendResult));
+    if (row.doubt != Doubt::None)
+        object.insert(u"doubt"_s, doubtName(row.doubt));
+    if (row.routes > 0)
+        object.insert(u"routes"_s, row.routes);
     for (const auto &[key, member] : dateRows)
         object.insert(key, row.*member);
     for (const auto &[key, member] : textRows) {
@@ -157,6 +161,11 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
         row.sendResult = sendResultFromName(object.value(QLatin1String("sendResult")).toString())
                              .value_or(assumedSendResult(row.status, row.sendAttempts));
     }
+    row.doubt = doubtFromName(object.value(QLatin1String("doubt")).toString());
+    row.routes = object.value(QLatin1String("routes")).toInt();
+    // An export does not include what a Channel Writer's target has made of the message.
+    if (object.value(QLatin1String("sendResult")) == sendResultName(SendResult::Routed))
+        row.addDoubt(Doubt::UnstoredTarget);
     for (const auto &[key, member] : dateRows)
         row.*member = object.value(key).toInteger();
     for (const auto &[key, member] : textRows)

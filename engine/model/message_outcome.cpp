@@ -11,6 +11,7 @@ QString outcomeName(MessageOutcome outcome)
     case MessageOutcome::Filtered: return u"filtered"_s;
     case MessageOutcome::Delivered: return u"delivered"_s;
     case MessageOutcome::Resolved: return u"resolved"_s;
+    case MessageOutcome::Unconfirmed: return u"unconfirmed"_s;
     case MessageOutcome::Waiting: return u"waiting"_s;
     case MessageOutcome::Failed: return u"failed"_s;
     }
@@ -24,6 +25,32 @@ std::optional<MessageOutcome> outcomeFromName(QStringView name)
             return outcome;
     }
     return std::nullopt;
+}
+
+MessageOutcome outcomeFromStored(int number)
+{
+    const auto found = std::ranges::find(allMessageOutcomes, number, storedOutcome);
+    return found == allMessageOutcomes.end() ? MessageOutcome::Failed : *found;
+}
+
+QString doubtName(Doubt doubt)
+{
+    switch (doubt) {
+    case Doubt::None: return u"none"_s;
+    case Doubt::UnstoredTarget: return u"unstored-target"_s;
+    case Doubt::FailedRouting: return u"failed-routing"_s;
+    case Doubt::IgnoredNack: return u"ignored-nack"_s;
+    }
+    Q_UNREACHABLE();
+}
+
+Doubt doubtFromName(QStringView name)
+{
+    for (const Doubt doubt : {Doubt::UnstoredTarget, Doubt::FailedRouting, Doubt::IgnoredNack}) {
+        if (name == doubtName(doubt))
+            return doubt;
+    }
+    return Doubt::None;
 }
 
 } // namespace millrace

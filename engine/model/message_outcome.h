@@ -14,23 +14,47 @@
 
 namespace millrace {
 
-/// What has become of a message. If several apply, the last of these does. The values are stored.
+/// What has become of a message. If several apply, the last of these does.
 enum class MessageOutcome {
     Filtered, ///< No receiver was to get it.
     Delivered, ///< Every receiver that was to get it has it.
     Resolved, ///< It failed, and was then delivered, or closed or deleted by a user.
+    Unconfirmed, ///< Nothing is left to do, but a receiver may not have it; see Doubt.
     Waiting, ///< It is queued or still being processed.
     Failed, ///< It has a failure that is not resolved.
 };
 
-inline constexpr std::array allMessageOutcomes{MessageOutcome::Failed, MessageOutcome::Waiting,
-                                               MessageOutcome::Resolved, MessageOutcome::Delivered,
-                                               MessageOutcome::Filtered};
+inline constexpr std::array allMessageOutcomes{
+    MessageOutcome::Failed,   MessageOutcome::Waiting,   MessageOutcome::Unconfirmed,
+    MessageOutcome::Resolved, MessageOutcome::Delivered, MessageOutcome::Filtered};
 
 /// Returns the name that searches and the command line use, such as "failed".
 QString outcomeName(MessageOutcome outcome);
 /// The inverse of outcomeName(), ignoring case. Returns nothing for an unknown name.
 std::optional<MessageOutcome> outcomeFromName(QStringView name);
+
+/// Returns the number that the database stores for `outcome`.
+constexpr int storedOutcome(MessageOutcome outcome)
+{
+    constexpr std::array numbers{0, 1, 2, 5, 3, 4};
+    static_assert(numbers.size() == allMessageOutcomes.size());
+    return numbers[size_t(outcome)];
+}
+/// The inverse of storedOutcome(). An unknown number gives Failed.
+MessageOutcome outcomeFromStored(int number);
+
+/// Why a message is Unconfirmed. If several apply, the last of these does. The values are stored.
+enum class Doubt {
+    None,
+    UnstoredTarget, ///< It went to a channel that stores nothing, or that no longer has it.
+    FailedRouting, ///< A script went on after a `router` call had failed.
+    IgnoredNack, ///< The receiver answered with a NACK, and the response was not validated.
+};
+
+/// Returns the name that exports and the command line use, such as "ignored-nack".
+QString doubtName(Doubt doubt);
+/// The inverse of doubtName(). An unknown name gives None.
+Doubt doubtFromName(QStringView name);
 
 /// The message that has taken over a failed delivery, or `resolvedByUser`. Unset if the failure is
 /// unresolved. If that message fails too, the failure is counted and repaired there.
@@ -46,7 +70,7 @@ struct Continuation
         Repair, ///< A reprocessed copy that has taken over a failure.
         Transfer, ///< An AS4 transfer that the partner has not acknowledged.
         Document, ///< A published document that has not reached its broker.
-        Removed, ///< A message or connector message that has been deleted or pruned.
+        Removed, ///< A message or connector message that was deleted, pruned or never stored.
     };
     /// The part of the rest of the path that has decided `outcome`.
     struct Place
@@ -55,10 +79,11 @@ struct Continuation
         ChannelId channelId = {};
         QString channelName = {};
         MessageId messageId = 0;
-        std::optional<MetaDataId> connector = {}; ///< Set if one has failed or is waiting.
+        std::optional<MetaDataId> connector = {}; ///< Set if one has decided the outcome.
         QString connectorName = {};
         SendResult sendResult = SendResult::NotSent;
         QString error = {}; ///< As ConnectorSummary::error, so it may quote the message.
+        Doubt doubt = Doubt::None; ///< Set if the outcome is Unconfirmed.
 
         bool operator==(const Place &) const = default;
     };
@@ -89,30 +114,29 @@ MessageOutcome connectorOutcome(const Connector &connector,
                                 const std::vector<Continuation> &continuations)
 {
     using enum MessageOutcome;
-    const auto follows = [&](Continuation::Kind kind, MessageOutcome worst = Failed) {
-        return std::ranges::any_of(continuations, [&](const Continuation &next) {
-            return next.kind == kind && next.connector == connector.metaDataId
-                && next.outcome <= worst;
-        });
+    const auto isFilteredRepair = [&connector](const Continuation &next) {
+        return next.kind == Continuation::Kind::Repair && next.connector == connector.metaDataId
+            && next.outcome == Filtered;
     };
     switch (connector.status) {
     case MessageStatus::Error:
         if (isOpenFailure(connector))
             return Failed;
         // A repair that went nowhere has delivered nothing.
-        return follows(Continuation::Kind::Repair, Filtered) ? Filtered : Resolved;
+        return std::ranges::any_of(continuations, isFilteredRepair) ? Filtered : Resolved;
     case MessageStatus::Queued:
     case MessageStatus::Pending: return Waiting;
     case MessageStatus::Sent:
-        // A channel is not a final receiver. One that has delivered may be pruned without a trace.
-        return connector.sendResult == SendResult::Routed && follows(Continuation::Kind::Routed)
-            ? Filtered
-            : Delivered;
     case MessageStatus::Received:
     case MessageStatus::Filtered:
     case MessageStatus::Transformed: break;
     }
-    return Filtered;
+    if (connector.doubt != Doubt::None)
+        return Unconfirmed;
+    // A channel is not a final receiver.
+    return connector.status == MessageStatus::Sent && connector.sendResult != SendResult::Routed
+        ? Delivered
+        : Filtered;
 }
 
 /// Returns the outcome of a message with these ConnectorMessage or ConnectorSummary values: the
@@ -127,6 +151,21 @@ MessageOutcome outcomeOf(const std::vector<Connector> &connectors, bool isProces
     for (const Continuation &next : continuations)
         outcome = std::max(outcome, next.outcome);
     return outcome;
+}
+
+/// Returns why a message with the outcome Unconfirmed has it.
+template<typename Connector>
+Doubt doubtOf(const std::vector<Connector> &connectors,
+              const std::vector<Continuation> &continuations)
+{
+    Doubt doubt = Doubt::None;
+    for (const Connector &connector : connectors) {
+        if (connectorOutcome(connector, continuations) == MessageOutcome::Unconfirmed)
+            doubt = std::max(doubt, connector.doubt);
+    }
+    for (const Continuation &next : continuations)
+        doubt = std::max(doubt, next.place.doubt);
+    return doubt;
 }
 
 } // namespace millrace

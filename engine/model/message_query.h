@@ -137,6 +137,8 @@ struct ConnectorSummary
     QString cause = {}; ///< The errorCause() of that error.
     SourceLocation errorLocation = {};
     SendResult sendResult = SendResult::NotSent; ///< See ConnectorMessage::sendResult.
+    Doubt doubt = Doubt::None; ///< See ConnectorMessage::doubt.
+    int routes = 0; ///< See ConnectorMessage::routes.
 };
 
 /// A message without its contents: one row of the Message Browser.

@@ -127,7 +127,8 @@ Result<void> DocumentStore::commit(StoreChanges &changes)
         // A document that leaves the store without an audit record of its end was delivered.
         write->add("DELETE FROM path_entry WHERE kind = ?2 AND outcome = ?3"
                    " AND reference = (SELECT document_id FROM outbound_document WHERE number = ?1)",
-                   number, qint64(Continuation::Kind::Document), qint64(MessageOutcome::Waiting));
+                   number, qint64(Continuation::Kind::Document),
+                   qint64(storedOutcome(MessageOutcome::Waiting)));
         write->add("DELETE FROM outbound_document WHERE number = ?1", number);
     }
     if (changes.clearedEntry != 0)

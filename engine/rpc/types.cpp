@@ -250,7 +250,8 @@ ENUM(JavaChoice::Reason, None, Setting, Libraries, Class, Driver);
 ENUM(JavaMode, Automatic, BuiltIn, Jvm);
 ENUM(LogLevel, Debug, Info, Warning, Error);
 ENUM(Continuation::Kind, Routed, Repair, Transfer, Document, Removed);
-ENUM(MessageOutcome, Filtered, Delivered, Resolved, Waiting, Failed);
+ENUM(MessageOutcome, Filtered, Delivered, Resolved, Unconfirmed, Waiting, Failed);
+ENUM(Doubt, None, UnstoredTarget, FailedRouting, IgnoredNack);
 ENUM(MessageStatus, Received, Filtered, Transformed, Sent, Queued, Error, Pending);
 ENUM(MetaDataColumnType, String, Number, Boolean, Timestamp);
 ENUM(PreviewMaps, Copied, Empty);
@@ -361,11 +362,11 @@ STRUCT(Attachment, id, type, content, streamed);
 STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
        outputDurability, duringOutage, origin, attachments, inputId, error, routing);
 STRUCT(Continuation::Place, kind, channelId, channelName, messageId, connector, connectorName,
-       sendResult, error);
+       sendResult, error, doubt);
 STRUCT(Continuation, kind, outcome, connector, id, resolvedBy, place);
 STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, sendAttempts,
        errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings, resolvedBy, error,
-       cause, errorLocation, sendResult);
+       cause, errorLocation, sendResult, doubt, routes);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
        originalId, origin, continuations, resolutionNote, importId);
 STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
@@ -383,7 +384,7 @@ STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connecto
        processedResponse, processedResponseDataType, sourceMap, connectorMap, channelMap,
        responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
        damage, filteredBy, deferredTransformed, deferredSent, warnings, resolvedBy, sendResult,
-       revision);
+       revision, doubt, routes);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
        connectorMessages, attachments, continuations);

@@ -140,8 +140,8 @@ private:
         for (const QString &name : value().split(u',')) {
             const std::optional<MessageOutcome> outcome = outcomeFromName(name);
             if (!outcome)
-                return MessageFilterTr::tr(
-                    "outcome: expects failed, waiting, resolved, delivered or filtered");
+                return MessageFilterTr::tr("outcome: expects failed, waiting, unconfirmed, "
+                                           "resolved, delivered or filtered");
             named.push_back(*outcome);
         }
         std::vector<MessageOutcome> &outcomes = m_query.outcomes;

@@ -455,6 +455,16 @@ Result<void> BatchApplier::run(const WriteBatch::UpdateSend &operation)
     return sql->post(missingRow(operation.messageId, operation.metaDataId));
 }
 
+Result<void> BatchApplier::run(const WriteBatch::UpdateDoubt &operation)
+{
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::UpdateDoubt));
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.metaDataId));
+    sql->bind(3, qint64(operation.doubt));
+    sql->bind(4, qint64(operation.routes));
+    return sql->post(missingRow(operation.messageId, operation.metaDataId));
+}
+
 Result<void> BatchApplier::run(const WriteBatch::MarkProcessed &operation)
 {
     ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::MarkProcessed));
@@ -653,6 +663,8 @@ QByteArray BatchApplier::templateText(Sql which) const
         return "UPDATE d_mm@ SET send_attempts = ?3, send_date = ?4, response_date = ?5, "
                "send_result = ?6 WHERE "
                "message_id = ?1 AND id = ?2";
+    case Sql::UpdateDoubt:
+        return "UPDATE d_mm@ SET doubt = ?3, routes = ?4 WHERE message_id = ?1 AND id = ?2";
     case Sql::MarkProcessed: return "UPDATE d_m@ SET processed = TRUE WHERE id = ?1";
     case Sql::LockMessage:
         return "SELECT id FROM d_m@ WHERE id = ?1" + m_connection.dialect().lockForUpdate;

@@ -72,6 +72,7 @@ private:
         UpdateStatusAndSend,
         UpdateErrorCode,
         UpdateSend,
+        UpdateDoubt,
         MarkProcessed,
         LockMessage,
         RemoveContent,
@@ -97,6 +98,7 @@ private:
     Result<void> run(const WriteBatch::UpdateStatus &operation);
     Result<void> run(const WriteBatch::UpdateErrorCode &operation);
     Result<void> run(const WriteBatch::UpdateSend &operation);
+    Result<void> run(const WriteBatch::UpdateDoubt &operation);
     Result<void> run(const WriteBatch::MarkProcessed &operation);
     Result<void> run(const WriteBatch::RemoveContent &operation);
     Result<void> run(const WriteBatch::RemoveAttachments &operation);

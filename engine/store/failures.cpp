@@ -17,7 +17,7 @@ namespace {
 // The condition for a failed path entry, whether or not it is resolved.
 QString isFailedEntry()
 {
-    return u"outcome = %1"_s.arg(int(MessageOutcome::Failed));
+    return u"outcome = %1"_s.arg(storedOutcome(MessageOutcome::Failed));
 }
 
 // Returns the start of a query with the table `repairs`. It pairs each message in the list `ids`,

@@ -10,7 +10,8 @@ void HandoverWrite::begin(const ChannelId &channelId, MessageId messageId,
 {
     m_write.add("INSERT INTO path_entry (kind, reference, channel_id, message_id, outcome)"
                 " VALUES (?1, ?2, ?3, ?4, ?5) ON CONFLICT DO NOTHING",
-                m_kind, m_reference, channelId, qint64(messageId), qint64(MessageOutcome::Waiting));
+                m_kind, m_reference, channelId, qint64(messageId),
+                qint64(storedOutcome(MessageOutcome::Waiting)));
     if (connector) {
         m_write.add("UPDATE path_entry SET metadata_id = ?3 WHERE kind = ?1 AND reference = ?2",
                     m_kind, m_reference, qint64(*connector));
@@ -21,7 +22,7 @@ void HandoverWrite::setOutcome(MessageOutcome outcome)
 {
     m_write.add("UPDATE path_entry SET outcome = ?3, resolved_by = NULL"
                 " WHERE kind = ?1 AND reference = ?2 AND outcome <> ?3",
-                m_kind, m_reference, qint64(outcome));
+                m_kind, m_reference, qint64(storedOutcome(outcome)));
 }
 
 void HandoverWrite::finish()
@@ -33,7 +34,7 @@ void HandoverWrite::abandon(MessageOutcome outcome)
 {
     m_write.add(
         "UPDATE path_entry SET outcome = ?3, reference = NULL WHERE kind = ?1 AND reference = ?2",
-        m_kind, m_reference, qint64(outcome));
+        m_kind, m_reference, qint64(storedOutcome(outcome)));
 }
 
 QString HandoverWrite::resolvedReferences(Continuation::Kind kind)

@@ -53,9 +53,9 @@ Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summa
                      channel.connection.query(
                          u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
                          "send_attempts, error_code, send_date,"
-                         " response_date, received_date, resolved_by, send_result FROM d_mm%1 "
-                         "WHERE message_id IN (%2) ORDER "
-                         "BY message_id, id"_s.arg(QString::number(channel.local), ids)));
+                         " response_date, received_date, resolved_by, send_result, doubt, routes"
+                         " FROM d_mm%1 WHERE message_id IN (%2) ORDER BY message_id, id"_s.arg(
+                             QString::number(channel.local), ids)));
     while (connectors.next()) {
         const auto row = rows.find(connectors.value(0).toLongLong());
         if (row == rows.end()) // removed since its id was found
@@ -73,6 +73,8 @@ Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summa
         connector.receivedDate = connectors.value(10).toLongLong();
         connector.resolvedBy = optionalNumber(connectors.value(11));
         connector.sendResult = sendResultOf(connectors.value(12), connector);
+        connector.doubt = storedDoubt(connectors.value(13));
+        connector.routes = connectors.value(14).toInt();
         row->second.connectors.push_back(std::move(connector));
     }
     return {};
@@ -179,7 +181,7 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &id
                 .arg(connectorMessageColumns, QString::number(channel.local), ids)));
     while (rows.next()) {
         ConnectorMessage connector = connectorMessageOf(rows);
-        connector.resolvedBy = optionalNumber(rows.value(12));
+        connector.resolvedBy = optionalNumber(rows.value(14));
         connector.channelId = channel.id;
         connector.channelName = name;
         if (const auto message = messages.find(connector.messageId); message != messages.end())

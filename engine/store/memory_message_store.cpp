@@ -90,6 +90,11 @@ private:
         if (update.send)
             change(connector, *update.send);
     }
+    static void change(Connector &connector, const WriteBatch::UpdateDoubt &update)
+    {
+        connector.message.doubt = update.doubt;
+        connector.message.routes = update.routes;
+    }
     static void change(Connector &, const WriteBatch::UpdateErrorCode &) {} // The errors imply it.
 
     MemoryMessageStore &m_store;

@@ -138,11 +138,34 @@ private:
                 addRepair(channel, node, connector.metaDataId, connector.resolvedBy);
         }
         ASSIGN_OR_RETURN(const auto targets, targetsOf(channel));
-        return forEachIdList(ids, [&](const QString &list) -> Result<void> {
+        const auto addRoutesAndEntries = [&](const QString &list) -> Result<void> {
             for (const ChannelRows &target : targets)
                 RETURN_IF_ERROR(addRouted(channel, list, target));
             return addEntries(channel, list);
-        });
+        };
+        RETURN_IF_ERROR(forEachIdList(ids, addRoutesAndEntries));
+        for (const MessageId id : ids)
+            addGaps(m_paths.m_nodes.at({channel.id, id}));
+        return {};
+    }
+
+    // Adds a step for each connector that has routed more messages than can be accounted for.
+    static void addGaps(Node &node)
+    {
+        for (const ConnectorSummary &connector : node.message.connectors) {
+            if (connector.status == MessageStatus::Error)
+                continue;
+            const auto found = std::ranges::count_if(node.steps, [&connector](const Step &step) {
+                return step.connector == connector.metaDataId
+                    && (step.kind == StepKind::Routed
+                        || (step.kind == StepKind::Removed
+                            && step.outcome >= MessageOutcome::Resolved));
+            });
+            if (found < connector.routes + (connector.sendResult == SendResult::Routed ? 1 : 0)) {
+                node.steps.push_back(
+                    {StepKind::Removed, connector.metaDataId, {}, MessageOutcome::Unconfirmed});
+            }
+        }
     }
 
     Result<void> addRouted(const ChannelRows &sender, const QString &ids, const ChannelRows &target)
@@ -178,8 +201,7 @@ private:
                 std::clamp(StepKind(rows.value(1).toInt()), StepKind::Routed, StepKind::Removed),
                 rows.isNull(2) ? std::nullopt : std::optional(rows.value(2).toInt()),
                 {rows.value(3).toString(), rows.value(4).toLongLong()},
-                std::clamp(MessageOutcome(rows.value(5).toInt()), MessageOutcome::Filtered,
-                           MessageOutcome::Failed),
+                outcomeFromStored(rows.value(5).toInt()),
                 optionalNumber(rows.value(6)),
                 rows.value(7).toString()};
             if (step.resolvedBy && step.outcome == MessageOutcome::Failed)
@@ -228,6 +250,10 @@ public:
         ASSIGN_OR_RETURN(const MessagePaths paths, load(m_channel, reached));
         for (const auto &[id, predecessor] : predecessors) {
             if (paths.outcome(id).value_or(MessageOutcome::Filtered) < MessageOutcome::Resolved)
+                continue;
+            // The gap that the message leaves says the same as an entry would.
+            if (predecessor.routed
+                && paths.placeIn({m_channel.id, id}).doubt == Doubt::UnstoredTarget)
                 continue;
             std::set<Address> seen;
             RETURN_IF_ERROR(replace(paths, {m_channel.id, id}, predecessor, seen));
@@ -376,8 +402,8 @@ private:
             " target_channel_id, target_message_id) VALUES (?, ?, ?, %1, ?, ?, %2)"_s.arg(
                 sqlValue(predecessor.connector),
                 sqlValue(target.second > 0 ? std::optional(target.second) : std::nullopt)),
-            {int(kind), predecessor.address.first, predecessor.address.second, int(outcome),
-             target.first}));
+            {int(kind), predecessor.address.first, predecessor.address.second,
+             storedOutcome(outcome), target.first}));
         return {};
     }
 
@@ -448,6 +474,8 @@ bool MessagePaths::evaluate(Node &node, int pass)
             step.kind,       step.outcome,
             step.connector,  step.isLink() ? step.target.second : step.reference.toLongLong(),
             step.resolvedBy, {.kind = step.kind, .channelId = step.target.first}};
+        if (step.outcome == MessageOutcome::Unconfirmed)
+            next.place.doubt = Doubt::UnstoredTarget;
         if (step.isLink()) {
             const auto target = m_nodes.find(step.target);
             if (target == m_nodes.end())
@@ -478,13 +506,15 @@ Continuation::Place MessagePaths::placeIn(const Address &address) const
     const Node &node = m_nodes.at(address);
     const MessageSummary &message = node.message;
     Continuation::Place place{.channelId = address.first, .messageId = address.second};
-    if (node.outcome < MessageOutcome::Waiting)
+    if (node.outcome < MessageOutcome::Unconfirmed)
         return place;
     for (const ConnectorSummary &connector : message.connectors) {
         if (connectorOutcome(connector, message.continuations) == node.outcome) {
             place.connector = connector.metaDataId;
             place.connectorName = connector.connectorName;
             place.sendResult = connector.sendResult;
+            if (node.outcome == MessageOutcome::Unconfirmed)
+                place.doubt = connector.doubt;
             return place;
         }
     }
@@ -634,7 +664,8 @@ Result<std::optional<std::vector<MessageId>>> outcomeCandidates(
     const ChannelRows &channel, const std::vector<MessageOutcome> &outcomes, int limit)
 {
     using Candidates = std::optional<std::vector<MessageId>>;
-    if (std::ranges::min(outcomes) < MessageOutcome::Resolved)
+    if (std::ranges::min(outcomes) < MessageOutcome::Resolved
+        || std::ranges::count(outcomes, MessageOutcome::Unconfirmed) > 0)
         return Candidates();
 
     std::map<ChannelId, ChannelRows> reachable{{channel.id, channel}};

@@ -39,7 +39,7 @@ public:
 
     /// Call this in the transaction that applies `removal` to `ids`, before it deletes anything. If
     /// they have failed or are waiting, it hands that over to the messages that have led to them,
-    /// which would otherwise count as delivered.
+    /// which would otherwise only be Unconfirmed.
     static Result<void> prepareRemoval(const ChannelRows &channel, const MessageRemoval &removal,
                                        std::span<const MessageId> ids);
     /// Like prepareRemoval(), for a user who deletes all messages of the channel.
@@ -48,7 +48,7 @@ public:
 private:
     using Address = std::pair<ChannelId, MessageId>;
 
-    // A row of path_entry, or a step to another stored message, which is then the `target`.
+    // A row of path_entry, a gap, or a step to another stored message, which is then the `target`.
     struct Step
     {
         Continuation::Kind kind = Continuation::Kind::Routed;
@@ -83,7 +83,7 @@ private:
 
 /// Returns, in ascending order, IDs that include those of all messages with one of `outcomes`. It
 /// starts from the indexes of failed and waiting messages. Returns nothing if these do not help:
-/// for Delivered and Filtered, and if they have more than `limit` entries.
+/// for Unconfirmed, Delivered and Filtered, and if they have more than `limit` entries.
 Result<std::optional<std::vector<MessageId>>> outcomeCandidates(
     const ChannelRows &channel, const std::vector<MessageOutcome> &outcomes, int limit);
 

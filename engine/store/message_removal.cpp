@@ -67,7 +67,7 @@ QString removableCondition(LocalChannelId local, const MessageRemoval &removal)
         condition += u" AND m.id NOT IN (%1)"_s.arg(pathEntryMessages(
             local,
             u"t.outcome = %1 AND t.resolved_by IS NULL AND t.reference IS NULL"_s.arg(
-                int(MessageOutcome::Failed))));
+                storedOutcome(MessageOutcome::Failed))));
     }
     if (removal.receivedBefore) {
         condition += u" AND EXISTS (SELECT 1 FROM d_mm%1 s WHERE s.message_id = m.id "

@@ -20,7 +20,7 @@ namespace millrace {
 inline const QString connectorMessageColumns =
     u"c.message_id, c.id, c.connector_name, c.status, c.chain_id, c.order_id, c.send_attempts, "
     "c.received_date, c.send_date,"
-    " c.response_date, c.send_result, c.revision"_s;
+    " c.response_date, c.send_result, c.revision, c.doubt, c.routes"_s;
 /// Reads a row that starts with connectorMessageColumns. Content and maps stay empty.
 ConnectorMessage connectorMessageOf(const QSqlQuery &row);
 
@@ -49,6 +49,12 @@ SendResult sendResultOf(const QVariant &stored, const auto &connector)
     return stored.isNull()
         ? assumedSendResult(connector.status, connector.sendAttempts)
         : std::clamp(SendResult(stored.toInt()), SendResult::NotSent, SendResult::Routed);
+}
+
+/// Converts the doubt column.
+inline Doubt storedDoubt(const QVariant &stored)
+{
+    return std::clamp(Doubt(stored.toInt()), Doubt::None, Doubt::IgnoredNack);
 }
 
 /// Converts a stored status letter. An unknown letter gives ERROR.

@@ -52,7 +52,7 @@ CREATE INDEX IF NOT EXISTS d_m@_open ON d_m@ (processed) WHERE processed = FALSE
 CREATE TABLE IF NOT EXISTS d_mm@ (message_id BIGINT NOT NULL, id INT NOT NULL, server_id VARCHAR(36) NOT NULL,
     received_date BIGINT NOT NULL, status CHAR(1) NOT NULL, connector_name TEXT, send_attempts INT NOT NULL DEFAULT 0,
     send_date BIGINT, response_date BIGINT, error_code INT NOT NULL DEFAULT 0, chain_id INT NOT NULL, order_id INT NOT NULL,
-    resolved_by BIGINT, send_result INT, revision INT, PRIMARY KEY (message_id, id)) CLUSTERED;
+    resolved_by BIGINT, send_result INT, revision INT, doubt INT, routes INT, PRIMARY KEY (message_id, id)) CLUSTERED;
 CREATE INDEX IF NOT EXISTS d_mm@_status ON d_mm@ (status, message_id) WHERE status IN ('E', 'F', 'P', 'Q');
 CREATE INDEX IF NOT EXISTS d_mm@_queue ON d_mm@ (id, status, server_id, message_id) WHERE status IN ('P', 'Q');
 CREATE TABLE IF NOT EXISTS d_mc@ (message_id BIGINT NOT NULL, metadata_id INT NOT NULL, content_type INT NOT NULL,
@@ -192,7 +192,7 @@ INSERT INTO path_entry (kind, reference, channel_id, message_id, outcome, resolv
     SELECT 2, CAST(id AS TEXT), channel_id, message_id, 4, resolved_by FROM failed_transfer;
 DROP TABLE failed_transfer;
 )sql";
-static_assert(int(Continuation::Kind::Transfer) == 2 && int(MessageOutcome::Failed) == 4);
+static_assert(int(Continuation::Kind::Transfer) == 2 && storedOutcome(MessageOutcome::Failed) == 4);
 
 constexpr const char *earlierRoutes = R"sql(
 INSERT INTO channel_route (sender_id, target_id) SELECT DISTINCT m.origin_channel_id, c.channel_id FROM d_m@ m, d_channels c
@@ -240,6 +240,12 @@ ALTER TABLE d_m@ ADD COLUMN origin_metadata_id INT;
 constexpr const char *channelChanges9 = R"sql(
 ALTER TABLE d_mm@ ADD COLUMN send_result INT;
 ALTER TABLE d_mm@ ADD COLUMN revision INT;
+)sql";
+
+// The changes from version 11 to version 12.
+constexpr const char *channelChanges12 = R"sql(
+ALTER TABLE d_mm@ ADD COLUMN doubt INT;
+ALTER TABLE d_mm@ ADD COLUMN routes INT;
 )sql";
 
 QByteArray withTypes(const char *sql, const SqlDialect &dialect)
@@ -477,6 +483,15 @@ Result<void> alterToVersion11(SqlConnection &connection)
     for (const auto &[id, local] : channels)
         sql += QByteArray(importIndex).replace('@', QByteArray::number(local));
     return connection.execute(sql + "UPDATE schema_version SET version = 11;");
+}
+
+Result<void> alterToVersion12(SqlConnection &connection)
+{
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
+    QByteArray sql;
+    for (const auto &[id, local] : channels)
+        sql += QByteArray(channelChanges12).replace('@', QByteArray::number(local));
+    return connection.execute(sql + "UPDATE schema_version SET version = 12;");
 }
 
 Result<void> createFailedTransferTable(SqlConnection &connection)

@@ -7,7 +7,7 @@
 /// Each channel has a local number N and these tables:
 /// - d_mN: messages; for an imported one, server_id is that of the server that processed it
 /// - d_mmN: connector messages; resolved_by holds a ResolvedBy, and send_result a SendResult or,
-///   if none was recorded, null
+///   if none was recorded, null; doubt and routes are null in most rows, which means zero
 /// - d_mcN: content, maps and errors; for an error, data_type holds its SourceLocation
 /// - d_mcmN: custom metadata, in one column each or together in millrace_encrypted
 /// - d_maN: attachments
@@ -33,7 +33,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 11;
+inline constexpr int currentVersion = 12;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -60,6 +60,8 @@ Result<void> alterToVersion9(SqlConnection &connection);
 Result<void> alterToVersion10(SqlConnection &connection);
 /// Adds what is new in version 11 to the tables of version 10.
 Result<void> alterToVersion11(SqlConnection &connection);
+/// Adds the columns of version 12 to the tables of version 11.
+Result<void> alterToVersion12(SqlConnection &connection);
 /// Creates the table that versions 7 to 9 had in place of path_entry, so that it can be copied.
 Result<void> createFailedTransferTable(SqlConnection &connection);
 /// Fills path_entry and channel_route from that table, which it drops, and from the messages.

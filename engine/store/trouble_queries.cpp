@@ -95,7 +95,7 @@ Result<void> addFailureGroups(SqlConnection &connection, const ChannelId &id, Lo
     // The messages that have failed only further along their path belong to no connector. Those
     // with a failed transfer or document are listed with its store.
     const QString isOpen = u"outcome = %1 AND resolved_by IS NULL"_s.arg(
-        int(MessageOutcome::Failed));
+        storedOutcome(MessageOutcome::Failed));
     ASSIGN_OR_RETURN(
         const auto later,
         firstRowNumbers<1>(

@@ -186,6 +186,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = Schema::alterToVersion10(connection);
     if (state && version >= 1 && version <= 10)
         state = Schema::alterToVersion11(connection);
+    if (state && version >= 1 && version <= 11)
+        state = Schema::alterToVersion12(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

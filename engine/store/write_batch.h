@@ -105,6 +105,8 @@ public:
     void updateStatus(const ConnectorMessage &owner, MessageStatus previous);
     /// Stores the number of send attempts, their result, the send date and the response date.
     void updateSend(const ConnectorMessage &owner);
+    /// Stores ConnectorMessage::doubt and ConnectorMessage::routes.
+    void updateDoubt(const ConnectorMessage &owner);
     void markProcessed(MessageId messageId);
 
     /// The connectors whose content removeContent() deletes.
@@ -245,6 +247,13 @@ public:
         MessageStatus now;
         std::optional<UpdateSend> send;
     };
+    struct UpdateDoubt
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        Doubt doubt;
+        int routes;
+    };
     struct MarkProcessed
     {
         MessageId messageId;
@@ -279,7 +288,7 @@ public:
         std::variant<InsertMessage, ReopenMessage, InsertConnectorMessage, StoreContent,
                      DeleteContent, StoreMetaData, UpdateStatus, UpdateErrorCode, UpdateSend,
                      MarkProcessed, RemoveContent, RemoveAttachments, StoreAttachment,
-                     StoreBatchPosition, RemoveBatchPosition, ResolveFailures>;
+                     StoreBatchPosition, RemoveBatchPosition, ResolveFailures, UpdateDoubt>;
 
     const ChannelId &channelId() const { return m_channelId; }
     Transaction transaction() const { return m_transaction; }

@@ -321,6 +321,37 @@ def a_constant_acknowledgment_repeats_nothing(box):
 
 
 @check
+def an_ignored_nack_is_unconfirmed(box):
+    nack, off = b"MSH|^~\\&|\rMSA|AE|1\r", {"validateResponse": False}
+    tcp, web = Peer(box, Frames, nack), Peer(box, Http, reply(200, nack))
+    senders = {"tcp": tcp_sender(tcp, **off), "web": http_sender(web, **off, **QUEUED)}
+    box.serve(*(box.channel(name, destination=sender) for name, sender in senders.items()))
+    for name in senders:
+        box.send(name, adt(b"1"))
+        box.wait_for(name, sent=1)
+        expect(outcomes(box, name), [("SENT", 1)])
+        (found,) = box.json("messages", "--channel", name, "--query", "outcome:unconfirmed")
+        expect((found["outcome"], found["doubt"]), ("unconfirmed", "ignored-nack"))
+    expect(json.loads(box.output("status"))["attention"]["unresolved"], 0)
+    tcp.answer = nack.replace(b"AE", b"AA")
+    box.send("tcp", adt(b"1"))
+    expect(box.engine.messages("tcp")[1]["outcome"], "delivered")
+
+
+@check
+def a_nack_that_makes_the_response_transformer_throw_is_a_refusal(box):
+    peer = Peer(box, Frames, b"MSH|^~\\&|\rMSA|AR|1\r")
+    serve_with_response_step(
+        box,
+        tcp_sender(peer, validateResponse=False),
+        "if (/MSA/.test(msg)) throw 'no';",
+    )
+    box.send("out", adt(b"1"))
+    row = box.engine.messages("out")[0]["connectorMessages"][1]
+    expect((row["status"], row["sendResult"]), ("ERROR", "refused"))
+
+
+@check
 def a_cut_frame_does_not_join_the_next(box):
     file, port = listener(box, "in", step="$r('ok', 'ok');", responseVariable="ok")
     box.serve(file)

@@ -82,7 +82,7 @@ def outcomes(box, failed_again=0):
     `failed_again` messages are Failed because their repair is, and are counted only there.
     """
     found = {each["messageId"]: each["outcome"] for each in box.engine.messages("lab")}
-    for outcome in "failed", "waiting", "resolved", "delivered", "filtered":
+    for outcome in "failed", "waiting", "unconfirmed", "resolved", "delivered", "filtered":
         if outcome in found.values():
             matches = box.json("messages", "--channel", "lab", "--query", f"outcome:{outcome}")
         else:  # The same search, without starting the program.

@@ -7,7 +7,7 @@ import pathlib
 import socket
 import threading
 
-PROTOCOL = 8  # the version for session.open
+PROTOCOL = 9  # the version for session.open
 TIMEOUT = 120  # seconds for one call
 
 

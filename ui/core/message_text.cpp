@@ -114,6 +114,7 @@ QString outcomeLabel(MessageOutcome outcome)
     case MessageOutcome::Filtered: return MessageTextTr::tr("Filtered");
     case MessageOutcome::Delivered: return MessageTextTr::tr("Delivered");
     case MessageOutcome::Resolved: return MessageTextTr::tr("Resolved");
+    case MessageOutcome::Unconfirmed: return MessageTextTr::tr("Unconfirmed");
     case MessageOutcome::Waiting: return MessageTextTr::tr("Waiting");
     case MessageOutcome::Failed: return MessageTextTr::tr("Failed");
     }
@@ -124,10 +125,25 @@ Token outcomeToken(MessageOutcome outcome)
 {
     switch (outcome) {
     case MessageOutcome::Filtered:
+    case MessageOutcome::Unconfirmed:
     case MessageOutcome::Resolved: return Token::Text2;
     case MessageOutcome::Delivered: return Token::Good;
     case MessageOutcome::Waiting: return Token::Warning;
     case MessageOutcome::Failed: return Token::Error;
+    }
+    Q_UNREACHABLE();
+}
+
+QString doubtText(Doubt doubt)
+{
+    switch (doubt) {
+    case Doubt::None: return {};
+    case Doubt::UnstoredTarget:
+        return MessageTextTr::tr(
+            "The path ends in a channel that stores nothing or no longer has the message");
+    case Doubt::FailedRouting: return MessageTextTr::tr("A script ignored a failed router call");
+    case Doubt::IgnoredNack:
+        return MessageTextTr::tr("A NACK was ignored because Validate Response is off");
     }
     Q_UNREACHABLE();
 }
@@ -194,6 +210,8 @@ QString continuationText(const Continuation &continuation)
             : state;
         break;
     }
+    if (continuation.outcome == Unconfirmed)
+        state = doubtText(place.doubt);
     return where.isEmpty() ? state : MessageTextTr::tr("In %1: %2").arg(where, state);
 }
 

@@ -25,7 +25,7 @@ struct PathFeedTr
     Q_DECLARE_TR_FUNCTIONS(PathFeed)
 };
 
-// Returns the status whose chip stands for an outcome. A resolved failure has none.
+// Returns the status whose chip stands for an outcome. Resolved and Unconfirmed have none.
 std::optional<MessageStatus> chipOf(MessageOutcome outcome)
 {
     switch (outcome) {
@@ -33,6 +33,7 @@ std::optional<MessageStatus> chipOf(MessageOutcome outcome)
     case MessageOutcome::Delivered: return MessageStatus::Sent;
     case MessageOutcome::Waiting: return MessageStatus::Queued;
     case MessageOutcome::Failed: return MessageStatus::Error;
+    case MessageOutcome::Unconfirmed:
     case MessageOutcome::Resolved: break;
     }
     return std::nullopt;
@@ -41,8 +42,7 @@ std::optional<MessageStatus> chipOf(MessageOutcome outcome)
 PathStep channelStep(const TracedMessage &message)
 {
     const MessageOutcome outcome = message.summary.outcome();
-    const QString resolved = outcome == MessageOutcome::Resolved ? u" · "_s + outcomeLabel(outcome)
-                                                                 : QString();
+    const QString state = chipOf(outcome) ? QString() : u" · "_s + outcomeLabel(outcome);
     // The path has no steps for the connectors of other channels, so this names the one that
     // failed.
     const std::vector<ConnectorSummary> &connectors = message.summary.connectors;
@@ -50,7 +50,7 @@ PathStep channelStep(const TracedMessage &message)
     const QString failure = failed == connectors.end() || failed->metaDataId == sourceMetaDataId
         ? QString()
         : u" › %1: %2"_s.arg(failed->connectorName, sendResultLabel(failed->sendResult));
-    return {message.channelName + resolved + failure, chipOf(outcome),
+    return {message.channelName + state + failure, chipOf(outcome),
             PathFeedTr::tr("Message %1: %2")
                 .arg(grouped(message.summary.messageId), outcomeLabel(outcome)),
             targetForMessage(message.channelId, message.summary.messageId)};

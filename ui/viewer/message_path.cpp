@@ -123,15 +123,14 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
             label = (channelName.isEmpty() ? tr("Message") : channelName) + u' '
                 + grouped(message->messageId);
         }
-        const auto isUnfinished = [&connector](const Continuation &next) {
-            return next.connector == connector.metaDataId
-                && next.outcome >= MessageOutcome::Waiting;
+        // The status of a connector does not show these two outcomes.
+        const MessageOutcome own = connectorOutcome(connector, message->continuations);
+        const auto isWorse = [&connector, own](const Continuation &next) {
+            return next.connector == connector.metaDataId && next.outcome > own;
         };
-        const bool isResolved = connectorOutcome(connector, message->continuations)
-                == MessageOutcome::Resolved
-            && std::ranges::none_of(message->continuations, isUnfinished);
-        if (isResolved)
-            label += u" · "_s + outcomeLabel(MessageOutcome::Resolved);
+        if ((own == MessageOutcome::Resolved || own == MessageOutcome::Unconfirmed)
+            && std::ranges::none_of(message->continuations, isWorse))
+            label += u" · "_s + outcomeLabel(own);
         m_connectors.push_back({label,
                                 connector.status,
                                 messageStatusLabel(connector.status),

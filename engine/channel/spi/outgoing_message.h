@@ -38,6 +38,10 @@ struct OutgoingMessage
     /// ConnectorMessage::addWarning().
     std::function<Result<void>(const QString &)> warn = &ignore;
 
+    /// Whether the channel stores this message. One that was stored before the storage mode became
+    /// Disabled still is.
+    bool isStored = true;
+
     /// The default of warn.
     static Result<void> ignore(const QString &) { return {}; }
     /// The default of reattach.

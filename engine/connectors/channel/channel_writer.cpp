@@ -157,7 +157,8 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
     raw.outputDurability = message.durability;
     raw.duringOutage = DuringOutage::Wait;
     raw.trail = message.trail;
-    raw.origin = MessageOrigin{context().channelId(), message.message->messageId,
+    raw.origin = MessageOrigin{context().channelId(),
+                               message.isStored ? message.message->messageId : 0,
                                message.message->metaDataId};
     const auto routing = raw.routing = std::make_shared<std::atomic<Routing>>(Routing::None);
     const Result<std::optional<Response>> routed = context().routeMessage(target, std::move(raw));
@@ -172,6 +173,8 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
                            routed.error().message);
     }
     response.routing = *routing;
+    if (response.routing == Routing::None || response.routing == Routing::UnstoredFailure)
+        message.message->addDoubt(Doubt::UnstoredTarget);
     if (response.routing == Routing::UnstoredFailure) {
         message.message->addWarning(
             u"The target channel has failed, and stores no messages. Its log has the reason."_s);

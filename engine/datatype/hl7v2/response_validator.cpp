@@ -7,6 +7,7 @@
 #include "engine/text/byte_order_mark.h"
 
 #include <algorithm>
+#include <array>
 
 namespace millrace {
 
@@ -118,6 +119,16 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
 QByteArray acknowledgedControlId(const QByteArray &reply)
 {
     return readAcknowledgement(reply, {}).controlId;
+}
+
+bool isNegativeAcknowledgement(const QByteArray &reply)
+{
+    if (!reply.contains("MSA"))
+        return false;
+    const QByteArray found = readAcknowledgement(reply, {}).code;
+    return std::ranges::any_of(std::array{"AE", "AR", "CE", "CR"}, [&](const char *code) {
+        return found.startsWith(code) || reply.contains(QByteArray("MSA|").append(code));
+    });
 }
 
 } // namespace millrace

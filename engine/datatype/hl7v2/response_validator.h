@@ -20,4 +20,8 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
 /// Returns MSA-2 of an ER7 or XML acknowledgment, or an empty array if it has none.
 QByteArray acknowledgedControlId(const QByteArray &reply);
 
+/// Returns whether `reply` has the acknowledgment code AE, AR, CE or CR. It may be ER7 or XML, and
+/// ER7 may be wrapped in other text, such as a SOAP envelope.
+bool isNegativeAcknowledgement(const QByteArray &reply);
+
 } // namespace millrace

@@ -103,7 +103,7 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
         add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, true);
     if (query.hasFailure) {
         const QString isOpenEntry = u"outcome = %1 AND resolved_by IS NULL"_s.arg(
-            int(MessageOutcome::Failed));
+            storedOutcome(MessageOutcome::Failed));
         const QString failed = atConnectors.isEmpty()
             ? failedMessages(local)
             : failedConnectorMessages(local) + connectorClause(u"id"_s, query.connectors)

@@ -95,6 +95,42 @@ private Q_SLOTS:
         QCOMPARE(trace(u"in"_s, 1).messages[0].summary.note, u"Transformer error: TypeError"_s);
     }
 
+    void anUnconfirmedMessageSaysWhy()
+    {
+        deploy({.name = "end"});
+        deploy({.name = "unstored", .step = "throw 'no';", .storageMode = "DISABLED"});
+        deploy({.name = "writer", .targets = {"end", "unstored"}});
+        deploy({.name = "script",
+                .step = "router.routeMessage('end', msg); router.routeMessage('unstored', msg);"});
+        deploy({.name = "lost", .step = "router.routeMessage('missing', msg);"});
+        deploy({.name = "first", .targets = {"lost"}});
+        deploy({.name = "whole", .targets = {"end"}, .step = "router.routeMessage('end', msg);"});
+        for (const auto &[channel, doubt] : {std::pair(u"writer"_s, Doubt::UnstoredTarget),
+                                             {u"script"_s, Doubt::UnstoredTarget},
+                                             {u"lost"_s, Doubt::FailedRouting},
+                                             {u"first"_s, Doubt::FailedRouting},
+                                             {u"whole"_s, Doubt::None}}) {
+            send(channel);
+            const Message message = m_engine->messages().loadMessage(channel, 1).result().value();
+            QCOMPARE(message.outcome(),
+                     doubt == Doubt::None ? MessageOutcome::Delivered
+                                          : MessageOutcome::Unconfirmed);
+            QCOMPARE(doubtOf(message.connectorMessages, message.continuations), doubt);
+        }
+    }
+
+    void aBacklogIsLinkedAfterStorageIsDisabled()
+    {
+        deploy({.name = "end"});
+        haltWithUnfinishedMessage();
+        deploy({.name = "in", .targets = {"end"}, .storageMode = "DISABLED"});
+        QTRY_COMPARE_WITH_TIMEOUT(snapshot(u"end"_s).statistics.current.sent, 1, pollTimeoutMs);
+        MessageQuery query;
+        query.channelId = u"end"_s;
+        QCOMPARE(
+            m_engine->messages().findMessages(query).result()->messages.at(0).origin->messageId, 1);
+    }
+
     void queueTellsWhyAndWhenAndCanBeRetried()
     {
         QVERIFY(m_engine->channels().saveChannel(RelayChannel{"end"}.config()).result());
@@ -279,6 +315,19 @@ private:
         RawMessage message;
         message.content = "secret";
         QVERIFY(m_engine->messages().send(id, message).result());
+    }
+    // Halts the channel "in" during the source transformer of its first message.
+    void haltWithUnfinishedMessage()
+    {
+        deploy({.name = "in",
+                .step = "globalMap.put('in', 1); while (true) java.lang.Thread.sleep(50);"});
+        RawMessage message;
+        message.content = "m";
+        const auto sent = m_engine->messages().send(u"in"_s, message);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_engine->monitor().sharedMaps().result()->at(0).values.isEmpty(),
+                                 pollTimeoutMs);
+        QVERIFY(m_engine->deployment().apply(ChannelAction::Halt, u"in"_s).result());
+        (void)sent.result();
     }
     void remove(const ChannelId &id, MessageId message)
     {

@@ -105,6 +105,8 @@ private:
                                  "DROP TABLE channel_route;"
                                  "ALTER TABLE d_mm1 DROP COLUMN send_result;"
                                  "ALTER TABLE d_mm1 DROP COLUMN revision;"
+                                 "ALTER TABLE d_mm1 DROP COLUMN doubt;"
+                                 "ALTER TABLE d_mm1 DROP COLUMN routes;"
                                  "UPDATE schema_version SET version = 8;"));
     }
 

@@ -16,11 +16,14 @@ struct Row
 {
     MessageStatus status;
     SendResult result;
+    Doubt doubt = Doubt::None;
+    int routes = 0;
 };
 constexpr Row routed{MessageStatus::Sent, SendResult::Routed};
 constexpr Row routedWithNack{MessageStatus::Error, SendResult::Routed};
 constexpr Row sent{MessageStatus::Sent, SendResult::Accepted};
 constexpr Row refused{MessageStatus::Error, SendResult::Refused};
+constexpr Row ignoredNack{MessageStatus::Sent, SendResult::Refused, Doubt::IgnoredNack};
 constexpr Row queued{MessageStatus::Queued, SendResult::NotSent};
 constexpr Row filtered{MessageStatus::Filtered, SendResult::NotSent};
 
@@ -47,21 +50,22 @@ private Q_SLOTS:
         for (const auto &[last, expected] : {std::pair(sent, Delivered),
                                              {refused, Failed},
                                              {queued, Waiting},
+                                             {ignoredNack, Unconfirmed},
                                              {filtered, Filtered}}) {
             addPath(++id, routed, last);
             QCOMPARE(outcome(channelA, id), expected);
             QCOMPARE(outcome(channelB, id), expected);
             QCOMPARE(find(channelA, expected), Ids{id});
         }
-        add(channelA, 5, {routed, sent});
-        add(channelB, 5, {sent}, MessageOrigin{channelA, 5, 1});
-        add(channelB, 6, {refused}, MessageOrigin{channelA, 5, 1});
-        const Message message = *m_store->openReader()->load(channelA, 5);
+        add(channelA, 6, {routed, sent});
+        add(channelB, 6, {sent}, MessageOrigin{channelA, 6, 1});
+        add(channelB, 7, {refused}, MessageOrigin{channelA, 6, 1});
+        const Message message = *m_store->openReader()->load(channelA, 6);
         QCOMPARE(message.outcome(), Failed);
         QCOMPARE(message.continuations.size(), 1u);
         const Continuation::Place &place = message.continuations.front().place;
         QCOMPARE(std::tuple(place.channelId, place.messageId, place.sendResult, place.error),
-                 std::tuple(channelB, 6, SendResult::Refused, u"No such ward"_s));
+                 std::tuple(channelB, 7, SendResult::Refused, u"No such ward"_s));
     }
 
     void countsAndRepairsAFailureWhereItHappened()
@@ -126,13 +130,50 @@ private Q_SLOTS:
         QVERIFY_OK(m_store->removeAllMessages(channelB));
         QCOMPARE(find(channelA, Failed), Ids{1});
         QCOMPARE(find(channelA, Waiting), Ids{2});
-        QCOMPARE(find(channelA, Delivered), Ids{3});
+        QCOMPARE(find(channelA, Unconfirmed), Ids{3});
         addRepair(channelC, 4, 1, sent);
         QCOMPARE(outcome(channelA, 1), Resolved);
         QVERIFY_OK(m_store->removeChannel(channelC));
         QCOMPARE(find(channelA, Resolved), (Ids{2, 1}));
         QVERIFY_OK(m_store->removeMessages({channelA, {1, 2}}));
         QCOMPARE(m_databases.number(u"SELECT count(*) FROM path_entry"_s), 0);
+    }
+
+    void aPathWithAGapIsUnconfirmed()
+    {
+        addPath(1, routed, filtered);
+        addPath(2, routed, sent);
+        for (const ChannelId &channel : {channelC, channelB}) {
+            QVERIFY_OK(m_store->removeMessages(
+                {.channelId = channel, .ids = {1, 2}, .cause = MessageRemoval::Cause::Pruner}));
+            QCOMPARE(find(channelA, Unconfirmed), (Ids{2, 1}));
+            QCOMPARE(doubt(channelA, 1), Doubt::UnstoredTarget);
+            QCOMPARE(m_databases.number(u"SELECT count(*) FROM path_entry"_s), 0);
+        }
+
+        // A script has routed twice, and only one target stores its messages.
+        add(channelA, 3, {{MessageStatus::Sent, SendResult::Accepted, Doubt::None, 2}});
+        add(channelB, 3, {sent}, MessageOrigin{channelA, 3, 1});
+        QCOMPARE(outcome(channelA, 3), Unconfirmed);
+        add(channelC, 3, {sent}, MessageOrigin{channelA, 3, 1});
+        QCOMPARE(outcome(channelA, 3), Delivered);
+        QVERIFY(failureCounts().empty());
+    }
+
+    void aDoubtReachesTheStartOfThePath()
+    {
+        addPath(1, routed, ignoredNack);
+        QCOMPARE(doubt(channelA, 1), Doubt::IgnoredNack);
+        QVERIFY_OK(m_store->removeMessages({channelB, {1}}));
+        QCOMPARE(doubt(channelA, 1), Doubt::IgnoredNack);
+        QVERIFY_OK(m_store->removeMessages({channelC, {1}}));
+        QCOMPARE(outcome(channelA, 1), Unconfirmed);
+
+        add(channelA, 2, {ignoredNack, queued});
+        add(channelA, 3, {ignoredNack, refused});
+        QCOMPARE(std::pair(outcome(channelA, 2), outcome(channelA, 3)), std::pair(Waiting, Failed));
+        QCOMPARE(*m_store->resolveFailures({channelA, {3}, {}, u"Faxed"_s}), 1);
+        QCOMPARE(outcome(channelA, 3), Unconfirmed);
     }
 
     void aPrunedFailureStaysUntilItIsResolved()
@@ -202,6 +243,9 @@ private:
             batch.insertConnectorMessage(destination);
             destination.status = row.status;
             destination.sendResult = row.result;
+            destination.doubt = row.doubt;
+            destination.routes = row.routes;
+            batch.updateDoubt(destination);
             if (row.status == MessageStatus::Error) {
                 destination.processingError = u"No such ward"_s;
                 batch.storeErrors(destination);
@@ -236,6 +280,12 @@ private:
     MessageOutcome outcome(const ChannelId &channel, MessageId id)
     {
         return m_store->openReader()->load(channel, id)->outcome();
+    }
+
+    Doubt doubt(const ChannelId &channel, MessageId id)
+    {
+        const Message message = *m_store->openReader()->load(channel, id);
+        return doubtOf(message.connectorMessages, message.continuations);
     }
 
     Ids find(const ChannelId &channel, MessageOutcome wanted)

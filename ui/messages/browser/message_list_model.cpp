@@ -285,6 +285,8 @@ QString MessageListModel::noteText(int row) const
     parts += m_texts == Texts::Shown ? message.resolutionNote : masked(message.resolutionNote);
     // What has happened later on the path matters more than the errors that it has caused here.
     const MessageOutcome outcome = message.outcome();
+    if (outcome == MessageOutcome::Unconfirmed)
+        parts += doubtText(doubtOf(message.connectors, {}));
     const Continuation *next = decidingContinuation(outcome, message.continuations);
     if (next && std::ranges::none_of(message.connectors, isOpenFailure<ConnectorSummary>)) {
         parts += continuationText(*next);
