@@ -835,8 +835,13 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
     // One sync before the send covers both this message and the result of the previous one.
     if (compiled.storage.durable)
         pending.followOthers();
+    const SendResult earlier = message.sendResult;
     auto processed =
         DestinationProcessor(compiled, destination, message, processing, pending).retry();
+    if (!processed.last && message.sendResult != earlier) { // A halt has interrupted the send.
+        processed.last.emplace(compiled.config.id, compiled.storage, Transaction::Queued);
+        processed.last->updateSend(message);
+    }
     if (processed.last)
         pending.submit(std::move(*processed.last), processing.durability);
     const auto settled = pending.waitUntilWritten();

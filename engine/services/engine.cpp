@@ -136,6 +136,33 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
     return open(DatabaseAccess::ReadOnly);
 }
 
+// No commit precedes a send to say that it has begun. So whatever a running queue may have been
+// sending when the process ended may have arrived.
+void markInterruptedSends(const ChannelRepository &channels, const DeploymentRecord &record,
+                          SqlMessageStore &store)
+{
+    for (const ChannelId &id : channels.ids()) {
+        const auto deployed = record.versions().find(id);
+        if (record.state(id).value_or(InitialState::Stopped) == InitialState::Stopped || !deployed
+            || !*deployed)
+            continue;
+        for (const ConnectorConfig &destination : (*deployed)->channel.destinations) {
+            const auto queue = DestinationSettings::from(destination.properties);
+            if (!destination.enabled || !queue.queueEnabled)
+                continue;
+            const bool isInOrder = !queue.rotate
+                && (queue.threadCount == 1 || queue.threadAssignmentVariable.isEmpty());
+            const Result<void> marked = store.markPossiblySent(
+                id, destination.metaDataId,
+                isInOrder ? queue.threadCount : std::numeric_limits<qint64>::max());
+            if (!marked) {
+                Log::error("engine", u"Interrupted sends could not be recorded"_s,
+                           {{"channel", (*deployed)->channel.name}, Log::reason(marked.error())});
+            }
+        }
+    }
+}
+
 } // namespace
 
 // Members depend on those above them and are destroyed in reverse order.
@@ -467,6 +494,9 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                               u"The previous run ended without an orderly shutdown"_s};
             components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
         }
+        if (hasCrashed || isTakeover)
+            markInterruptedSends(components->repository, components->deploymentRecord,
+                                 *components->store);
         components->reprocessing.reportInterrupted(components->events);
         if (!damaged.isEmpty()) {
             const Error error{ErrorCode::Corrupt, damaged.join(u", "_s)};

@@ -607,6 +607,24 @@ Result<qint64> SqlMessageStore::resolveFailures(const UserResolution &resolution
     return count;
 }
 
+Result<void> SqlMessageStore::markPossiblySent(const ChannelId &channelId, MetaDataId destination,
+                                               qint64 count)
+{
+    return changeChannels([&](SqlConnection &connection) -> Result<void> {
+        ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channelId));
+        if (!local)
+            return {};
+        RETURN_IF_ERROR(connection.query(
+            u"UPDATE d_mm%1 SET send_result = %3 WHERE id = %2 AND coalesce(send_result, 0) < %3"
+            " AND message_id IN (SELECT message_id FROM d_mm%1 WHERE id = %2"
+            " AND status IN ('P', 'Q') AND status = 'Q' ORDER BY message_id LIMIT %4)"_s.arg(*local)
+                .arg(destination)
+                .arg(int(SendResult::MayHaveArrived))
+                .arg(count)));
+        return {};
+    });
+}
+
 // The outcome of a failed commit can be unknown. So batches begin to mark their changes before the
 // index is enabled, and stop only after it has been disabled.
 Result<void> SqlMessageStore::enableSearchIndex(const ChannelId &channelId)

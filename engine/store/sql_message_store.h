@@ -70,6 +70,9 @@ public:
 
     /// Brings the database up to date, for those who read it without a MessageReader.
     Result<void> applyJournal();
+    /// Raises the send result of the first `count` messages in a destination's queue to
+    /// MayHaveArrived. Call it before the queue starts.
+    Result<void> markPossiblySent(const ChannelId &channelId, MetaDataId destination, qint64 count);
     /// Shrinks the write-ahead log and returns the bytes in the database file that deleted messages
     /// have left for new ones. For SQLite only.
     Result<qint64> reclaimSpace();

@@ -89,6 +89,10 @@ def tcp_sender(peer, **settings):
     return "TCP Sender", "TcpDispatcher", {"remotePort": peer.port} | settings
 
 
+def send_results(box, name):
+    return [each["connectorMessages"][1]["sendResult"] for each in box.engine.messages(name)]
+
+
 def listener(box, name, kind=("TCP Listener", "TcpReceiver"), step="1;", **settings):
     port = reserve_port()
     return (
@@ -349,6 +353,23 @@ def a_nack_that_makes_the_response_transformer_throw_is_a_refusal(box):
     box.send("out", adt(b"1"))
     row = box.engine.messages("out")[0]["connectorMessages"][1]
     expect((row["status"], row["sendResult"]), ("ERROR", "refused"))
+
+
+@check
+def a_send_from_a_queue_that_a_crash_interrupts_may_have_arrived(box):
+    class Silent(socketserver.StreamRequestHandler):
+        def handle(self):
+            self.server.received.append(self.rfile.read(1))
+            self.rfile.read()
+
+    peer = Peer(box, Silent)
+    box.serve(box.channel("out", destination=tcp_sender(peer, responseTimeout=0, **QUEUED)))
+    box.send_all("out", ["m1", "m2"])
+    until(lambda: peer.received, "the send")
+    box.kill()
+    box.serve()
+    expect(send_results(box, "out"), ["may-have-arrived", "not-sent"])
+    box.kill()  # A stop would wait for the peer.
 
 
 @check

@@ -877,7 +877,8 @@ void TestDestinationQueue::haltCutsASendAndLeavesItQueued()
     QCOMPARE(peer.attempts().size(), size_t(1));
     h.channel().halt();
     QCOMPARE(h.status(1), MessageStatus::Queued);
-    QCOMPARE(h.row(1).sendAttempts, 0);
+    QCOMPARE(h.row(1).sendAttempts, 1);
+    QCOMPARE(h.row(1).sendResult, SendResult::MayHaveArrived);
     QCOMPARE(h.queued(), 1);
 }
 
