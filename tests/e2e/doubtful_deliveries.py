@@ -373,6 +373,23 @@ def a_send_from_a_queue_that_a_crash_interrupts_may_have_arrived(box):
 
 
 @check
+def a_file_is_not_sent_to_a_server_that_is_down(box):
+    schemes, host = ("FTP", "SFTP", "WEBDAV"), f"127.0.0.1:{reserve_port()}/in"
+    settings = {"host": host, "outputPattern": "a", "outputAppend": False, "template": "x"}
+    box.serve(
+        *(
+            box.channel(
+                scheme, destination=("File Writer", "FileDispatcher", settings | {"scheme": scheme})
+            )
+            for scheme in schemes
+        )
+    )
+    for scheme in schemes:
+        box.send(scheme, b"a")
+        expect((scheme, send_results(box, scheme)), (scheme, ["not-sent"]))
+
+
+@check
 def a_cut_frame_does_not_join_the_next(box):
     file, port = listener(box, "in", step="$r('ok', 'ok');", responseVariable="ok")
     box.serve(file)

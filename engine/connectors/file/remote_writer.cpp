@@ -47,7 +47,10 @@ Result<ValueMap> uploadFile(RemoteFileSystem &files, const QByteArray &path, con
     Result<ValueMap> written = files.write(path, file);
     const bool isRefused = !written && !files.isOutage(written.error())
         && written.error().code != ErrorCode::Corrupt;
-    sendResult = std::max(sendResult, isRefused ? SendResult::Refused : SendResult::MayHaveArrived);
+    if (isRefused)
+        sendResult = std::max(sendResult, SendResult::Refused);
+    else if (!*file.wasKeptOut)
+        sendResult = std::max(sendResult, SendResult::MayHaveArrived);
     return written;
 }
 

@@ -330,7 +330,10 @@ private:
             transfer.set(CURLOPT_APPEND, long(file.mode == UploadMode::Append));
             transfer.set(CURLOPT_INFILESIZE_LARGE, curl_off_t(file.content.size()));
         };
-        RETURN_IF_ERROR(perform(exchange));
+        const Result<void> done = perform(exchange);
+        *file.wasKeptOut = !done && !file.content.isEmpty()
+            && exchange.unsent.size() == file.content.size();
+        RETURN_IF_ERROR(done);
         return ValueMap();
     }
 

@@ -5,7 +5,9 @@
 #include "engine/net/files/file_server.h"
 #include "engine/net/files/file_system.h"
 
+#include <atomic>
 #include <functional>
+#include <memory>
 
 namespace millrace {
 
@@ -23,6 +25,9 @@ struct FileUpload
     Durability durability = Durability::Durable; ///< Honored if the protocol can request a sync.
     /// Receives a warning if the server has accepted the file, but that cannot be verified.
     std::function<void(const QString &)> warn = [](const QString &) {};
+    /// Set by a failed write if it is certain that none of the content has left. It is shared,
+    /// because a protocol's thread can outlive the call.
+    std::shared_ptr<std::atomic<bool>> wasKeptOut = std::make_shared<std::atomic<bool>>(false);
 };
 
 /// A part of a file, in bytes.

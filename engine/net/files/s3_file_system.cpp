@@ -139,7 +139,9 @@ private:
         request.headers.emplace_back("Content-Type", "application/octet-stream");
         if (file.mode == UploadMode::Create)
             request.headers.emplace_back("If-None-Match", "*");
-        ASSIGN_OR_RETURN(const HttpResponse response, send(request));
+        const Result<HttpResponse> sent = send(request);
+        *file.wasKeptOut = !sent && !m_client.wasConnected();
+        ASSIGN_OR_RETURN(const HttpResponse response, sent);
         const HttpHeaders &headers = response.headers;
         ValueMap map;
         addS3Variable(map, "s3ETag", plainEntityTag(headerValue(headers, "ETag")));

@@ -108,11 +108,13 @@ private:
 
     Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override
     {
+        *file.wasKeptOut = true;
         return run<ValueMap>([&]() -> Result<ValueMap> {
             Handle handle(sftp_open(m_sftp, path.constData(), openFlags(file.mode), 0666),
                           sftp_close);
             if (!handle)
                 return lastError();
+            *file.wasKeptOut = false;
             const auto start = qint64(sftp_tell64(handle.get())); // The end, when appending.
             // An existing file cannot be cut off, because what follows may be another writer's.
             using enum SftpPipeline::Gaps;

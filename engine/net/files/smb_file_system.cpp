@@ -216,6 +216,7 @@ private:
             if (file.mode == UploadMode::Append) // Finding the end requires read access.
                 flags = (flags & ~O_ACCMODE) | O_RDWR;
             SMBCFILE *handle = SMBC(getFunctionOpen)(smb)(smb, url, flags, 0666);
+            *file.wasKeptOut = !handle;
             if (!handle)
                 return lastSmbError();
             Result<ValueMap> result = ValueMap();

@@ -71,7 +71,9 @@ private:
         request.body = file.content;
         if (file.mode == UploadMode::Create)
             request.headers.emplace_back("If-None-Match", "*");
-        ASSIGN_OR_RETURN(const HttpResponse response, send(request));
+        const Result<HttpResponse> sent = send(request);
+        *file.wasKeptOut = !sent && !m_client.wasConnected();
+        ASSIGN_OR_RETURN(const HttpResponse response, sent);
         const bool namesVersion = response.body.isEmpty() && hasHeader(response.headers, "ETag");
         if (confirmsChange(response) || namesVersion)
             return ValueMap();
