@@ -569,9 +569,16 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
         context().reportBadFrame(peer + u": bytes outside a frame were ignored"_s, ignored);
     if (const ByteExcerpt frame = reader.unfinishedFrame(); frame.size > 0)
         context().reportBadFrame(peer + u": the frame of the response is incomplete"_s, frame);
-    if (reader.isTooLong())
-        return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
-                       u"a frame of more than %1 bytes, the limit"_s.arg(m_settings.maxFrameBytes));
+    // A peer that has begun to answer has read the message, and a retry would repeat it.
+    const bool isCutOff = reader.isInFrame()
+        && (outcome == SocketOutcome::Closed || outcome == SocketOutcome::Failed);
+    if (reader.isTooLong() || isCutOff) {
+        return withoutRetry(failure(
+            MessageStatus::Error, SendResult::MayHaveArrived, peer, what,
+            reader.isTooLong()
+                ? u"a frame of more than %1 bytes, the limit"_s.arg(m_settings.maxFrameBytes)
+                : u"the peer closed the connection in the middle of its response"_s));
+    }
     switch (outcome) {
     case SocketOutcome::TimedOut: {
         const MessageStatus status = m_settings.queueOnResponseTimeout ? MessageStatus::Queued
@@ -586,9 +593,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
                        u"the channel was halted"_s);
     case SocketOutcome::Closed:
         return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
-                       reader.isInFrame()
-                           ? u"the peer closed the connection in the middle of its response"_s
-                           : u"the peer closed the connection without a response"_s);
+                       u"the peer closed the connection without a response"_s);
     case SocketOutcome::Done:
     case SocketOutcome::Failed: break;
     }

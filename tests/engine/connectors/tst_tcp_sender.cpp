@@ -140,9 +140,9 @@ private Q_SLOTS:
         QTest::newRow("drops") << QByteArrayList{} << QByteArray() << true << queued
                                << u"without a response"_s;
         QTest::newRow("drops in its answer") << QByteArrayList{} << QByteArray("\x0bMSA|A") << true
-                                             << queued << u"in the middle of its response"_s;
+                                             << u"ERROR"_s << u"in the middle of its response"_s;
         QTest::newRow("endless answer")
-            << QByteArrayList{} << QByteArray('\x0b' + QByteArray(5000, 'x')) << false << queued
+            << QByteArrayList{} << QByteArray('\x0b' + QByteArray(5000, 'x')) << false << u"ERROR"_s
             << u"a frame of more than 1000 bytes"_s;
     }
 
@@ -160,6 +160,9 @@ private Q_SLOTS:
             {.maxFrameBytes = 1000});
         const Response response = send("x");
         QCOMPARE(statusName(response.status), status);
+        // These peers have begun to answer, and will not complete that.
+        QCOMPARE(response.retry == SendRetry::Never,
+                 answer.startsWith('\x0b') && changes.isEmpty());
         QVERIFY2(response.statusMessage.contains(told), qPrintable(response.statusMessage));
         QVERIFY2(response.error.startsWith(u"TCP Sender error\nERROR MESSAGE: "_s
                                            + response.statusMessage),
