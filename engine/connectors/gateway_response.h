@@ -16,11 +16,12 @@ inline bool namesOtherHost(const QByteArray &url, const HttpResponse &response)
     return to.host() != from.host();
 }
 
-/// Returns whether `response` to a request for `url` is a login page or a 302 to another host.
-/// Gateways answer so during maintenance, or when a session has ended. Thread-safe.
+/// Returns whether `response` to a request for `url` is a login page, or a 302 or 303 to another
+/// host. Gateways answer so during maintenance, or when a session has ended. Thread-safe.
 inline bool isGatewayResponse(const QByteArray &url, const HttpResponse &response)
 {
-    return (response.statusCode == 302 && namesOtherHost(url, response))
+    return ((response.statusCode == 302 || response.statusCode == 303)
+            && namesOtherHost(url, response))
         || hasPasswordField(response.body);
 }
 

@@ -168,9 +168,14 @@ def a_strict_workspace_waits_without_sending(box):
 @check
 def a_gateway_holds_the_queue(box):
     see_other, peers, channels = reply(303, b"", "Location: /page"), {}, []
+    maintenance = Peer(box, Http)
+    maintenance.page = reply(200, b"<html><body>Down for maintenance</body></html>")
     for is_soap, answer, page in [
         (False, ELSEWHERE, b""),
         (True, ELSEWHERE, b""),
+        (False, ELSEWHERE.replace(b"302", b"303"), b""),
+        (True, ELSEWHERE.replace(b"302", b"303"), b""),
+        (False, reply(303, b"", f"Location: http://localhost:{maintenance.port}/page"), b""),
         (True, reply(200, b"<html><body>Down for maintenance</body></html>"), b""),
         (False, see_other, reply(200, b"<INPUT name=p Type='password'>")),
         (False, see_other, reply(200, b'<input onkeyup="e=>x" type="password">')),
@@ -220,14 +225,14 @@ def a_response_transformer_can_accept_another_host(box):
 
 
 @check
-def a_303_to_a_page_on_another_host_warns(box):
+def a_303_to_a_page_on_another_host_is_not_sent(box):
     peer = Peer(box, Http)
     box.serve(box.channel("out", destination=http_sender(peer)))
     for host, page in ("localhost", b"<html>"), ("127.0.0.1", b"<html>"), ("localhost", b"{}"):
         peer.answer = reply(303, b"", f"Location: http://{host}:{peer.port}/page")
         peer.page = reply(200, page)
         box.send("out", b"m1")
-    expect(outcomes(box, "out"), [("SENT", 1), ("SENT", 0), ("SENT", 0)])
+    expect(outcomes(box, "out"), [("ERROR", 0), ("SENT", 0), ("SENT", 0)])
 
 
 if __name__ == "__main__":

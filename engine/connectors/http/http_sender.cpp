@@ -426,6 +426,14 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     const HttpResponse initial = client->initialResponse();
     const SendResult result = sendResultOfFailure(*client);
     m_clients.put(std::move(client)); // Also after a failure, because it holds the cookies.
+    const bool wasSentElsewhere = initial.statusCode == 303
+        && namesOtherHost(request->url, initial);
+    if (!answer && wasSentElsewhere) {
+        return withBackoff(
+            failure(MessageStatus::Queued, result,
+                    u"The server redirects the request with status 303 to another host: "_s
+                        + answer.error().message));
+    }
     if (!answer && (initial.statusCode / 100 == 2 || initial.statusCode == 303)) {
         context().connectionChanged(ConnectionState::Idle, endpoint());
         return unreadResponse(*request, initial, answer.error(), message);
@@ -448,18 +456,18 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     } else if (initial.statusCode == 303 && hasPasswordField(answer->body)) {
         setHttpFailure(response,
                        u"The server redirects the request with status 303 to a login page."_s);
-    } else if (initial.statusCode == 303 && request->body && namesOtherHost(request->url, initial)
-               && startsLikeHtml(answer->body)) {
-        message.message->addWarning(
-            u"The server answered with status 303 and a web page on another host, which may be a gateway's."_s);
+    } else if (wasSentElsewhere && request->body && startsLikeHtml(answer->body)) {
+        setHttpFailure(
+            response,
+            u"The server redirects the request with status 303 to a web page on another host."_s);
     }
     response.failure = result;
     // Forms confirm a request with these, and login gateways turn it away with them.
     const bool mayBeAccepted = initial.statusCode == 303 || answer->statusCode == 302;
     if (!mayBeAccepted || response.status == MessageStatus::Sent)
         return response;
-    return isGatewayResponse(request->url, *answer) ? withBackoff(response)
-                                                    : withoutRetry(response);
+    return wasSentElsewhere || isGatewayResponse(request->url, *answer) ? withBackoff(response)
+                                                                        : withoutRetry(response);
 }
 
 Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessage &message) const
