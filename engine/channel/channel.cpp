@@ -609,6 +609,7 @@ bool Channel::isOpenFor(Admission admission) const
     case ChannelState::Starting:
     case ChannelState::Stopping:
         return (admission == Admission::NextOfBatch
+                || (admission == Admission::Source && m_state == ChannelState::Stopping)
                 || (admission == Admission::Awaited && m_admitsAwaited))
             && !m_halt.stop_requested();
     default: return false;
@@ -727,7 +728,9 @@ Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admiss
         return dispatch(std::move(raw), admission);
     MemorySource payload(std::exchange(raw.content, {}));
     return dispatchBatch(std::move(raw), payload, {},
-                         admission == Admission::NextOfBatch ? admission : Admission::Normal);
+                         admission == Admission::Forced || admission == Admission::Awaited
+                             ? Admission::Normal
+                             : admission);
 }
 
 Result<DispatchResult> Channel::dispatchStream(RawMessage envelope, ByteSource &payload,
@@ -736,9 +739,9 @@ Result<DispatchResult> Channel::dispatchStream(RawMessage envelope, ByteSource &
     if (!m_compiled.batching) {
         ASSIGN_OR_RETURN(auto content, readAll(payload));
         envelope.content = std::move(content);
-        return dispatch(std::move(envelope), Admission::Normal);
+        return dispatch(std::move(envelope), Admission::Source);
     }
-    return dispatchBatch(std::move(envelope), payload, options, Admission::Normal);
+    return dispatchBatch(std::move(envelope), payload, options, Admission::Source);
 }
 
 Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &payload,

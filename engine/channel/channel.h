@@ -78,7 +78,8 @@ public:
     /// messages sent by the user, is also admitted while paused. NextOfBatch continues a batch or
     /// poll in progress and is admitted even while the channel is stopping.
     /// Awaited is a routed message without which the channel's start or stop cannot finish.
-    enum class Admission { Normal, Forced, NextOfBatch, Awaited };
+    /// Source is what the channel's own source has read, which a stop waits for like a pause.
+    enum class Admission { Normal, Forced, NextOfBatch, Awaited, Source };
     class ActiveDispatch;
     /// Keeps the channel open for NextOfBatch messages while the result exists. Does not block.
     /// Fails with Stopped if the channel's state does not allow `admission`.

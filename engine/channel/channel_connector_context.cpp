@@ -34,7 +34,7 @@ std::unique_ptr<ChannelConnectorContext> ChannelConnectorContext::withProperties
 
 Result<DispatchResult> ChannelConnectorContext::dispatch(RawMessage payload)
 {
-    return channel().dispatchPayload(std::move(payload), Channel::Admission::Normal);
+    return channel().dispatchPayload(std::move(payload), Channel::Admission::Source);
 }
 
 Result<DispatchResult> ChannelConnectorContext::dispatchStream(RawMessage envelope,

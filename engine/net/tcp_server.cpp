@@ -129,6 +129,8 @@ void TcpServer::admit(Socket socket)
         // peer may have sent its message and closed too, and would never learn of a refusal.
         if (refusesWhenFull && !isStopping && TcpConnection::Clock::now() > deadline
             && std::ranges::none_of(m_connections, hasPeerClosed)) {
+            if (hasPeerClosed(*connection))
+                break; // It exceeds the limit by one, since the next connection waits for it.
             m_wasLastRefused = true;
             lock.unlock();
             return refuse(

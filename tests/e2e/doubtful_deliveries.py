@@ -7,6 +7,7 @@ import pathlib
 import socket
 import socketserver
 import sys
+import threading
 import xml.etree.ElementTree as ET
 import zlib
 
@@ -387,6 +388,48 @@ def a_file_is_not_sent_to_a_server_that_is_down(box):
     for scheme in schemes:
         box.send(scheme, b"a")
         expect((scheme, send_results(box, scheme)), (scheme, ["not-sent"]))
+
+
+def send_and_close(port, content):
+    with socket.create_connection(("127.0.0.1", port), 60) as connection:
+        connection.sendall(b"\x0b" + content + b"\x1c\r")
+
+
+@check
+def a_stop_processes_what_waits_for_a_connection_or_for_memory(box):
+    class Held(Frames):
+        def handle(self):
+            entered.set()
+            released.wait(60)
+            super().handle()
+
+    entered, released, port = threading.Event(), threading.Event(), reserve_port()
+    peer = Peer(box, Held, b"ok")
+    source = {"host": "127.0.0.1", "port": port, "maxConnections": 1, "responseVariable": "None"}
+    sender = tcp_sender(peer, responseTimeout=0, validateResponse=False)
+    box.serve(box.channel("in", ("TCP Listener", "TcpReceiver", source), sender))
+    send_and_close(port, b"1")
+    assert entered.wait(60)
+    send_and_close(port, b"2")  # It reaches the channel only after the stop has begun.
+    stop = threading.Thread(target=box.output, args=["stop", "--channel", "in"])
+    stop.start()
+    until(lambda: "STOPPING" in box.output("status").upper(), "the stop")
+    released.set()
+    stop.join()
+    expect(len(peer.received), 2)
+
+
+@check
+def a_peer_that_has_closed_is_served_beyond_max_connections(box):
+    file, port = listener(
+        box, "in", step="$r('ok', 'ok');", responseVariable="ok", maxConnections=1
+    )
+    box.serve(file)
+    steady = Mllp(port)
+    expect(steady.send(b"1"), b"ok")
+    send_and_close(port, b"2")
+    box.wait_for("in", received=2)
+    expect(steady.send(b"3"), b"ok")
 
 
 @check
