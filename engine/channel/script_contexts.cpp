@@ -189,7 +189,16 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
         publishError(compiled, message, type, error);
     };
-    context.beforeEffect = [&compiled, &pending] { return syncForScript(compiled, pending); };
+    context.beforeEffect = [&compiled, &pending, &processing, &message] {
+        // The results of earlier sends may not have been awaited. The source stage has none.
+        const bool isSourceStage = message.isSource() && message.status == MessageStatus::Received;
+        if (processing.storage.durable && !isSourceStage && !pending.waitUntilWritten()
+            && processing.stop.stop_requested()) {
+            compiled.scripts->requestStop();
+            return false;
+        }
+        return syncForScript(compiled, pending);
+    };
     // The message is being worked on for as long as this context exists, except while routing.
     std::shared_ptr<Attempt::Scope> work;
     if (processing.trail->attempt)

@@ -100,6 +100,23 @@ private Q_SLOTS:
         QCOMPARE(h.process("one").connectorMessages.back().status, MessageStatus::Sent);
         QCOMPARE(seen.join(u','), syncs);
     }
+
+    void syncsTheLastResultBeforeAnEffectOfThePostprocessor()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"effect"_s);
+        QList<bool> hadEffect; // At each sync.
+        PipelineHarness h({}, {}, 0);
+        h.useStore([&](MessageStore &real) {
+            return std::make_unique<SyncWatcher>(real, [&] { hadEffect << QFile::exists(path); });
+        });
+        h.addDestination(u"lab"_s, accept);
+        h.config.scripts.postprocessing = u"FileUtil.write('%1', true, 'a');"_s.arg(path);
+        QVERIFY(h.deploy());
+        h.process("one");
+        // These precede the send, the effect and the reply.
+        QCOMPARE(hadEffect, (QList{false, false, true}));
+    }
 };
 
 MILLRACE_TEST(TestTimingsAndSyncs)
