@@ -4073,8 +4073,8 @@
         <translation>Warteschlange der Quelle</translation>
     </message>
     <message>
-        <source>If off, the response is sent after processing. If on, messages are stored, acknowledged and processed later.</source>
-        <translation>Wenn aus, folgt die Antwort nach der Verarbeitung. Wenn an, werden Nachrichten gespeichert, quittiert und später verarbeitet.</translation>
+        <source>If off, the response is sent after processing. If on, messages are stored, acknowledged and processed later. A generated acknowledgment then no longer reports errors, and no other response is sent.</source>
+        <translation>Wenn aus, folgt die Antwort nach der Verarbeitung. Wenn an, werden Nachrichten gespeichert, quittiert und später verarbeitet. Eine erzeugte Bestätigung meldet dann keine Fehler mehr, und eine andere Antwort wird nicht gesendet.</translation>
     </message>
     <message>
         <source>Off</source>
@@ -15725,6 +15725,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Enter secret</source>
         <translation>Geheimnis eingeben</translation>
+    </message>
+    <message>
+        <source>Set source queue</source>
+        <translation>Quellwarteschlange einstellen</translation>
     </message>
     <message>
         <source>Open line %1</source>

@@ -203,7 +203,9 @@ std::vector<PropertySpec> sourceConnectorSpecs(const SourceDefaults &defaults)
          .defaultValue = "true",
          .label = SpecText::tr("Source queue"),
          .help = SpecText::tr("If off, the response is sent after processing. If on, messages are "
-                              "stored, acknowledged and processed later."),
+                              "stored, acknowledged and processed later. A generated "
+                              "acknowledgment then no longer reports errors, and no other "
+                              "response is sent."),
          .choices = {{"true", SpecText::tr("Off")}, {"false", SpecText::tr("On")}}},
         {.key = "sourceConnectorProperties/processBatch",
          .kind = PropertyKind::Flag,

@@ -36,7 +36,7 @@ enum class ProblemKind {
     PortClash,
     Destination, ///< A reference to an unknown destination.
     TargetChannel, ///< A connector routes to an unknown channel.
-    Response, ///< The response variable is never set.
+    Response, ///< The response variable is never set, or a source queue is advisable.
     Variable, ///< A variable is never set.
     Word, ///< An undefined identifier, probably text without quotes.
     Function, ///< A call to an undefined function.

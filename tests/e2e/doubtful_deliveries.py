@@ -433,6 +433,15 @@ def a_peer_that_has_closed_is_served_beyond_max_connections(box):
 
 
 @check
+def a_file_reader_in_raw_mode_is_offered_the_source_queue(box):
+    for is_off in True, False:
+        settings = {"host": box.folder, "fileFilter": "*.none", "respondAfterProcessing": is_off}
+        reader = "File Reader", "FileReceiver", settings
+        file = box.channel("in", reader, settings={"messageStorageMode": "RAW"})
+        expect("Turn on the source queue" in box.output("validate", file), is_off)
+
+
+@check
 def a_cut_frame_does_not_join_the_next(box):
     file, port = listener(box, "in", step="$r('ok', 'ok');", responseVariable="ok")
     box.serve(file)

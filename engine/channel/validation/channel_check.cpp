@@ -4,6 +4,7 @@
 #include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
 #include "engine/channel/filter_transformer.h"
+#include "engine/channel/response_selector.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/channel_dependencies.h"
 #include "engine/model/problem_subject.h"
@@ -314,6 +315,67 @@ void checkContentTypes(const ChannelConfig &config, ProblemReport &report)
     }
 }
 
+// Returns whether a sender can have to wait for a reply until a whole batch has been processed.
+bool repliesAfterBatches(const ChannelConfig &config, const SourceSettings &settings,
+                         const StorageSettings &storage)
+{
+    const QString &transport = config.source.transportName;
+    if (!settings.processBatch)
+        return false;
+    if (transport == u"HTTP Listener" || transport == u"Web Service Listener")
+        return true;
+    return transport == u"TCP Listener" && sendsResponses(settings)
+        && (!settings.firstResponse || !storage.allowsSourceQueue()
+            || responseKind(settings) > ResponseKind::SourceStatus
+            || config.attachmentHandler.type == u"JavaScript"
+            || config.source.properties.trimmed("transmissionModeProperties/endOfMessageBytes")
+                   .isEmpty());
+}
+
+QString responseWithSourceQueue(const SourceSettings &settings)
+{
+    switch (responseKind(settings)) {
+    case ResponseKind::Receipt: return u"The response stays the same."_s;
+    case ResponseKind::SourceStatus:
+    case ResponseKind::DeliveryStatus:
+        return u"The acknowledgment is then sent before processing, and no longer reports errors."_s;
+    case ResponseKind::Content: break;
+    }
+    return u"The sender then no longer gets the response \"%1\"."_s.arg(settings.responseVariable);
+}
+
+// The source queue changes the response, so only the user can decide to turn it on.
+void checkSourceQueue(const ChannelConfig &config, ProblemReport &report)
+{
+    const auto settings = SourceSettings::from(config.source.properties);
+    if (!settings.respondAfterProcessing)
+        return;
+    const auto storage = StorageSettings::forMode(config.storageMode);
+    const QString &transport = config.source.transportName;
+    const bool readsAgain = transport == u"File Reader" || transport == u"Database Reader"
+        || transport == u"JMS Listener";
+    QString risk;
+    if (repliesAfterBatches(config, settings, storage)) {
+        risk = u"a reply can wait until a whole batch has been processed. A sender with a shorter "
+               "timeout then sends again, and each copy is delivered."_s;
+    } else if (readsAgain && config.storageMode == StorageMode::Raw) {
+        risk = u"in Raw mode, a halt or crash during the source transformer delivers a message "
+               "twice: it is recovered, and read again."_s;
+    } else {
+        return;
+    }
+    report.warning(
+        ProblemKind::Response,
+        {sourceMetaDataId, ProblemPart::Properties,
+         u"sourceConnectorProperties/respondAfterProcessing"_s},
+        describeConnector(config.source),
+        u"%1 %2 %3"_s.arg(risk,
+                          storage.allowsSourceQueue()
+                              ? u"Turn on the source queue."_s
+                              : u"Turn on the source queue, with a storage mode that allows it."_s,
+                          responseWithSourceQueue(settings)));
+}
+
 } // namespace
 
 ProblemLocation ConnectorResource::location() const
@@ -401,6 +463,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     checkExternalResources(config, services.connectors, validation, outside);
     checkDataTypePairs(config, outside);
     checkContentTypes(config, outside);
+    checkSourceQueue(config, outside);
     for (std::vector<ChannelProblem> more :
          {checkChannelConflicts(config, services.connectors, validation), outside.take(),
           checkUsedNames(config, services, validation)})

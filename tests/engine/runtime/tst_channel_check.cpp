@@ -443,6 +443,30 @@ void TestChannelCheck::finds_data()
             add(*c.find("sourceConnector/transformer/elements"), filter);
         },
         {"Warning Destination 0 Transformer 1:0"}, "there is no destination 7");
+    const auto source = [](std::vector<std::pair<QByteArray, QByteArray>> values,
+                           const char *mode = "DEVELOPMENT") -> Edit {
+        return [=](PropertyTree &c) {
+            c.set("properties/messageStorageMode", mode);
+            for (const auto &[key, value] : values)
+                c.set("sourceConnector/properties/sourceConnectorProperties/" + key, value);
+        };
+    };
+    const char *const offer =
+        "Warning Response 0 Properties sourceConnectorProperties/respondAfterProcessing:0";
+    row("a batch that is answered first", source({{"processBatch", "true"}}), {}, "");
+    row("a batch that is answered last",
+        source({{"processBatch", "true"}, {"firstResponse", "false"}}), {offer},
+        "Turn on the source queue. The acknowledgment is then sent before processing");
+    row("a batch that a destination answers",
+        source({{"processBatch", "true"}, {"responseVariable", "d1"}}), {offer},
+        "no longer gets the response \"d1\"");
+    row("a batch that is not stored", source({{"processBatch", "true"}}, "METADATA"), {offer},
+        "with a storage mode that allows it");
+    row("a batch with a source queue",
+        source({{"processBatch", "true"},
+                {"firstResponse", "false"},
+                {"respondAfterProcessing", "false"}}),
+        {}, "");
     row("a response that nobody gives", setting(responseVariable, "d9"),
         {"Warning Response 0 Properties sourceConnectorProperties/responseVariable:0"},
         "the response is set to \"d9\"");
