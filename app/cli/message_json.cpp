@@ -102,6 +102,23 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
     return json;
 }
 
+QJsonArray earlierAttemptsToJson(const Message &message)
+{
+    QJsonArray attempts;
+    for (const ConnectorMessage &row : message.connectorMessages) {
+        for (const EarlierAttempt &attempt : row.earlierAttempts) {
+            QJsonObject json{{u"metaDataId"_s, attempt.metaDataId},
+                             {u"connectorName"_s, attempt.connectorName},
+                             {u"time"_s, timestampToJson(attempt.time)},
+                             {u"reason"_s, attempt.reason}};
+            if (attempt.metaDataId != sourceMetaDataId)
+                json.insert(u"sendResult"_s, sendResultName(attempt.sendResult));
+            attempts.append(json);
+        }
+    }
+    return attempts;
+}
+
 } // namespace
 
 QJsonValue timestampToJson(Timestamp time)
@@ -165,6 +182,8 @@ QJsonObject messageToJson(const Message &message)
     if (message.outcome() == MessageOutcome::Unconfirmed)
         json.insert(u"doubt"_s,
                     doubtName(doubtOf(message.connectorMessages, message.continuations)));
+    if (const QJsonArray attempts = earlierAttemptsToJson(message); !attempts.isEmpty())
+        json.insert(u"earlierAttempts"_s, attempts);
     QJsonArray transfers;
     for (const Continuation &next : message.continuations) {
         if (next.kind == Continuation::Kind::Transfer && next.id > 0

@@ -39,6 +39,9 @@ class MessageService : public QObject
 public:
     /// Processes a message as if the source had received it, even if the channel is paused. Fails
     /// with Stopped if the channel is stopped or not deployed.
+    ///
+    /// If `message.reprocessing` names a stored message, this is an edited copy of it, which is
+    /// planned with ReprocessRequest::Recipients::Edited.
     virtual QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) = 0;
 
     /// Returns one page of matches, newest first.

@@ -60,6 +60,7 @@ struct Submission
     ChannelId channelId = {};
     MessageId channelMessageId = 0;
     bool isTest = false; ///< Replaces the profile's service and action; see UserMessage::isTest().
+    std::optional<MetaDataId> connector = {}; ///< The destination that submits it, if any.
 };
 
 /// A verified message for a channel.

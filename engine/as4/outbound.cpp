@@ -77,6 +77,7 @@ Result<TransferId> Outbound::submit(const Submission &submission)
     change.record.messageKey = outboundKey(message.id);
     change.record.channelId = submission.channelId;
     change.record.channelMessageId = submission.channelMessageId;
+    change.submitter = submission.connector;
     Result<void> state = change.record.keepMessage(m_options.spool, message);
     if (state) {
         change.note("SUBMITTED", u"%1 bytes"_s.arg(change.record.size));

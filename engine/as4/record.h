@@ -106,6 +106,7 @@ struct Change
     Fragments fragments = {};
     std::vector<NewEvent> events = {};
     std::vector<OutboxItem> outbox = {};
+    std::optional<MetaDataId> submitter = {}; ///< Submission::connector, for a new transfer.
 };
 
 /// The name of the spool's folder that has one folder for each transfer.

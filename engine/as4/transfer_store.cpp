@@ -119,7 +119,7 @@ Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
         if (record.isFinished() && !hasFailed) {
             handover.finish();
         } else {
-            handover.begin(record.channelId, record.channelMessageId, std::nullopt);
+            handover.begin(record.channelId, record.channelMessageId, change.submitter);
             handover.setOutcome(hasFailed ? MessageOutcome::Failed : MessageOutcome::Waiting);
         }
     }

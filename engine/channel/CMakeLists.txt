@@ -27,6 +27,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         channel_connector_context.cpp
         channel_tasks.cpp
         connector_actions.cpp
+        content_basis.cpp
         content_removal.cpp
         counted_attempt.cpp
         deferred_connector.cpp
@@ -52,6 +53,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         queue/source_queue.cpp
         queue/thread_assignment.cpp
         recovery.cpp
+        repeated_send.cpp
         response_selector.cpp
         script_contexts.cpp
         script_data_types.cpp

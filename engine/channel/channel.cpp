@@ -15,6 +15,7 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/recovery.h"
+#include "engine/channel/repeated_send.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
 
@@ -32,14 +33,13 @@ namespace {
 class Withdrawal
 {
 public:
-    // Blocks until no queue thread holds the message.
-    Withdrawal(const CompiledChannel &compiled, const RawMessage &raw,
-               const std::stop_token &halted)
+    // Blocks until no queue thread of the `chosen` destinations holds the message, if it has an ID.
+    Withdrawal(const CompiledChannel &compiled, MessageId messageId,
+               const std::optional<std::vector<MetaDataId>> &chosen, const std::stop_token &halted)
+        : m_messageId(messageId)
     {
-        if (!raw.reprocessing || raw.reprocessing->target != Reprocessing::Target::Overwrite)
+        if (messageId == 0)
             return;
-        m_messageId = raw.reprocessing->messageId;
-        const auto &chosen = raw.destinationIds;
         for (const auto &destination : compiled.destinations) {
             const MetaDataId md = destination->position().metaDataId;
             if (!destination->queue()
@@ -800,7 +800,8 @@ Result<void> Channel::store(MessageProcessor &processor, Route route)
     if (m_compiled.execution == Execution::Preview)
         return runWithoutQueueThreads(processor, route);
     if (route == Route::Queue)
-        return processor.enqueue(std::bind_front(&SourceQueue::add, &m_sourceQueue));
+        return processor.enqueue(std::bind_front(&SourceQueue::add, &m_sourceQueue),
+                                 &m_sourceQueue.buffer());
     std::optional<SourceQueue::Bypass> bypass;
     if (m_compiled.storage.enabled)
         bypass.emplace(m_sourceQueue, processor.source().messageId);
@@ -820,6 +821,22 @@ Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, Route 
     return done;
 }
 
+Result<void> Channel::repeat(const RepeatedSend &repair)
+{
+    const ThreadName name(dispatchThreadName(m_compiled));
+    ASSIGN_OR_RETURN(const auto visit, enterBatch(Admission::Forced));
+    ASSIGN_OR_RETURN(const Turn turn, waitForTurn(nullptr, Deadline::max()));
+    // The queue thread that has stored the failure may not have released the message yet.
+    Withdrawal withdrawal(m_compiled, repair.message.messageId, repair.destinations, haltToken());
+    if (!withdrawal.isComplete()) {
+        return Error{ErrorCode::Stopped,
+                     u"Channel \"%1\" was halted"_s.arg(m_compiled.config.name)};
+    }
+    RETURN_IF_ERROR(unlessOutOfMemory([&] { return repeatSend(m_compiled, repair, haltToken()); }));
+    withdrawal.setOverwritten();
+    return {};
+}
+
 Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
                                          std::optional<std::chrono::milliseconds> maxWait)
 {
@@ -836,12 +853,16 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
         if (!earlier || earlier->messageId != 0)
             return earlier;
     }
-    Withdrawal withdrawal(m_compiled, raw, haltToken());
+    const bool overwrites = raw.reprocessing
+        && raw.reprocessing->target == Reprocessing::Target::Overwrite;
+    Withdrawal withdrawal(m_compiled, overwrites ? raw.reprocessing->messageId : 0,
+                          raw.destinationIds, haltToken());
     if (!withdrawal.isComplete()) {
         return Error{ErrorCode::Stopped,
                      u"Channel \"%1\" was halted"_s.arg(m_compiled.config.name)};
     }
-    m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
+    if (!overwrites)
+        m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     applyWarningPolicy(m_compiled, raw);
     auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken());
     // Delivery commits overlap with the next message. Its own commits follow them, so that waiting

@@ -5,6 +5,7 @@
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/channel_connector_context.h"
 #include "engine/channel/connector_host.h"
+#include "engine/channel/content_basis.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/message_warnings.h"
@@ -54,6 +55,8 @@ struct ChannelServices
     ScriptPoolOptions scriptPool = {};
     Execution execution = Execution::Deployed;
     WarningPolicy warningPolicy = WarningPolicy::Deliver;
+    /// A secret, without which a stored ContentBasis would confirm a guessed configuration map.
+    QByteArray basisKey = {};
 };
 
 /// Destinations that run one after another. Different chains run in parallel.
@@ -82,6 +85,7 @@ struct CompiledChannel
     Execution execution = Execution::Deployed;
     WarningPolicy warningPolicy = WarningPolicy::Deliver;
     QString threadSuffix; ///< "<channel> (<id>)", for thread names.
+    ContentBasis basis;
 
     JavaChoice java;
     std::unique_ptr<ScriptPool> scripts;

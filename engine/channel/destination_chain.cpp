@@ -25,6 +25,7 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
     message.orderId = destination.position().orderId;
     message.receivedDate = wallClockTime();
     message.revision = source.revision;
+    message.basis = source.basis;
     message.raw = source.encoded;
     message.sourceMap = source.sourceMap;
     message.channelMap = before.channelMap;

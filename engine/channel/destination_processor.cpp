@@ -2,6 +2,7 @@
 #include "engine/channel/destination_processor.h"
 
 #include "engine/base/budget.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -17,6 +18,7 @@
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/store_outage.h"
 #include "engine/datatype/hl7v2/response_validator.h"
+#include "engine/model/repair_records.h"
 
 #include <QDateTime>
 
@@ -79,6 +81,15 @@ qint64 inputBytesOf(const ConnectorMessage &message)
             bytes += value.memoryUse();
     }
     return bytes;
+}
+
+// Returns whether a script would find the same value after it has been stored and loaded.
+bool survivesStorage(const Value &value)
+{
+    if (const ValueList *list = value.list())
+        return std::ranges::all_of(*list, survivesStorage);
+    return !value.get<DateValue>() && !value.get<std::shared_ptr<const ValueObject>>()
+        && !value.get<std::shared_ptr<const ScriptObject>>();
 }
 
 // Lists and times a stage of a destination while it exists.
@@ -146,14 +157,22 @@ DestinationProcessor::Processed DestinationProcessor::retry()
     return runStage(Stage::Queue);
 }
 
+DestinationProcessor::Processed DestinationProcessor::repeat()
+{
+    return runStage(Stage::Repair);
+}
+
 // Exceeding the budget is final even with a queue, because every attempt would exceed it.
 DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
 {
     m_stage = stage;
     std::optional<Processed> processed;
     const auto done = withinBudget(
-        m_compiled.budget, inputBytesOf(m_message), m_processing.stop,
-        [&] { processed.emplace(stage == Stage::Chain ? processInChain() : processInQueue()); });
+        m_compiled.budget, inputBytesOf(m_message), m_processing.stop, [&] {
+            processed.emplace(stage == Stage::Chain       ? processInChain()
+                                  : stage == Stage::Queue ? processInQueue()
+                                                          : processInRepair());
+        });
     if (done) {
         if (processed->last) {
             storeWarnings(*processed->last);
@@ -279,6 +298,22 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     return endSent(std::move(response));
 }
 
+DestinationProcessor::Processed DestinationProcessor::processInRepair()
+{
+    MILLRACE_CHECK(m_stored == MessageStatus::Error && m_message.sent && !m_destination.queue());
+    if (m_message.doubt == Doubt::IgnoredNack)
+        m_message.doubt = Doubt::None;
+    const Result<Properties> properties = restore(m_message.sent->data);
+    if (!properties)
+        return endRefused(properties.error().message);
+    if (!waitBeforeSending(**properties))
+        return {Outcome::Lost, std::nullopt};
+    Response response = send(*properties);
+    if (mayRepeat(response) && halted())
+        return {Outcome::Lost, std::nullopt};
+    return endSent(std::move(response));
+}
+
 Result<void> DestinationProcessor::waitBeforeSending(const PropertyTree &properties)
 {
     const DestinationConnector &connector = m_destination.connector();
@@ -314,6 +349,8 @@ FilterTransformer::Verdict DestinationProcessor::transform()
 Result<DestinationProcessor::Properties> DestinationProcessor::build()
 {
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
+    if (m_stage == Stage::Queue && m_message.basis != m_compiled.basis.current())
+        m_message.basis.clear(); // The stages had different ones.
     const OutgoingProperties &outgoing = m_destination.properties();
     QStringList warnings;
     const Result<Properties> properties = outgoing.render({&m_message, sharedMaps(m_compiled)},
@@ -352,7 +389,15 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     outgoing.isStored = m_processing.storage.enabled;
     outgoing.durability = m_processing.outputDurability;
     outgoing.trail = m_processing.trail;
-    outgoing.scriptScope = [this] { return newScriptContext(); };
+    outgoing.scriptScope = [this] {
+        // Such a connector makes what it sends only now, from the maps.
+        for (const ValueMap *map :
+             {&m_message.connectorMap, &m_message.channelMap, &m_message.responseMap}) {
+            if (!std::all_of(map->cbegin(), map->cend(), survivesStorage))
+                m_message.basis.clear();
+        }
+        return newScriptContext();
+    };
     return outgoing;
 }
 
@@ -575,7 +620,12 @@ DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
         : u"Error converting message or evaluating filter/transformer"_s;
     m_message.responseMap.insert(responseKey(m_message.metaDataId),
                                  Response{m_message.status, {}, reason, {}, ResponseCheck::None});
-    if (!rejected)
+    if (rejected
+        && listsConnector(m_message.sourceMap, MapKey::repairedConnectors, m_message.metaDataId)) {
+        m_message.status = MessageStatus::Error;
+        m_message.setError(ErrorKind::Processing, filteredRepairError);
+    }
+    if (m_message.status == MessageStatus::Error)
         logFailure(m_compiled, m_message, m_message.processingError);
 
     WriteBatch batch = newBatch();
@@ -627,6 +677,10 @@ DestinationProcessor::Processed DestinationProcessor::keepQueued(const QString &
 // first, so that a crash repeats only the transformer and not the send.
 DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
 {
+    // What a script has routed during the send could not be told from what the transformer has.
+    if (m_doubtBeforeSending && m_message.doubt != Doubt::IgnoredNack
+        && *m_doubtBeforeSending != DoubtAndRoutes(m_message.doubt, m_message.routes))
+        m_message.basis.clear();
     m_message.response = response;
     m_message.responseDataType = m_destination.responseTransformer().inbound().name();
     WriteBatch batch = newBatch();
@@ -787,7 +841,7 @@ void DestinationProcessor::storeBuilt(WriteBatch &batch) const
                                m_message.encoded->dataType);
     }
     if (m_isBuilt)
-        batch.storeContent(m_message, ContentType::Sent, m_message.sent->data);
+        batch.storeSent(m_message);
 }
 
 void DestinationProcessor::storeWarnings(WriteBatch &batch)
@@ -808,9 +862,13 @@ void DestinationProcessor::storeDoubt(WriteBatch &batch)
         batch.updateDoubt(m_message);
 }
 
-void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch,
-                                                DestinationQueue::Origin origin) const
+void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin)
 {
+    if (m_message.sourceMap.contains(MapKey::repairedConnectors)) {
+        m_message.queuePlace = m_destination.queue()->buffer().reservePlaceAtEnd(
+            m_message.messageId);
+        batch.storeQueuePlace(m_message);
+    }
     batch.whenCommitted([queue = m_destination.queue(), message = m_message, origin] {
         queue->add(message, origin);
     });

@@ -39,13 +39,16 @@ public:
     Processed process();
     /// Makes one attempt to send a QUEUED message.
     Processed retry();
+    /// Sends the Sent content of a failed message again. The destination must have no queue.
+    Processed repeat();
 
 private:
-    enum class Stage { Chain, Queue };
+    enum class Stage { Chain, Queue, Repair };
 
     Processed runStage(Stage stage);
     Processed processInChain();
     Processed processInQueue();
+    Processed processInRepair();
     FilterTransformer::Verdict transform();
     using Properties = std::shared_ptr<const PropertyTree>;
     Result<Properties> build();
@@ -72,7 +75,7 @@ private:
     void storeBuilt(WriteBatch &batch) const;
     void storeWarnings(WriteBatch &batch); ///< Also reports the new ones.
     void storeDoubt(WriteBatch &batch);
-    void enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin) const;
+    void enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin);
     bool transformsInQueue() const
     {
         return m_settings.queueEnabled && m_settings.regenerateTemplate

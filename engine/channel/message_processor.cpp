@@ -13,8 +13,10 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/processing_scripts.h"
+#include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/unfinished_message.h"
+#include "engine/model/repair_records.h"
 #include "engine/model/skipped_destination.h"
 
 #include <QDateTime>
@@ -26,14 +28,6 @@
 namespace millrace {
 
 namespace {
-
-ValueList idsToValue(const std::vector<MetaDataId> &ids)
-{
-    ValueList list;
-    for (const MetaDataId id : ids)
-        list.emplace_back(qint32(id));
-    return list;
-}
 
 void merge(ValueMap &into, const ValueMap &from)
 {
@@ -113,8 +107,10 @@ Result<void> MessageProcessor::run()
     return {};
 }
 
-Result<void> MessageProcessor::enqueue(const WhenStored &whenStored)
+Result<void> MessageProcessor::enqueue(const WhenStored &whenStored, QueueBuffer *queue)
 {
+    if (queue && m_source.sourceMap.contains(MapKey::repairedConnectors))
+        m_source.queuePlace = queue->reservePlaceAtEnd(m_source.messageId);
     if (responseKind(m_compiled.sourceSettings) != ResponseKind::Receipt
         && answersSender(m_compiled.sourceSettings, m_source)) {
         const QStringList known = m_source.warnings;
@@ -232,6 +228,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
         m_source.addDoubt(Doubt::FailedRouting);
     m_source.sourceMap = std::move(raw.sourceMap);
     m_source.sourceMap.remove(inputWarningsKey);
+    recordRepairs(raw);
     if (raw.batch) {
         m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(*id));
         m_source.sourceMap.insert(MapKey::batchSequenceId, qint32(raw.batch->sequenceId));
@@ -254,7 +251,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
                 != raw.destinationIds->end())
             destinations.push_back(md);
     }
-    m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(destinations));
+    m_source.sourceMap.insert(MapKey::destinationSet, connectorList(destinations));
     if (raw.reprocessing) {
         recordSkippedDestinations(m_compiled, destinations, m_source.sourceMap);
         ASSIGN_OR_RETURN(auto others,
@@ -288,6 +285,33 @@ Result<void> MessageProcessor::create(RawMessage raw)
                              m_source.raw->data);
 }
 
+// A message that is routed in place of a failed one answers for it, as a resent copy does.
+void MessageProcessor::recordRepairs(const RawMessage &raw)
+{
+    ValueMap &map = m_source.sourceMap;
+    if (raw.reprocessing) {
+        setListedConnectors(map, MapKey::repairedConnectors, raw.reprocessing->repaired);
+        m_source.earlierAttempts = raw.reprocessing->earlierAttempts;
+        return;
+    }
+    std::vector<MetaDataId> repaired;
+    std::vector<EarlierFailure> further;
+    const ChannelId &here = m_compiled.config.id;
+    for (const EarlierFailure &failure : earlierFailures(map)) {
+        if (!raw.origin || (!failure.nextChannel.isEmpty() && failure.nextChannel != here))
+            continue;
+        m_superseded.emplace_back(failure.channelId, failure.messageId);
+        if (failure.channelId == here)
+            std::ranges::copy(failure.connectors, std::back_inserter(repaired));
+        else
+            further.push_back({.channelId = failure.channelId,
+                               .messageId = failure.messageId,
+                               .connectors = failure.connectors});
+    }
+    setListedConnectors(map, MapKey::repairedConnectors, repaired);
+    setEarlierFailures(map, further);
+}
+
 // T1: message row, source connector message, source map, raw.
 void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored)
 {
@@ -300,7 +324,10 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
             m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt, m_origin);
     if (m_reprocessing)
         takeOverFailures(batch);
+    batch.closeFailures({m_source.messageId, m_superseded});
     batch.insertConnectorMessage(m_source);
+    batch.storeQueuePlace(m_source);
+    batch.storeEarlierAttempts(m_source);
     batch.storeSourceMap(m_source);
     for (Attachment &attachment : m_attachments)
         batch.storeAttachment(m_source.messageId, std::move(attachment));
@@ -329,18 +356,21 @@ void MessageProcessor::takeOverFailures(WriteBatch &batch) const
     WriteBatch::ResolveFailures failures{m_source.messageId, m_reprocessing->copies,
                                          destinationSet(), false};
     failures.earlier.push_back(m_reprocessing->messageId);
-    // A transfer does not know its destination, which may be one that is disabled now.
+    // A transfer of version 1.1 does not know its destination, which may be one that is disabled
+    // now.
     failures.includesTransfers = failures.connectors.size()
         == m_compiled.config.destinations.size();
     if (failures.connectors.size() == m_compiled.destinations.size())
         failures.connectors.push_back(sourceMetaDataId);
-    std::ranges::copy(m_reprocessing->settledConnectors, std::back_inserter(failures.connectors));
+    std::ranges::copy(m_reprocessing->repaired, std::back_inserter(failures.connectors));
     batch.resolveFailures(std::move(failures));
 }
 
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
 Result<void> MessageProcessor::processToTheEnd()
 {
+    if (m_processing.storage.storeSent)
+        m_source.basis = m_compiled.basis.current(); // For its destinations.
     if (!m_source.damage.isEmpty())
         failSource(m_source.damage);
     else if (!m_source.raw)
@@ -421,19 +451,21 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 
 void MessageProcessor::runSourceStage()
 {
-    const auto done = withinBudget(m_compiled.budget, m_source.raw->data.size(), m_processing.stop,
-                                   [this] {
-                                       const QStringList knownWarnings = m_source.warnings;
-                                       if (!runPreprocessor())
-                                           return;
-                                       if (m_source.processedRaw)
-                                           Budget::addInput(m_source.processedRaw->data.size());
-                                       processSource(knownWarnings);
-                                   });
+    const auto done = withinBudget(
+        m_compiled.budget, m_source.raw->data.size(), m_processing.stop, [this] {
+            const QStringList knownWarnings = m_source.warnings;
+            const Value set = m_source.sourceMap.value(MapKey::destinationSet);
+            if (!runPreprocessor())
+                return;
+            if (m_source.processedRaw)
+                Budget::addInput(m_source.processedRaw->data.size());
+            processSource(knownWarnings, set);
+        });
     if (done)
         return;
     // T2 was not submitted. Release its content, in case the system is short of memory.
     m_runs.clear();
+    m_ended.clear();
     m_source.status = MessageStatus::Received;
     m_source.processedRaw = m_source.transformed = m_source.encoded = std::nullopt;
     m_source.deferredTransformed.reset();
@@ -497,7 +529,7 @@ void MessageProcessor::storeNewWarnings(WriteBatch &batch, const QStringList &kn
 }
 
 // T2: filter and transformer, and the first connector message of each chain.
-void MessageProcessor::processSource(const QStringList &knownWarnings)
+void MessageProcessor::processSource(const QStringList &knownWarnings, const Value &receivedSet)
 {
     const WorkList::Scope running(*m_compiled.work,
                                   {ChannelWork::Kind::Transformer, m_processing.messageId});
@@ -523,8 +555,17 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
                          allowed.error().message);
         }
     }
-    if (m_source.status == MessageStatus::Error)
+    if (m_source.status == MessageStatus::Filtered
+        && listsConnector(m_source.sourceMap, MapKey::repairedConnectors, sourceMetaDataId)) {
+        m_source.status = MessageStatus::Error;
+        m_source.setError(ErrorKind::Processing, filteredRepairError);
+    }
+    if (m_source.status == MessageStatus::Error) {
         logFailure(m_compiled, m_source, m_source.processingError);
+        // A repair starts from the sender's choice, not from that of the script that has failed.
+        if (receivedSet.list())
+            m_source.sourceMap.insert(MapKey::destinationSet, receivedSet);
+    }
 
     // Recovery takes the order of the chains from the set. The destinations may have been reordered
     // while the message was in the source queue.
@@ -534,7 +575,7 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
     };
     if (!std::ranges::is_sorted(set, {}, placeOf)) {
         std::ranges::sort(set, {}, placeOf);
-        m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(set));
+        m_source.sourceMap.insert(MapKey::destinationSet, connectorList(set));
     }
 
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Source);
@@ -573,8 +614,37 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
             batch.storeMaps(run.messages.back());
             m_runs.push_back(std::move(run));
         }
+        keepFailuresOpen(set, batch);
+    } else if (m_source.status == MessageStatus::Filtered) {
+        keepFailuresOpen({}, batch);
     }
     m_pending.submit(std::move(batch), m_processing.durability);
+}
+
+// Gives a failure of its own to each destination that this run answers for but does not reach.
+void MessageProcessor::keepFailuresOpen(const std::vector<MetaDataId> &running, WriteBatch &batch)
+{
+    const ValueMap &map = m_source.sourceMap;
+    for (const auto &destination : m_compiled.destinations) {
+        const MetaDataId id = destination->position().metaDataId;
+        if (!listsConnector(map, MapKey::repairedConnectors, id)
+            || std::ranges::count(running, id) > 0)
+            continue;
+        ConnectorMessage &row = m_ended.emplace_back(
+            nextConnectorMessage(m_source, m_source, *destination));
+        batch.insertConnectorMessage(row);
+        const bool wasLeftOut =
+            std::ranges::count(skippedDestinations(map), id, &SkippedDestination::metaDataId) > 0;
+        row.status = MessageStatus::Error;
+        row.setError(ErrorKind::Processing,
+                     wasLeftOut ? u"An earlier failure has kept the message from this destination, "
+                                  "and it was left out when the message was sent again."_s
+                                : filteredRepairError);
+        if (listsConnector(map, MapKey::mayHaveArrivedAt, id))
+            row.sendResult = SendResult::MayHaveArrived;
+        batch.storeErrors(row, ErrorKind::Processing);
+        batch.updateStatus(row, MessageStatus::Received);
+    }
 }
 
 void MessageProcessor::takeStored(const Message &stored)
@@ -916,15 +986,7 @@ Message MessageProcessor::wholeMessage() const
 
 std::vector<MetaDataId> MessageProcessor::destinationSet() const
 {
-    std::vector<MetaDataId> ids;
-    const Value value = m_source.sourceMap.value(MapKey::destinationSet);
-    if (const ValueList *list = value.list()) {
-        for (const Value &id : *list) {
-            const qint32 *exact = id.get<qint32>(); // Scripts may also store doubles.
-            ids.push_back(exact ? *exact : int(id.toText().toDouble()));
-        }
-    }
-    return ids;
+    return listedConnectors(m_source.sourceMap, MapKey::destinationSet);
 }
 
 } // namespace millrace

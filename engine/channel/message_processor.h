@@ -14,6 +14,8 @@
 
 namespace millrace {
 
+class QueueBuffer;
+
 /// Takes one message through its channel, from storing it to selecting the response. Progress is
 /// committed in these transactions (see docs/reference/message_processing.md):
 ///
@@ -47,8 +49,8 @@ public:
     /// Called by the store's writer, in commit order, once a message is stored.
     using WhenStored = std::function<void(ConnectorMessage source)>;
     /// Stores the new message for the source queue and selects its response. A queue thread
-    /// continues with process().
-    Result<void> enqueue(const WhenStored &whenStored);
+    /// continues with process(). A repaired message goes to the end of `queue`, if that is given.
+    Result<void> enqueue(const WhenStored &whenStored, QueueBuffer *queue = nullptr);
     /// Like enqueue(), but selects no response. The caller must wait for the returned commits, so
     /// many messages can share a sync.
     PendingCommits submitToQueue(const WhenStored &whenStored);
@@ -74,6 +76,7 @@ public:
     PendingCommits storeDelivery(const Delivery &delivery);
 
 private:
+    void recordRepairs(const RawMessage &raw);
     Result<void> extractAttachments(const RawMessage &raw);
     void storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored = {});
     void takeOverFailures(WriteBatch &batch) const;
@@ -82,7 +85,8 @@ private:
     bool runPreprocessor();
     void failSource(const QString &error, const SourceLocation &location = {});
     void addSourceFailure(WriteBatch &batch, const QString &error, const SourceLocation &location);
-    void processSource(const QStringList &knownWarnings);
+    void processSource(const QStringList &knownWarnings, const Value &receivedSet);
+    void keepFailuresOpen(const std::vector<MetaDataId> &running, WriteBatch &batch);
     void storeNewWarnings(WriteBatch &batch, const QStringList &known) const;
     void takeStored(const Message &stored);
     void resumeChains(const std::vector<MetaDataId> &set);
@@ -111,12 +115,13 @@ private:
     QString m_inputError; ///< If set, T1 stores the message with this error.
     std::optional<Reprocessing> m_reprocessing;
     std::optional<MessageOrigin> m_origin;
+    std::vector<std::pair<ChannelId, MessageId>> m_superseded; ///< T1 closes their failures.
     std::shared_ptr<std::atomic<Routing>> m_routing; ///< See RawMessage::routing.
     std::optional<BatchPosition> m_batchPosition; ///< Set while it remains to be stored.
     DuringOutage m_duringOutage = DuringOutage::Refuse;
     std::optional<std::vector<MetaDataId>> m_chosenDestinations;
     std::vector<ChainRun> m_runs;
-    std::vector<ConnectorMessage> m_ended; ///< Destinations that had finished before resuming.
+    std::vector<ConnectorMessage> m_ended; ///< Destinations that have no part in `m_runs`.
     std::optional<Response> m_response;
     bool m_finished = false; ///< Whether T4 has been submitted.
     QString m_abandonment; ///< See ScriptContext::abandonment.

@@ -10,6 +10,7 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/datatype/json/json_numbers.h"
+#include "engine/model/repair_records.h"
 
 #include <QRegularExpression>
 
@@ -217,6 +218,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
         raw.origin = MessageOrigin{compiled.config.id,
                                    processing.storage.enabled ? processing.messageId : 0,
                                    message.metaDataId};
+        passOnEarlierFailures(message, raw);
         return route(*compiled.host, sender, target, byId, std::move(raw));
     };
     return context;

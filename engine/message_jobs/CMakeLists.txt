@@ -28,5 +28,6 @@ millrace_add_module(millrace_message_jobs COLD
         reprocess_jobs.cpp
         reprocess_planner.cpp
         reprocess_selection.cpp
+        retransmissions.cpp
         routed_copies.cpp
 )

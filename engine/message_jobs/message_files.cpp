@@ -67,6 +67,7 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
     case ContentType::ResponseError: return text(row.responseError);
     case ContentType::Warnings: return text(row.warnings.join(u'\n'));
     case ContentType::FilteredBy:
+    case ContentType::EarlierAttempts:
     case ContentType::ResolutionNote: break;
     }
     return std::nullopt;

@@ -46,10 +46,8 @@ Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution
         for (const MessageSummary &message : found.messages) {
             std::vector<MetaDataId> connectors;
             for (const ConnectorSummary &connector : message.connectors) {
-                // A repair that has taken over may have failed for another cause.
-                const bool isTakenOver = connector.resolvedBy.value_or(resolvedByUser)
-                    != resolvedByUser;
-                if (!isTakenOver && wanted.causes.contains(connector.cause)
+                // A copy that has taken over may have failed for another cause.
+                if (!isTakenOver(connector.resolvedBy) && wanted.causes.contains(connector.cause)
                     && (wanted.connectors.empty()
                         || std::ranges::count(wanted.connectors, connector.metaDataId) > 0))
                     connectors.push_back(connector.metaDataId);

@@ -93,6 +93,10 @@ QString jobToText(const StoredJob &job)
     QJsonArray requests;
     for (const ReprocessRequest &request : job.requests)
         requests.append(choicesToJson(request));
+    // One digit for each item, or a dot.
+    QString results(job.results.empty() ? 0 : job.results.rbegin()->first + 1, u'.');
+    for (const auto &[index, result] : job.results)
+        results[index] = QChar(u'0' + int(result));
     const QJsonObject json{
         {u"id"_s, job.id},
         {u"state"_s, jobStateName(job.state)},
@@ -105,7 +109,9 @@ QString jobToText(const StoredJob &job)
         {u"total"_s, job.total},
         {u"position"_s, job.position},
         {u"run"_s, job.run},
-        {u"newestJob"_s, job.newestJob}};
+        {u"newestJob"_s, job.newestJob},
+        {u"results"_s, results},
+        {u"hasAllResults"_s, job.hasAllResults}};
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
 
@@ -122,7 +128,14 @@ Result<StoredJob> jobFromText(const QString &text)
                   .total = json[u"total"].toInteger(),
                   .position = json[u"position"].toInteger(),
                   .run = json[u"run"].toInt(),
-                  .newestJob = json[u"newestJob"].toInteger()};
+                  .newestJob = json[u"newestJob"].toInteger(),
+                  .hasAllResults = json[u"hasAllResults"].toBool()};
+    const QString results = json[u"results"].toString();
+    for (qsizetype index = 0; index < results.size(); ++index) {
+        if (const int digit = results[index].digitValue();
+            digit >= 0 && digit < int(ReprocessResult::LeftOut))
+            job.results[index] = ReprocessResult(digit);
+    }
     for (const ReprocessJob::State state : {Running, Paused, Canceled, Interrupted, Finished}) {
         if (json[u"state"].toString() == jobStateName(state))
             job.state = state;

@@ -18,7 +18,7 @@ struct ReprocessItem
     Timestamp received = 0; ///< That of the original. Not stored.
 };
 
-/// A ReprocessJob as it is stored, without its list and its results.
+/// A ReprocessJob as it is stored, without its list and the messages that it has made.
 struct StoredJob
 {
     qint64 id = 0;
@@ -38,15 +38,16 @@ struct StoredJob
     /// The ID of the newest job at the last save. The jobs up to that one existed while this one
     /// was sending.
     qint64 newestJob = 0;
+    /// What has become of the items, by index. It lacks those that were still waiting when they
+    /// were last read, and those of a run that has crashed.
+    std::map<qint64, ReprocessResult> results = {};
+    bool hasAllResults = false; ///< Whether `results` has every item that has had its turn.
 
     const ChannelId &channelOf(size_t request) const
     {
         return requests[request].messages.query.channelId;
     }
-    bool isRepair() const
-    {
-        return requests.front().recipients == ReprocessRequest::Recipients::Undelivered;
-    }
+    bool isRepair() const { return requests.front().isRepair(); }
 };
 
 /// The message that a job has made of an item.
@@ -84,6 +85,8 @@ public:
 
     /// Returns all jobs, newest first. Damaged ones are left out.
     Result<std::vector<StoredJob>> jobs() const;
+    /// Returns the ID of the newest job, or zero.
+    Result<qint64> newestId() const;
     /// Fails with NotFound if there is no such job.
     Result<StoredJob> job(qint64 id) const;
     Result<std::vector<ReprocessItem>> items(const StoredJob &job) const;
@@ -96,7 +99,6 @@ public:
     static qint64 position(const StoredJob &job, const ItemResults &results);
 
 private:
-    Result<qint64> newestId() const;
     Result<void> removeResults(const StoredJob &job);
     Result<void> removeOldJobs();
 

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/reprocess_jobs.h"
 
+#include "engine/base/check.h"
 #include "engine/base/log.h"
 #include "engine/channel/channel.h"
 #include "engine/message_jobs/message_audit.h"
 #include "engine/message_jobs/reprocess_planner.h"
+#include "engine/model/repair_records.h"
+#include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/message_router.h"
 #include "engine/store/sql_message_store.h"
@@ -22,32 +25,36 @@ using JobState = ReprocessJob::State;
 // A run pauses if this many messages in a row, from its start, could not be sent.
 constexpr int unsentBeforePause = 3;
 
-// Returns those of `ids` that are still stored. An overwritten message keeps the old results of the
-// destinations that were not chosen, which are left out here.
-Result<std::vector<MessageSummary>> loadResults(MessageReader &reader, const StoredJob &job,
-                                                const ChannelId &channel,
-                                                std::vector<MessageId> ids)
+// A message that was sent again in place keeps the old results of what did not run.
+void keepPartOf(const ReprocessItem &item, const StoredJob &job, MessageSummary &message)
+{
+    const bool hasSourceRun = !message.connectors.empty()
+        && message.connectors.front().receivedDate >= job.created;
+    const auto hasRun = [&](MetaDataId id) {
+        return id == sourceMetaDataId ? hasSourceRun
+                                      : std::ranges::count(item.destinations, id) > 0;
+    };
+    std::erase_if(message.connectors,
+                  [&hasRun](const ConnectorSummary &row) { return !hasRun(row.metaDataId); });
+    std::erase_if(message.continuations, [&hasRun](const Continuation &next) {
+        return next.connector && !hasRun(*next.connector);
+    });
+}
+
+// Returns those of `ids` that are still stored.
+Result<std::map<MessageId, MessageSummary>> loadResults(MessageReader &reader,
+                                                        const ChannelId &channel,
+                                                        std::vector<MessageId> ids)
 {
     MessageQuery query;
     query.channelId = channel;
     query.limit = int(ids.size());
     query.ids = std::move(ids);
     ASSIGN_OR_RETURN(MessagePage page, reader.find(query));
-    for (MessageSummary &message : page.messages) {
-        if (job.requests.front().target == ReprocessRequest::Target::NewMessages
-            || message.connectors.empty())
-            continue;
-        std::erase_if(message.connectors,
-                      [start = message.connectors.front().receivedDate](
-                          const ConnectorSummary &row) { return row.receivedDate < start; });
-        std::erase_if(message.continuations, [&message](const Continuation &next) {
-            return next.connector
-                && std::ranges::count(message.connectors, *next.connector,
-                                      &ConnectorSummary::metaDataId)
-                == 0;
-        });
-    }
-    return std::move(page.messages);
+    std::map<MessageId, MessageSummary> messages;
+    for (MessageSummary &message : page.messages)
+        messages[message.messageId] = std::move(message);
+    return messages;
 }
 
 // Returns whether a message has certainly not reached the receiver of a destination.
@@ -88,12 +95,14 @@ Result<std::map<std::pair<ChannelId, MessageId>, MessageSummary>> loadFailures(
     return failures;
 }
 
-// A failure counts even if a later job has repaired it.
+// A failure counts even if it has been resolved since.
 ReprocessResult reprocessResultOf(const MessageSummary &message)
 {
     for (const ConnectorSummary &row : message.connectors) {
         if (row.status != MessageStatus::Error)
             continue;
+        if (row.error == filteredRepairError)
+            return ReprocessResult::Filtered;
         if (row.metaDataId == sourceMetaDataId)
             return ReprocessResult::Failed;
         switch (row.sendResult) {
@@ -199,10 +208,54 @@ QMap<QString, QString> runAttributes(const StoredJob &job, const std::vector<Rep
     return attributes;
 }
 
-Result<ReprocessJob> describeJob(const StoredJob &stored, const ItemResults &results,
-                                 MessageReader &reader, const std::stop_token &stop)
+// Returns StoredJob::results, completed from the messages `made` as they are now.
+Result<std::map<qint64, ReprocessResult>> currentResults(const StoredJob &job,
+                                                         const ItemResults &made,
+                                                         const ReprocessJobStore &jobs,
+                                                         MessageReader &reader,
+                                                         const std::stop_token &stop)
 {
     constexpr size_t resultsPerQuery = 1000;
+    std::map<qint64, ReprocessResult> results = job.results;
+    std::map<ChannelId, std::vector<qint64>> missing;
+    for (const auto &[index, message] : made) {
+        if (!results.contains(index) && index < job.total)
+            missing[message.channelId].push_back(index);
+    }
+    if (missing.empty())
+        return results;
+    const Result<std::vector<ReprocessItem>> items = jobs.items(job);
+    if (!items && items.error().code == ErrorCode::Corrupt)
+        return results; // It must not hide the other jobs.
+    RETURN_IF_ERROR(items);
+    for (const auto &[channel, indexes] : missing) {
+        for (size_t start = 0; start < indexes.size(); start += resultsPerQuery) {
+            if (stop.stop_requested())
+                return Error{ErrorCode::Stopped, JobControl::reason()};
+            const auto page = std::span(indexes).subspan(
+                start, std::min(resultsPerQuery, indexes.size() - start));
+            std::vector<MessageId> ids;
+            for (const qint64 index : page)
+                ids.push_back(made.at(index).messageId);
+            const auto messages = loadResults(reader, channel, std::move(ids));
+            if (!messages && messages.error().code != ErrorCode::NotFound)
+                return messages.error();
+            for (const qint64 index : page) {
+                results[index] = ReprocessResult::Removed;
+                if (!messages || !messages->contains(made.at(index).messageId))
+                    continue;
+                MessageSummary message = messages->at(made.at(index).messageId);
+                keepPartOf((*items)[size_t(index)], job, message);
+                results[index] = reprocessResultOf(message);
+            }
+        }
+    }
+    return results;
+}
+
+ReprocessJob describeJob(const StoredJob &stored, const ItemResults &made,
+                         const std::map<qint64, ReprocessResult> &results)
+{
     ReprocessJob job{.id = stored.id,
                      .state = stored.state,
                      .reason = stored.reason,
@@ -213,27 +266,13 @@ Result<ReprocessJob> describeJob(const StoredJob &stored, const ItemResults &res
                      .total = stored.total};
     for (size_t request = 0; request < stored.requests.size(); ++request)
         job.channelIds.push_back(stored.channelOf(request));
-    std::map<ChannelId, std::vector<MessageId>> idsByChannel;
-    for (const auto &[index, result] : results) {
-        idsByChannel[result.channelId].push_back(result.messageId);
-        job.messages[result.channelId].add(result.messageId);
-    }
-    for (const auto &[channel, ids] : idsByChannel) {
-        for (size_t start = 0; start < ids.size(); start += resultsPerQuery) {
-            if (stop.stop_requested())
-                return Error{ErrorCode::Stopped, JobControl::reason()};
-            const auto page = std::span(ids).subspan(start,
-                                                     std::min(resultsPerQuery, ids.size() - start));
-            ASSIGN_OR_RETURN(const auto messages,
-                             loadResults(reader, stored, channel, {page.begin(), page.end()}));
-            for (const MessageSummary &message : messages)
-                ++job.results[reprocessResultOf(message)];
-        }
-    }
+    for (const auto &[index, message] : made)
+        job.messages[message.channelId].add(message.messageId);
+    for (const auto &[index, result] : results)
+        ++job.results[result];
     // A paused job has results past its position, which it will try again.
     const qint64 handled = std::max(stored.position,
                                     results.empty() ? 0 : results.rbegin()->first + 1);
-    job.results[ReprocessResult::Removed] = std::ssize(results) - job.handled();
     job.results[ReprocessResult::LeftOut] = handled - std::ssize(results);
     std::erase_if(job.results, [](const auto &entry) { return entry.second == 0; });
     return job;
@@ -261,8 +300,12 @@ public:
     {
         RETURN_IF_ERROR(prepare(id));
         RETURN_IF_ERROR(begin());
+        const qint64 first = m_job.position;
         while (m_state == JobState::Running)
             step();
+        // Each message that has had its turn is counted once.
+        MILLRACE_CHECK(m_outcome.done + m_outcome.failed + m_outcome.skipped
+                       == m_job.position - first);
         if (const Result<void> ended = end(); !ended && m_outcome.abortReason.isEmpty())
             m_outcome.abortReason = ended.error().message;
         const QMap<QString, QString> attributes = runAttributes(m_job, m_done, m_owner.m_channels);
@@ -315,6 +358,7 @@ private:
         const std::lock_guard lock(m_owner.m_jobsMutex);
         if (m_owner.m_running.contains(m_job.id))
             return Error{ErrorCode::Busy, u"Job %1 is running"_s.arg(m_job.id)};
+        RETURN_IF_ERROR(m_owner.keepResults(*m_reader));
         ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(m_job.id)); // It may have run meanwhile.
         if (m_job.state == JobState::Finished)
             return Error{ErrorCode::Invalid, u"Job %1 has finished"_s.arg(m_job.id)};
@@ -331,6 +375,8 @@ private:
             if (m_sentByOthers.subtractFrom(channel, item) != SendSet::Overlap::All)
                 own.add(channel, item);
         }
+        m_job.results.erase(m_job.results.lower_bound(m_job.position), m_job.results.end());
+        m_job.hasAllResults = false;
         m_job.state = JobState::Running;
         m_job.reason.clear();
         m_job.user = Actor::current().user;
@@ -410,25 +456,42 @@ private:
             ++m_outcome.skipped;
             return {};
         }
-        planned.input.inputId = ReprocessJobStore::inputId(m_job, m_job.position);
-        ASSIGN_OR_RETURN(DispatchResult result,
-                         m_owner.m_router.reprocess(channelId, std::move(planned.input)));
-        result.delivered({}); // There is no sender to reply to.
+        const bool runsScripts = planned.decision.way != ReprocessDecision::Way::StoredContent;
+        ASSIGN_OR_RETURN(const MessageId sent, send(channelId, std::move(planned)));
         ++m_outcome.done;
+        m_outcome.scriptsRanAgain += runsScripts ? 1 : 0;
         // The caller takes this for a message of the channel that it has named first.
-        m_outcome.lastMessageId = item.request == 0 ? result.messageId : 0;
+        m_outcome.lastMessageId = item.request == 0 ? sent : 0;
         m_done.push_back(item);
-        const auto stored = loadResults(*m_reader, m_job, channelId, {result.messageId});
-        if (stored && !stored->empty())
-            count(stored->front(), item);
+        if (auto stored = loadResults(*m_reader, channelId, {sent}); stored && !stored->empty())
+            count(std::move(stored->begin()->second), item);
         else
             endFirstAttempts();
         return {};
     }
 
-    void count(const MessageSummary &message, const ReprocessItem &item)
+    // Returns the message that has the result.
+    Result<MessageId> send(const ChannelId &channelId, ReprocessStep step)
     {
-        switch (reprocessResultOf(message)) {
+        step.input.inputId = step.repeated.inputId = ReprocessJobStore::inputId(m_job,
+                                                                                m_job.position);
+        if (step.decision.way == ReprocessDecision::Way::StoredContent) {
+            RETURN_IF_ERROR(m_owner.m_router.repeat(channelId, step.repeated));
+            return step.messageId;
+        }
+        ASSIGN_OR_RETURN(DispatchResult result,
+                         m_owner.m_router.reprocess(channelId, std::move(step.input)));
+        result.delivered({}); // There is no sender to reply to.
+        return result.messageId;
+    }
+
+    void count(MessageSummary message, const ReprocessItem &item)
+    {
+        keepPartOf(item, m_job, message);
+        const ReprocessResult result = reprocessResultOf(message);
+        if (result != ReprocessResult::Waiting)
+            m_job.results[m_job.position] = result;
+        switch (result) {
         case ReprocessResult::Filtered:
             m_outcome.filtered += item.destinations.empty() ? 0 : 1;
             return; // This says nothing about the receiver.
@@ -494,10 +557,11 @@ private:
 };
 
 ReprocessJobs::ReprocessJobs(const ChannelRepository &channels,
-                             const DeploymentRegistry &deployments, MessageRouter &router,
-                             const PreviewRunner &previews, SqlMessageStore &store)
-    : m_channels(channels), m_deployments(deployments), m_router(router), m_previews(previews),
-      m_messages(store), m_jobs(store)
+                             const DeploymentRegistry &deployments, const ChannelCompiler &compiler,
+                             MessageRouter &router, const PreviewRunner &previews,
+                             SqlMessageStore &store)
+    : m_channels(channels), m_deployments(deployments), m_compiler(compiler), m_router(router),
+      m_previews(previews), m_messages(store), m_jobs(store)
 {}
 
 // A channel that is not deployed has only its saved version.
@@ -508,9 +572,11 @@ Result<ReprocessPlanner> ReprocessJobs::plannerFor(MessageReader &reader,
     const ChannelId &id = request.messages.query.channelId;
     const auto deployed = m_deployments.channel(id);
     if (deployed && version == ReprocessRequest::Version::Deployed)
-        return ReprocessPlanner(reader, deployed->config(), request, m_channels.ids());
+        return ReprocessPlanner(reader, deployed->config(), deployed->compiled().basis.current(),
+                                request, m_channels.ids());
     ASSIGN_OR_RETURN(const ChannelConfig saved, m_channels.config(id));
-    return ReprocessPlanner(reader, saved, request, m_channels.ids());
+    return ReprocessPlanner(reader, saved, m_compiler.contentBasis(saved), request,
+                            m_channels.ids());
 }
 
 FairSemaphore &ReprocessJobs::turnOf(const ChannelId &id)
@@ -561,9 +627,9 @@ Result<SendSet> ReprocessJobs::sendsSince(const StoredJob &job) const
 
 Result<SendSet> ReprocessJobs::unfinishedSends(const std::vector<ReprocessRequest> &requests)
 {
-    if (std::ranges::count(requests, ReprocessRequest::Recipients::Undelivered,
-                           &ReprocessRequest::recipients)
-        == std::ssize(requests))
+    if (std::ranges::all_of(requests, [](const ReprocessRequest &request) {
+            return request.isRepair() || request.recipients == ReprocessRequest::Recipients::Edited;
+        }))
         return SendSet();
     const std::lock_guard lock(m_jobsMutex);
     return sendsOfJobs(
@@ -603,6 +669,73 @@ Result<void> ReprocessJobs::finishSuperseded(const SendSet &finished)
     return {};
 }
 
+Result<void> ReprocessJobs::keepResults(MessageReader &reader)
+{
+    ASSIGN_OR_RETURN(std::vector<StoredJob> jobs, m_jobs.jobs());
+    for (StoredJob &job : jobs) {
+        if (job.hasAllResults || m_running.contains(job.id))
+            continue;
+        ASSIGN_OR_RETURN(const ItemResults made, m_jobs.results(job));
+        auto results = currentResults(job, made, m_jobs, reader, {});
+        if (!results)
+            continue; // A damaged channel must not block the jobs of all others.
+        job.results = std::move(*results);
+        const auto isWaiting = [](const auto &each) {
+            return each.second == ReprocessResult::Waiting;
+        };
+        job.hasAllResults = std::erase_if(job.results, isWaiting) == 0;
+        RETURN_IF_ERROR(m_jobs.save(job, ReprocessJobStore::Activity::Idle));
+    }
+    return {};
+}
+
+Result<qint64> ReprocessJobs::add(StoredJob &job, std::vector<ReprocessItem> items, qint64 newest)
+{
+    const std::lock_guard lock(m_jobsMutex);
+    if (!job.isRepair()
+        && job.requests.front().alreadyResent == ReprocessRequest::AlreadyResent::LeaveOut) {
+        // Such a job may have begun and finished while this one was being planned.
+        ASSIGN_OR_RETURN(const SendSet sent, sendsOfJobs([newest](const StoredJob &other) {
+                             return other.id > newest && !other.isRepair();
+                         }));
+        for (ReprocessItem &item : std::exchange(items, {})) {
+            if (sent.subtractFrom(job.channelOf(item.request), item) != SendSet::Overlap::All)
+                items.push_back(std::move(item));
+        }
+    }
+    if (!items.empty())
+        RETURN_IF_ERROR(m_jobs.add(job, items));
+    return std::ssize(items);
+}
+
+Result<DispatchResult> ReprocessJobs::sendEdited(const ChannelId &id, RawMessage edited)
+{
+    ReprocessRequest request{.messages = {},
+                             .destinations = edited.destinationIds,
+                             .recipients = ReprocessRequest::Recipients::Edited};
+    request.messages.query.channelId = id;
+    const std::unique_ptr<MessageReader> reader = m_messages.openReader();
+    ASSIGN_OR_RETURN(const ReprocessPlanner planner,
+                     plannerFor(*reader, request, ReprocessRequest::Version::Deployed));
+    const auto turn = turnOf(id).acquire({});
+    const Result<ReprocessStep> step = planner.plan(edited.reprocessing->messageId, std::nullopt);
+    // The original may be damaged, or have been pruned since the user has opened it.
+    if (!step && step.error().code != ErrorCode::NotFound
+        && step.error().code != ErrorCode::Corrupt)
+        return step.error();
+    // The maps of skipped destinations are left out too: it may be another patient's message now.
+    removeRunRecords(edited.sourceMap);
+    if (step) {
+        edited.destinationIds = step->input.destinationIds;
+        edited.reprocessing = step->input.reprocessing;
+        for (const QString &key : {MapKey::mayHaveArrivedAt, MapKey::earlierFailures}) {
+            if (step->input.sourceMap.contains(key))
+                edited.sourceMap.insert(key, step->input.sourceMap.value(key));
+        }
+    }
+    return m_router.dispatch(id, std::move(edited), Channel::Admission::Forced);
+}
+
 Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<ReprocessRequest> &chosen,
                                                        const JobControl &control)
 {
@@ -617,8 +750,7 @@ Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<Reproce
             selections.emplace_back(),
             selectForReprocessing(request, planner, *reader, m_previews, resent, control));
     }
-    if (requests.size() > 1
-        && requests.front().recipients != ReprocessRequest::Recipients::Undelivered)
+    if (requests.size() > 1 && !requests.front().isRepair())
         RETURN_IF_ERROR(leaveOutRoutedAgain(selections, *reader));
     std::vector<ReprocessPlan> plans;
     for (const ReprocessSelection &selection : selections)
@@ -636,6 +768,11 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
             control.annotate(key, value);
     };
     control.setCount(0);
+    if (std::ranges::count(chosen, ReprocessRequest::Recipients::Edited,
+                           &ReprocessRequest::recipients)
+        > 0)
+        return Error{ErrorCode::Invalid, u"A job cannot send an edited message"_s};
+    ASSIGN_OR_RETURN(const qint64 newest, m_jobs.newestId());
     std::unique_ptr<MessageReader> reader = m_messages.openReader();
     ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
     ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
@@ -668,10 +805,10 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
 
     Result<JobOutcome> outcome = JobOutcome();
     if (const std::vector<ReprocessItem> items = mergeByReceipt(std::move(lists)); !items.empty()) {
-        std::unique_lock lock(m_jobsMutex);
-        RETURN_IF_ERROR(m_jobs.add(job, items));
-        lock.unlock();
-        outcome = run(job.id, control);
+        ASSIGN_OR_RETURN(const qint64 added, add(job, items, newest));
+        leftOut += std::ssize(items) - added;
+        if (added > 0)
+            outcome = run(job.id, control);
     }
     if (outcome)
         outcome->skipped += leftOut;
@@ -704,8 +841,9 @@ Result<std::vector<ReprocessJob>> ReprocessJobs::list(const std::vector<ChannelI
         if (std::ranges::none_of(job.requests, isWanted)
             || (job.state == JobState::Finished && maxFinished-- <= 0))
             continue;
-        ASSIGN_OR_RETURN(const ItemResults results, m_jobs.results(job));
-        ASSIGN_OR_RETURN(jobs.emplace_back(), describeJob(job, results, *reader, stop));
+        ASSIGN_OR_RETURN(const ItemResults made, m_jobs.results(job));
+        ASSIGN_OR_RETURN(const auto results, currentResults(job, made, m_jobs, *reader, stop));
+        jobs.push_back(describeJob(job, made, results));
     }
     return jobs;
 }

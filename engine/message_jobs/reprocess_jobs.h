@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/spi/dispatch_result.h"
 #include "engine/message_jobs/reprocess_selection.h"
 
 #include <atomic>
@@ -8,6 +9,7 @@
 
 namespace millrace {
 
+class ChannelCompiler;
 class ChannelRepository;
 class DeploymentRegistry;
 class EventBus;
@@ -28,7 +30,8 @@ public:
 
     /// The arguments must outlive this object.
     ReprocessJobs(const ChannelRepository &channels, const DeploymentRegistry &deployments,
-                  MessageRouter &router, const PreviewRunner &previews, SqlMessageStore &store);
+                  const ChannelCompiler &compiler, MessageRouter &router,
+                  const PreviewRunner &previews, SqlMessageStore &store);
 
     /// See MessageService::planReprocess().
     Result<std::vector<ReprocessPlan>> plan(const std::vector<ReprocessRequest> &requests,
@@ -40,6 +43,9 @@ public:
     /// if a channel stops, and fails with Stopped if that happens before the first message. See
     /// MessageService::resumeReprocessing() for further errors.
     Result<JobOutcome> run(qint64 id, const JobControl &control);
+    /// Sends an edited copy of the message that `edited.reprocessing` names; see
+    /// MessageService::send(). No job is stored, because that would have to keep the content.
+    Result<DispatchResult> sendEdited(const ChannelId &id, RawMessage edited);
     /// See MessageService::reprocessJobs().
     Result<std::vector<ReprocessJob>> list(const std::vector<ChannelId> &channels, int maxFinished,
                                            const std::stop_token &stop);
@@ -65,10 +71,17 @@ private:
     /// Marks the jobs as finished whose rest others have done. `finished` is the list of the job
     /// that has just ended. Requires m_jobsMutex.
     Result<void> finishSuperseded(const SendSet &finished);
+    /// Stores the results that the jobs have reached since they ran, before another run can replace
+    /// them. Requires m_jobsMutex.
+    Result<void> keepResults(MessageReader &reader);
+    /// Stores a new job without what the resends after the job `newest` have sent. Returns the
+    /// number of its items, and stores nothing if that is zero.
+    Result<qint64> add(StoredJob &job, std::vector<ReprocessItem> items, qint64 newest);
     FairSemaphore &turnOf(const ChannelId &id);
 
     const ChannelRepository &m_channels;
     const DeploymentRegistry &m_deployments;
+    const ChannelCompiler &m_compiler;
     MessageRouter &m_router;
     const PreviewRunner &m_previews;
     MessageStore &m_messages;

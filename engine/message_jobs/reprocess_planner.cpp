@@ -3,7 +3,9 @@
 
 #include "engine/message_jobs/routed_copies.h"
 #include "engine/model/skipped_destination.h"
-#include "engine/store/message_store.h"
+#include "engine/model/storage_settings.h"
+
+#include <QRegularExpression>
 
 #include <limits>
 #include <set>
@@ -57,49 +59,64 @@ const Message *deliveryTo(const Family &family, MetaDataId destination)
     return nullptr;
 }
 
-bool listsDestination(const Value &ids, MetaDataId destination)
+bool isSkipped(const ConnectorMessage &source, MetaDataId destination)
 {
-    return ids.list() && std::ranges::any_of(*ids.list(), [destination](const Value &id) {
-               return int(id.toText().toDouble()) == destination;
-           });
+    return std::ranges::count(skippedDestinations(source.sourceMap), destination,
+                              &SkippedDestination::metaDataId)
+        > 0;
 }
 
-// Returns whether the source has left the destination out, or it was added to the channel later.
-bool isOutsideDestinationSet(const ConnectorMessage &source, MetaDataId destination)
+// Returns whether an open failure has kept a message from a destination, which so has no row.
+bool isKeptFrom(const Message &message, MetaDataId destination)
 {
-    const Value set = source.sourceMap.value(MapKey::destinationSet);
-    return source.status == MessageStatus::Transformed && set.list()
-        && !listsDestination(set, destination);
-}
-
-// Returns whether a destination got the message, although it has no row: the user has deleted that.
-bool wasDeletedAt(const Message &message, MetaDataId destination)
-{
-    if (std::ranges::any_of(message.continuations, [destination](const Continuation &next) {
-            return next.kind == Continuation::Kind::Removed && next.connector == destination;
-        }))
-        return true;
-    // Only a failed or waiting row leaves that record, and none did in earlier versions.
     const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
-    if (!source || source->status != MessageStatus::Transformed || !message.processed
-        || isOutsideDestinationSet(*source, destination))
+    const auto isDeletedRow = [destination](const Continuation &next) {
+        return next.kind == Continuation::Kind::Removed && next.connector == destination;
+    };
+    if (!source || connectorAt(message, destination) || !hasUnresolvedFailure(message)
+        || std::ranges::any_of(message.continuations, isDeletedRow))
         return false;
-    if (source->responseMap.contains(u"d%1"_s.arg(destination)))
-        return true;
-    const Value set = source->sourceMap.value(MapKey::destinationSet);
-    if (!set.list())
+    const ValueMap &map = source->sourceMap;
+    const bool hasSet = map.contains(MapKey::destinationSet); // Not in the storage mode Metadata.
+    const bool isInSet = !hasSet || listsConnector(map, MapKey::destinationSet, destination);
+    if (source->status != MessageStatus::Transformed) {
+        return (isOpenFailure(*source) || source->status == MessageStatus::Filtered)
+            && (listsConnector(map, MapKey::repairedConnectors, destination)
+                || (isInSet && !isSkipped(*source, destination)));
+    }
+    // A row that has completed leaves no record when it is deleted, but its response does.
+    if (!isInSet || source->responseMap.contains(u"d%1"_s.arg(destination)))
         return false;
-    // Otherwise, only a failure just before it can have kept the message from it. The channel may
-    // have been edited since, but the set has the order in which the message ran.
+    // The channel may have been edited since, but the set has the order in which the message ran.
     const ConnectorMessage *before = nullptr;
-    for (const Value &each : *set.list()) {
-        const auto id = MetaDataId(each.toText().toDouble());
+    for (const MetaDataId id : listedConnectors(map, MapKey::destinationSet)) {
         if (id == destination)
             break;
         if (const ConnectorMessage *row = connectorAt(message, id))
             before = row;
     }
-    return !before || before->status != MessageStatus::Error;
+    return before ? isOpenFailure(*before) : !hasSet;
+}
+
+// Returns whether a message has failed at its source, and none of the destinations that it was
+// received for is left. It is then for those that have replaced them.
+bool hasLostItsDestinations(const Message &message, const ChannelConfig &channel)
+{
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    return source && isOpenFailure(*source) && message.connectorMessages.size() == 1
+        && !source->sourceMap.contains(MapKey::skippedDestinations)
+        && std::ranges::none_of(listedConnectors(source->sourceMap, MapKey::destinationSet),
+                                [&channel](MetaDataId id) {
+                                    return channel.connector(id) && channel.connector(id)->enabled;
+                                });
+}
+
+bool hasOpenFailureAt(const Family &family, MetaDataId connector)
+{
+    return std::ranges::any_of(family, [connector](const Message &member) {
+        const ConnectorMessage *row = connectorAt(member, connector);
+        return row && isOpenFailure(*row);
+    });
 }
 
 // Returns whether a path has failed beyond the family's own rows, in a way that is `wanted`.
@@ -113,43 +130,84 @@ bool hasFailedLater(const Family &family, const std::function<bool(const Continu
     });
 }
 
-// Returns whether sending a message again has failed after a destination had it.
-bool hasFailedSince(const Family &family, const Message &delivery, MetaDataId destination)
-{
-    return std::ranges::any_of(family, [&](const Message &member) {
-        const ConnectorMessage *row = connectorAt(member, destination);
-        return member.messageId > delivery.messageId && row && isOpenFailure(*row);
-    });
-}
-
-// Returns whether a destination that no member was delivered to is still to get the message.
-bool isAwaitedAt(const Family &family, MetaDataId destination)
+// Returns whether a destination that no member was delivered to is to get a changed output.
+bool isStillWantedAt(const Family &family, MetaDataId destination)
 {
     bool isReached = false;
-    bool isSettled = false;
+    bool isClosed = false; // By a user, or by a message that was edited or routed in its place.
     for (const Message &member : family) {
-        const ConnectorMessage *row = connectorAt(member, destination);
-        if (!row) {
-            isSettled = isSettled || wasDeletedAt(member, destination);
-            continue;
-        }
-        if (isOpenFailure(*row))
+        if (isKeptFrom(member, destination))
             return true;
-        isReached = true;
-        // By a user, or by a message that was edited or has been pruned since.
-        isSettled = isSettled
-            || (row->resolvedBy
-                && std::ranges::count(family, *row->resolvedBy, &Message::messageId) == 0);
+        for (const MetaDataId id : {sourceMetaDataId, destination}) {
+            const ConnectorMessage *row = connectorAt(member, id);
+            isClosed = isClosed
+                || (row && row->resolvedBy
+                    && std::ranges::count(family, *row->resolvedBy, &Message::messageId) == 0);
+        }
+        isReached = isReached || connectorAt(member, destination);
     }
     const ConnectorMessage *source = connectorAt(family.front(), sourceMetaDataId);
-    if (isReached || isSettled || !source)
-        return !isSettled;
-    if (std::ranges::count(skippedDestinations(source->sourceMap), destination,
-                           &SkippedDestination::metaDataId)
-        > 0)
-        return false;
-    return std::ranges::none_of(family, hasUnresolvedFailure)
-        || !isOutsideDestinationSet(*source, destination);
+    if (hasOpenFailureAt(family, destination))
+        return true;
+    if (isClosed || isReached || !source)
+        return !isClosed;
+    // If it was in the set, its row has been deleted or the failure before it has been closed.
+    return !isSkipped(*source, destination)
+        && (source->status != MessageStatus::Transformed
+            || !listsConnector(source->sourceMap, MapKey::destinationSet, destination));
+}
+
+// Returns whether a later message with the same content has reached a destination, or still owes
+// it that.
+bool standsIn(const Message &later, MetaDataId destination)
+{
+    if (const ConnectorMessage *row = connectorAt(later, destination))
+        return row->status != MessageStatus::Filtered;
+    return !later.processed
+        || std::ranges::count(later.connectorMessages, MessageStatus::Error,
+                              &ConnectorMessage::status)
+        > 0;
+}
+
+bool mentions(const PropertyTree &tree, const QRegularExpression &pattern)
+{
+    return QString::fromUtf8(tree.text).contains(pattern)
+        || std::ranges::any_of(tree.children, [&pattern](const PropertyTree &child) {
+               return mentions(child, pattern);
+           });
+}
+
+bool hasResponseSteps(const ConnectorConfig &destination)
+{
+    return destination.responseTransformer && !destination.responseTransformer->steps.empty();
+}
+
+// Returns whether what `later` sends may depend on the send of `earlier`, in the same chain. A
+// wrong yes only makes the scripts run again.
+bool mayUseResultOf(const ConnectorConfig &later, const ConnectorConfig &earlier)
+{
+    if (earlier.transportName == "JavaScript Writer"_L1
+        || earlier.properties.flag("useScript", false) || hasResponseSteps(earlier))
+        return true;
+    const QRegularExpression response(uR"(responseMap|\$r\(|\bd%1\b)"_s.arg(earlier.metaDataId));
+    const auto readsResponse = [&response](const ScriptElement &element) {
+        return mentions(element.properties, response);
+    };
+    return mentions(later.properties, response)
+        || std::ranges::any_of(later.filter.rules, readsResponse)
+        || std::ranges::any_of(later.transformer.steps, readsResponse);
+}
+
+// Returns whether only the send has failed, and the Sent content is what `basis` would make.
+bool canRepeat(const Message &message, const ConnectorMessage &row,
+               const ConnectorConfig &destination, const QString &basis)
+{
+    const DestinationSettings settings = DestinationSettings::from(destination.properties);
+    const bool transformsInQueue = settings.queueEnabled && settings.regenerateTemplate
+        && settings.includeFilterTransformer;
+    return isOpenFailure(row) && row.sendAttempts > 0 && row.sent && row.basis == basis
+        && !basis.isEmpty() && !transformsInQueue && row.damage.isEmpty()
+        && message.connectorMessages.front().damage.isEmpty();
 }
 
 // Returns the result of all attempts at a destination that have not ended as SENT.
@@ -161,8 +219,7 @@ SendResult resultOfFailures(const Family &family, MetaDataId destination)
         if (row && row->status != MessageStatus::Sent)
             result = std::max(result, row->sendResult);
         const ConnectorMessage *source = connectorAt(member, sourceMetaDataId);
-        if (source
-            && listsDestination(source->sourceMap.value(MapKey::mayHaveArrivedAt), destination))
+        if (source && listsConnector(source->sourceMap, MapKey::mayHaveArrivedAt, destination))
             result = std::max(result, SendResult::MayHaveArrived);
     }
     return result;
@@ -171,28 +228,65 @@ SendResult resultOfFailures(const Family &family, MetaDataId destination)
 // The rows that say so may be overwritten or deleted before the next repair.
 void recordPossibleArrivals(const MessageFacts &facts, ValueMap &sourceMap)
 {
-    ValueList ids;
+    std::vector<MetaDataId> ids = listedConnectors(sourceMap, MapKey::mayHaveArrivedAt);
     for (const DestinationFacts &destination : facts.destinations) {
-        if (destination.result >= SendResult::MayHaveArrived)
-            ids.emplace_back(qint32(destination.id));
+        if (destination.result >= SendResult::MayHaveArrived
+            && std::ranges::count(ids, destination.id) == 0)
+            ids.push_back(destination.id);
     }
-    if (!ids.empty())
-        sourceMap.insert(MapKey::mayHaveArrivedAt, ids);
+    setListedConnectors(sourceMap, MapKey::mayHaveArrivedAt, ids);
 }
 
-MessageFacts::State stateOf(const Family &family, const Message &selected, const Message *failed)
+MessageFacts::State stateOf(const Family &family, const Message &message)
 {
     using enum MessageFacts::State;
     if (!std::ranges::all_of(family, &Message::processed))
         return InProgress;
-    if (failed)
-        return isOpenFailure(failed->connectorMessages.front()) ? FailedAtSource
-                                                                : FailedAtDestination;
+    if (hasOpenFailureAt(family, sourceMetaDataId))
+        return FailedAtSource;
+    if (std::ranges::any_of(family, hasUnresolvedFailure))
+        return FailedAtDestination;
     const bool hadFailed = std::ranges::any_of(
-        selected.connectorMessages, [](const ConnectorMessage &row) {
+        message.connectorMessages, [](const ConnectorMessage &row) {
             return row.status == MessageStatus::Error && row.sendResult != SendResult::Routed;
         });
-    return hadFailed ? Resolved : NeverFailed;
+    return hadFailed ? Resolved : NoFailure;
+}
+
+// Returns the Reprocessing::repaired of a run that takes over the failures of `failed`.
+std::vector<MetaDataId> repairedBy(const ReprocessDecision &decision, const Family &failed,
+                                   const Message &message)
+{
+    std::vector<MetaDataId> repaired = decision.owed;
+    // An overwrite keeps the rows of the other destinations.
+    if (decision.way == ReprocessDecision::Way::Overwrite)
+        std::erase_if(repaired, [&message](MetaDataId id) { return connectorAt(message, id); });
+    if (hasOpenFailureAt(failed, sourceMetaDataId))
+        repaired.push_back(sourceMetaDataId);
+    for (const MetaDataId id : decision.destinations) {
+        // Its own failure has been replaced by one that has kept the message from it.
+        const auto hadFailed = [id](const Message &member) {
+            return isKeptFrom(member, id)
+                && listsConnector(member.connectorMessages.front().sourceMap,
+                                  MapKey::repairedConnectors, id);
+        };
+        if (hasOpenFailureAt(failed, id) || std::ranges::any_of(failed, hadFailed))
+            repaired.push_back(id);
+    }
+    return repaired;
+}
+
+// Returns the earlier attempts of a message after the source and `replaced` have been overwritten.
+std::vector<EarlierAttempt> attemptsAfterOverwrite(
+    const Message &message, const std::optional<std::vector<MetaDataId>> &replaced)
+{
+    std::vector<EarlierAttempt> attempts = message.connectorMessages.front().earlierAttempts;
+    for (const ConnectorMessage &row : message.connectorMessages) {
+        if (row.status == MessageStatus::Error
+            && (row.isSource() || !replaced || std::ranges::count(*replaced, row.metaDataId) > 0))
+            attempts.push_back(attemptOf(row));
+    }
+    return attempts;
 }
 
 ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
@@ -238,7 +332,11 @@ void addSkippedMaps(const Family &family, const ChannelConfig &channel, Reproces
             if (std::ranges::count(step.decision.destinations, id) > 0) {
                 step.lacksMaps = step.lacksMaps || isIncomplete;
             } else if (delivery) {
-                skipped.push_back(contributionOf(*delivery, id));
+                // After an overwrite, the maps of the source are no longer those that it began
+                // with.
+                const bool isKnown = known != inherited.end() && !known->responseMap.isEmpty()
+                    && delivery->messageId == step.messageId;
+                skipped.push_back(isKnown ? *known : contributionOf(*delivery, id));
                 isIncomplete = isIncomplete
                     || !skipped.back().responseMap.contains(u"d%1"_s.arg(id));
             } else if (known != inherited.end()) {
@@ -249,46 +347,39 @@ void addSkippedMaps(const Family &family, const ChannelConfig &channel, Reproces
     setSkippedDestinations(step.input.sourceMap, skipped);
 }
 
-Result<RawMessage> inputFrom(const Message &message, ReprocessRequest::Target target)
+Result<std::vector<MessageSummary>> copiesOf(MessageReader &reader, const ChannelId &channel,
+                                             MessageId id)
 {
-    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
-    // Damage at a destination does not matter, and reprocessing is the way to repair it.
-    if (source && !source->damage.isEmpty())
-        return Error{ErrorCode::Corrupt, source->damage};
-    if (!source || !source->raw)
-        return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
-    // Overwriting an imported message would turn its remaining failures into this engine's own.
-    const bool overwrites = target == ReprocessRequest::Target::Overwrite && !message.importId;
-    RawMessage raw;
-    raw.content = source->raw->data;
-    raw.sourceMap = source->sourceMap;
-    raw.sourceMap.remove(MapKey::destinationSet);
-    raw.sourceMap.insert(MapKey::reprocessed, true);
-    raw.sourceMap.insert(MapKey::replaced, overwrites);
-    raw.reprocessing = Reprocessing{message.messageId,
-                                    overwrites ? Reprocessing::Target::Overwrite
-                                               : Reprocessing::Target::NewMessage};
-    return raw;
+    MessageQuery query;
+    query.channelId = channel;
+    query.originalId = {id, id};
+    query.limit = std::numeric_limits<int>::max() / 2;
+    ASSIGN_OR_RETURN(MessagePage page, reader.find(query));
+    // The original of an imported message is elsewhere.
+    std::erase_if(page.messages, [](const MessageSummary &copy) { return !copy.originalId; });
+    return std::move(page.messages);
 }
 
 } // namespace
 
-Result<std::vector<Message>> ReprocessPlanner::loadFamily(MessageId id) const
+// A message, and the others that bear on where it is sent again.
+struct ReprocessPlanner::Subject
 {
-    ASSIGN_OR_RETURN(const Message selected, m_reader.load(m_channel.id, id));
+    Message message;
+    Family family = {}; // Includes `message`. For a repair, there is no other.
+    MessageId original = 0; // The oldest stored message that it is a copy of, or itself.
+    Timestamp originalReceived = 0;
+    Family retries = {}; // Equal messages from its sender whose failures it takes over.
+    Family later = {}; // Equal messages that its sender has sent since.
+    std::set<MetaDataId> passedOn = {}; // The destinations for which a copy answers.
+};
+
+Result<std::vector<Message>> ReprocessPlanner::loadFamily(const Message &selected) const
+{
+    const MessageId id = selected.messageId;
     Family family;
     std::set<MessageId> seen;
     std::vector<MessageId> pending{id};
-    if (m_request.recipients == ReprocessRequest::Recipients::Undelivered) {
-        ASSIGN_OR_RETURN(const auto twins, twinsOf(m_reader, m_channel.id, id));
-        for (const MessageSummary &twin : twins) {
-            // If the earlier of two had been delivered, the later was a repetition on purpose.
-            const MessageOutcome earlier = twin.messageId < id ? twin.outcome()
-                                                               : selected.outcome();
-            if (earlier == MessageOutcome::Failed && twin.rawSize >= 0 && rawContentOf(selected))
-                pending.push_back(twin.messageId);
-        }
-    }
     while (!pending.empty()) {
         const MessageId next = pending.back();
         pending.pop_back();
@@ -299,15 +390,9 @@ Result<std::vector<Message>> ReprocessPlanner::loadFamily(MessageId id) const
             return member.error();
         if (member && !haveSameContent(selected, *member))
             continue;
-        MessageQuery copies; // These can outlive their original.
-        copies.channelId = m_channel.id;
-        copies.originalId = {next, next};
-        copies.limit = std::numeric_limits<int>::max() / 2;
-        ASSIGN_OR_RETURN(const MessagePage page, m_reader.find(copies));
-        for (const MessageSummary &copy : page.messages) {
-            if (copy.originalId) // Unset for an imported message, whose original is elsewhere.
-                pending.push_back(copy.messageId);
-        }
+        ASSIGN_OR_RETURN(const auto copies, copiesOf(m_reader, m_channel.id, next));
+        for (const MessageSummary &copy : copies) // These can outlive their original.
+            pending.push_back(copy.messageId);
         if (member && member->originalId && !member->importId)
             pending.push_back(*member->originalId);
         if (member)
@@ -317,11 +402,84 @@ Result<std::vector<Message>> ReprocessPlanner::loadFamily(MessageId id) const
     return family;
 }
 
+Result<std::vector<Message>> ReprocessPlanner::loadSuccessors(const Message &message) const
+{
+    Family found{message};
+    for (size_t at = 0; at < found.size(); ++at) {
+        for (const ConnectorMessage &row : std::vector(found[at].connectorMessages)) {
+            if (!isTakenOver(row.resolvedBy)
+                || std::ranges::count(found, *row.resolvedBy, &Message::messageId) > 0)
+                continue;
+            Result<Message> next = m_reader.load(m_channel.id, *row.resolvedBy);
+            if (next)
+                found.push_back(std::move(*next));
+            else if (next.error().code != ErrorCode::NotFound)
+                return next.error();
+        }
+    }
+    found.erase(found.begin());
+    return found;
+}
+
+Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) const
+{
+    const bool isEdited = m_request.recipients == ReprocessRequest::Recipients::Edited;
+    Subject subject;
+    Message &message = subject.message;
+    ASSIGN_OR_RETURN(message, m_reader.load(m_channel.id, id));
+    Family successors;
+    if (m_request.isRepair() || isEdited) {
+        ASSIGN_OR_RETURN(successors, loadSuccessors(message));
+    }
+    if (m_request.isRepair()) {
+        // A failure is repaired where it is counted.
+        const auto holder = std::ranges::find_if(successors, hasUnresolvedFailure);
+        if (!hasUnresolvedFailure(message) && holder != successors.end())
+            message = *holder;
+    }
+    subject.family = {message};
+    if (!m_request.isRepair() || message.originalId) {
+        ASSIGN_OR_RETURN(subject.family, loadFamily(message));
+    }
+    subject.original = subject.family.front().messageId;
+    subject.originalReceived = subject.family.front().receivedDate;
+    if (m_request.isRepair()) {
+        subject.family = {message};
+    } else {
+        for (Message &successor : successors) {
+            if (std::ranges::count(subject.family, successor.messageId, &Message::messageId) == 0)
+                subject.family.push_back(std::move(successor));
+        }
+    }
+    if (m_request.isRepair() && hasOpenFailureAt(subject.family, sourceMetaDataId)) {
+        // Version 1.1 left this failure open until its copies had reached all destinations.
+        ASSIGN_OR_RETURN(const auto copies, copiesOf(m_reader, m_channel.id, message.messageId));
+        for (const MessageSummary &copy : copies) {
+            for (const ConnectorSummary &row : copy.connectors) {
+                if (copy.receivedDate >= message.connectorMessages.front().receivedDate)
+                    subject.passedOn.insert(row.metaDataId);
+            }
+        }
+    }
+    if ((m_request.isRepair() || isEdited) && hasUnresolvedFailure(message)
+        && wasAnsweredWithError(message, m_channel)) {
+        ASSIGN_OR_RETURN(Family equal, m_retransmissions.find(message));
+        for (Message &other : equal) {
+            if (!isEdited && other.messageId > message.messageId && !other.originalId)
+                subject.later.push_back(std::move(other));
+            else if (hasUnresolvedFailure(other) && wasAnsweredWithError(other, m_channel))
+                subject.retries.push_back(std::move(other));
+        }
+    }
+    return subject;
+}
+
 Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<MessageId> &ids,
                                                        const std::stop_token &stop) const
 {
     constexpr size_t idsPerQuery = 1000;
     std::map<MessageId, MessageId> originals;
+    std::set<MessageId> unreadable; // Those with a copy that has outlasted their content.
     for (size_t start = 0; start < ids.size() && !stop.stop_requested(); start += idsPerQuery) {
         MessageQuery query;
         query.channelId = m_channel.id;
@@ -335,8 +493,15 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
         RETURN_IF_ERROR(copies);
         for (const MessageId copy : *copies) {
             // plan() reports a message that cannot be read.
-            if (const Result<Family> family = loadFamily(copy))
-                originals[copy] = family->front().messageId;
+            const Result<Message> message = m_reader.load(m_channel.id, copy);
+            const Result<Family> family = message ? loadFamily(*message) : message.error();
+            if (!family)
+                continue;
+            originals[copy] = family->front().messageId;
+            for (const Message &member : *family) {
+                if (!rawContentOf(member))
+                    unreadable.insert(member.messageId);
+            }
         }
     }
     const auto originalOf = [&originals](MessageId id) {
@@ -344,8 +509,11 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
         return found == originals.end() ? id : found->second;
     };
     std::vector<MessageId> ordered = ids;
-    std::ranges::stable_sort(ordered, {}, originalOf);
-    ordered.erase(std::ranges::unique(ordered, {}, originalOf).begin(), ordered.end());
+    std::ranges::stable_sort(ordered, {}, [&](MessageId id) {
+        return std::pair(originalOf(id), unreadable.contains(id));
+    });
+    if (!m_request.isRepair())
+        ordered.erase(std::ranges::unique(ordered, {}, originalOf).begin(), ordered.end());
     return ordered;
 }
 
@@ -363,11 +531,8 @@ std::vector<MetaDataId> ReprocessPlanner::requestedDestinations() const
 
 Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId id) const
 {
-    ASSIGN_OR_RETURN(const Family family, loadFamily(id));
-    const bool isClosedAtSource = std::ranges::any_of(family, [](const Message &member) {
-        const ConnectorMessage *source = connectorAt(member, sourceMetaDataId);
-        return source && source->resolvedBy == resolvedByUser;
-    });
+    ASSIGN_OR_RETURN(const Message message, m_reader.load(m_channel.id, id));
+    ASSIGN_OR_RETURN(const Family family, loadFamily(message));
     std::map<MetaDataId, MessageId> outputs;
     for (const MetaDataId destination : requestedDestinations()) {
         // The latest that the receiver has or may have. An overwrite keeps its ID, but not its
@@ -383,7 +548,7 @@ Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId 
         }
         if (latest) {
             outputs[destination] = latest->messageId;
-        } else if (!isClosedAtSource && isAwaitedAt(family, destination)) {
+        } else if (isStillWantedAt(family, destination)) {
             outputs[destination] = family.front().messageId;
             for (const Message &member : family) {
                 if (connectorAt(member, destination))
@@ -397,8 +562,7 @@ Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId 
 Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop_token &stop)
 {
     const std::optional<QString> &wanted = m_request.keyColumn;
-    if (m_request.recipients != ReprocessRequest::Recipients::Undelivered
-        || (wanted && wanted->isEmpty()))
+    if (!m_request.isRepair() || (wanted && wanted->isEmpty()))
         return QString();
     const auto column = std::ranges::find_if(
         m_channel.metaDataColumns, [&wanted](const MetaDataColumn &each) {
@@ -412,10 +576,11 @@ Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop
             ErrorCode::Invalid,
             u"Channel \"%1\" has no custom metadata column %2"_s.arg(m_channel.name, *wanted)};
     }
-    const Result<Family> family = loadFamily(oldest); // plan() reports a failure.
+    const Result<Subject> first = loadSubject(oldest); // plan() reports a failure.
     ASSIGN_OR_RETURN(m_newer,
                      NewerDeliveries::read(m_reader, m_channel.id, column->name,
-                                           family ? family->front().messageId : oldest, stop));
+                                           first ? std::min(first->original, oldest) : oldest,
+                                           stop));
     return column->name;
 }
 
@@ -448,97 +613,167 @@ Result<bool> ReprocessPlanner::isKeptByTarget(const ConnectorMessage &row,
     return false;
 }
 
-Result<DestinationFacts> ReprocessPlanner::factsAt(const Family &family,
+Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
                                                    const ConnectorConfig &destination) const
 {
     using enum DestinationFacts::State;
+    const Family &family = subject.family;
     const MetaDataId id = destination.metaDataId;
-    DestinationFacts facts{id, Unreached, resultOfFailures(family, id)};
     // The pruner has removed the message that failed, so nothing says who has received it.
     if (hasFailedLater(family, [id](const Continuation &next) {
             return next.connector == id && next.kind == Continuation::Kind::Removed;
         }))
-        return DestinationFacts{id, Undelivered, SendResult::MayHaveArrived};
-    if (const Message *delivery = deliveryTo(family, id)) {
-        // Were it Delivered, the repair of another destination would resolve its later failure.
-        const bool hasPassedOn = hasFailedLater(
-            family, [id](const Continuation &next) { return next.connector == id; });
-        facts.state = hasFailedSince(family, *delivery, id) ? FailedSinceDelivery
-            : hasPassedOn                                   ? Routed
-                                                            : Delivered;
-        return facts;
-    }
-    if (std::ranges::any_of(family, [id](const Message &member) {
-            const ConnectorMessage *row = connectorAt(member, id);
-            return row && row->sendResult == SendResult::Routed;
-        })) {
-        facts.state = Routed;
-        return facts;
-    }
-    if (!isAwaitedAt(family, id)) {
-        facts.state = Unwanted;
-        return facts;
-    }
-    for (const Message &member : family) {
-        if (const ConnectorMessage *source = connectorAt(member, sourceMetaDataId))
-            facts.hasNewer = facts.hasNewer
-                || m_newer.exist(source->metaData, id, family.front().messageId);
+        return DestinationFacts{id, Failed, SendResult::MayHaveArrived};
+    DestinationFacts facts{id, Unwanted, resultOfFailures(family, id)};
+    const bool isHandedOver = std::ranges::any_of(family, [id](const Message &member) {
         const ConnectorMessage *row = connectorAt(member, id);
-        if (!row || facts.state == Routed)
-            continue;
-        facts.state = Undelivered;
-        if (row->status == MessageStatus::Error
-            && destination.transportName == "Channel Writer"_L1) {
-            ASSIGN_OR_RETURN(const bool isKept, isKeptByTarget(*row, destination));
-            facts.state = isKept ? Routed : Undelivered;
+        return row && row->sendResult == SendResult::Routed;
+    });
+    if (deliveryTo(family, id) || isHandedOver) {
+        const auto follows = [id](const Continuation &next) { return next.connector == id; };
+        facts.state = hasFailedLater(family, follows) ? Routed : Delivered;
+        return facts;
+    }
+    if (hasOpenFailureAt(family, id)) {
+        facts.state = Failed;
+    } else if (std::ranges::any_of(family,
+                                   [&](const Message &member) {
+                                       return isKeptFrom(member, id)
+                                           || hasLostItsDestinations(member, m_channel);
+                                   })
+               && !subject.passedOn.contains(id)) {
+        facts.state = Unreached;
+    } else {
+        return facts;
+    }
+    if (std::ranges::any_of(subject.later, [id](const Message &m) { return standsIn(m, id); })) {
+        facts.state = Retransmitted;
+        return facts;
+    }
+    facts.result = std::max(facts.result, resultOfFailures(subject.retries, id));
+    const Message &message = subject.message;
+    if (const ConnectorMessage *source = connectorAt(message, sourceMetaDataId))
+        facts.hasNewer = m_newer.exist(source->metaData, id, subject.original);
+    const ConnectorMessage *row = connectorAt(message, id);
+    if (!row)
+        return facts;
+    if (row->status == MessageStatus::Error && destination.transportName == "Channel Writer"_L1) {
+        ASSIGN_OR_RETURN(const bool isKept, isKeptByTarget(*row, destination));
+        facts.state = isKept ? Routed : facts.state;
+    }
+    facts.canRepeat = canRepeat(message, *row, destination, m_basis);
+    for (const ConnectorMessage &other : message.connectorMessages) {
+        const ConnectorConfig *earlier = m_channel.connector(other.metaDataId);
+        if (facts.canRepeat && !other.isSource() && isOpenFailure(other) && earlier
+            && other.chainId == row->chainId && other.orderId < row->orderId
+            && mayUseResultOf(destination, *earlier))
+            facts.inputs.push_back(other.metaDataId);
+    }
+    return facts;
+}
+
+Result<MessageFacts> ReprocessPlanner::factsOf(const Subject &subject) const
+{
+    MessageFacts facts{stateOf(subject.family, subject.message)};
+    facts.hasFailedLater = hasFailedLater(subject.family,
+                                          [](const Continuation &) { return true; });
+    facts.isRetransmitted = std::ranges::any_of(
+        subject.later, [](const Message &later) { return standsIn(later, sourceMetaDataId); });
+    facts.isImported = subject.message.importId.has_value();
+    for (const ConnectorConfig &destination : m_channel.destinations) {
+        if (destination.enabled) {
+            ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(subject, destination));
         }
     }
     return facts;
 }
 
+Result<void> ReprocessPlanner::addInput(const Subject &subject, const MessageFacts &facts,
+                                        ReprocessStep &step) const
+{
+    using Way = ReprocessDecision::Way;
+    const Message &message = subject.message;
+    const ReprocessDecision &decision = step.decision;
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    // Damage at a destination does not matter, and reprocessing is the way to repair it.
+    if (source && !source->damage.isEmpty())
+        return Error{ErrorCode::Corrupt, source->damage};
+    if (!source || !source->raw)
+        return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
+    const bool overwrites = decision.way == Way::Overwrite;
+    if (overwrites && !StorageSettings::forMode(m_channel.storageMode).storeRaw) {
+        return Error{ErrorCode::Invalid,
+                     u"its raw content would be lost, because the channel no longer stores any"_s};
+    }
+
+    Family failed = subject.family;
+    failed.insert(failed.end(), subject.retries.begin(), subject.retries.end());
+    std::vector<MessageId> copies;
+    for (const Message &member : failed) {
+        if (member.messageId != message.messageId)
+            copies.push_back(member.messageId);
+    }
+    std::vector<EarlierFailure> below;
+    if (facts.hasFailedLater) {
+        std::vector<MessageId> runs;
+        for (const Message &member : subject.family)
+            runs.push_back(member.messageId);
+        ASSIGN_OR_RETURN(below, failuresBelow(m_reader, m_channel.id, runs));
+    }
+    // A Channel Writer has one route, even if a correction has changed its target.
+    for (EarlierFailure &failure : below) {
+        const ConnectorConfig *via = m_channel.connector(failure.via);
+        if (via && via->transportName == "Channel Writer"_L1 && via->transformer.steps.empty()
+            && via->filter.rules.empty() && !hasResponseSteps(*via))
+            failure.nextChannel.clear();
+    }
+    if (decision.way == Way::StoredContent) {
+        step.repeated = {message, decision.destinations, copies};
+        setEarlierFailures(step.repeated.message.connectorMessages.front().sourceMap, below);
+        return {};
+    }
+
+    RawMessage &input = step.input;
+    input.content = source->raw->data;
+    input.sourceMap = source->sourceMap;
+    input.sourceMap.remove(MapKey::destinationSet);
+    input.sourceMap.insert(MapKey::reprocessed, true);
+    input.sourceMap.insert(MapKey::replaced, overwrites);
+    setEarlierFailures(input.sourceMap, below);
+    recordPossibleArrivals(facts, input.sourceMap);
+    const bool resendsAll = m_request.recipients == ReprocessRequest::Recipients::All
+        && decision.destinations == requestedDestinations();
+    input.destinationIds = resendsAll ? m_request.destinations : decision.destinations;
+    input.reprocessing = Reprocessing{
+        message.messageId,
+        overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage, copies,
+        repairedBy(decision, failed, message),
+        overwrites ? attemptsAfterOverwrite(message, input.destinationIds)
+                   : std::vector<EarlierAttempt>()};
+    if (!resendsAll)
+        addSkippedMaps(subject.family, m_channel, step);
+    return {};
+}
+
 Result<ReprocessStep> ReprocessPlanner::plan(
     MessageId id, const std::optional<std::vector<MetaDataId>> &destinations) const
 {
-    ASSIGN_OR_RETURN(const Family family, loadFamily(id));
-    const bool repairs = m_request.recipients == ReprocessRequest::Recipients::Undelivered;
-    const Message &selected = *std::ranges::find(family, id, &Message::messageId);
-    const auto lastFailure = std::find_if(family.rbegin(), family.rend(), hasUnresolvedFailure);
-    const Message *failed = lastFailure == family.rend() ? nullptr : &*lastFailure;
-    const Message &message = repairs && failed ? *failed : selected;
-
-    MessageFacts facts{stateOf(family, selected, failed)};
-    facts.hasFailedLater = hasFailedLater(family, [](const Continuation &) { return true; });
-    for (const ConnectorConfig &destination : m_channel.destinations) {
-        if (destination.enabled) {
-            ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(family, destination));
-        }
-    }
+    ASSIGN_OR_RETURN(const Subject subject, loadSubject(id));
+    ASSIGN_OR_RETURN(const MessageFacts facts, factsOf(subject));
     ReprocessRequest choices = m_request;
     if (destinations)
         choices.destinations = destinations;
-    ReprocessStep step{message.messageId, decideReprocessing(facts, choices)};
-    step.original = family.front().messageId;
-    step.originalReceived = family.front().receivedDate;
-    step.isRepairedLater = repairs && hasFailedLater(family, [this](const Continuation &next) {
+    ReprocessStep step{subject.message.messageId, decideReprocessing(facts, choices)};
+    step.original = subject.original;
+    step.originalReceived = subject.originalReceived;
+    step.isRepairedLater = m_request.isRepair()
+        && hasFailedLater(subject.family, [this](const Continuation &next) {
                                const auto &chosen = m_request.destinations;
                                return next.place.connector
                                    && (!chosen || std::ranges::count(*chosen, next.connector) > 0);
                            });
-    if (step.decision.skip != ReprocessDecision::Skip::No)
-        return step;
-
-    ASSIGN_OR_RETURN(step.input, inputFrom(message, m_request.target));
-    const bool resendsAll = m_request.recipients == ReprocessRequest::Recipients::All
-        && step.decision.destinations == requestedDestinations();
-    step.input.destinationIds = resendsAll ? m_request.destinations : step.decision.destinations;
-    step.input.reprocessing->settledConnectors = step.decision.settled;
-    for (const Message &member : family) {
-        if (&member != &message)
-            step.input.reprocessing->copies.push_back(member.messageId);
-    }
-    recordPossibleArrivals(facts, step.input.sourceMap);
-    if (!resendsAll)
-        addSkippedMaps(family, m_channel, step);
+    if (step.decision.skip == ReprocessDecision::Skip::No)
+        RETURN_IF_ERROR(addInput(subject, facts, step));
     return step;
 }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/repeated_send.h"
 #include "engine/message_jobs/newer_deliveries.h"
 #include "engine/message_jobs/reprocess_decision.h"
+#include "engine/message_jobs/retransmissions.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/message_jobs.h"
@@ -11,14 +13,13 @@
 
 namespace millrace {
 
-class MessageReader;
-
 /// How one selected message is to be reprocessed.
 struct ReprocessStep
 {
-    MessageId messageId = 0; ///< The selected message, or the copy of it that has failed last.
+    MessageId messageId = 0; ///< The selected message, or the one that has taken over its failure.
     ReprocessDecision decision = {};
-    RawMessage input = {}; ///< For the channel. Empty if the message is left out.
+    RawMessage input = {}; ///< For the ways Overwrite and Copy.
+    RepeatedSend repeated = {}; ///< For the way StoredContent.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
     MessageId original = 0; ///< The oldest stored message that it is a copy of, or itself.
     Timestamp originalReceived = 0;
@@ -27,17 +28,17 @@ struct ReprocessStep
 
 /// Orders the messages of a ReprocessRequest, and reads what decideReprocessing() needs to know.
 ///
-/// A message and the copies that reprocessing has made of it are judged together, since they have
-/// the same content. Changes nothing. Use on the reader's thread. Methods fail with its errors.
+/// A repair judges one message by its own rows. A resend judges an original together with its
+/// copies. Changes nothing. Use on the reader's thread. Methods fail with its errors.
 class ReprocessPlanner
 {
 public:
-    /// `allChannels` are those that a Channel Writer may have sent to. `reader` must outlive this
-    /// object.
-    ReprocessPlanner(MessageReader &reader, const ChannelConfig &channel,
+    /// `basis` is the ContentBasis of `channel`. `allChannels` are those that a Channel Writer may
+    /// have sent to. `reader` must outlive this object.
+    ReprocessPlanner(MessageReader &reader, const ChannelConfig &channel, QString basis,
                      const ReprocessRequest &request, std::vector<ChannelId> allChannels)
-        : m_reader(reader), m_channel(channel), m_request(request),
-          m_allChannels(std::move(allChannels))
+        : m_reader(reader), m_channel(channel), m_basis(std::move(basis)), m_request(request),
+          m_allChannels(std::move(allChannels)), m_retransmissions(reader, channel.id)
     {
         m_request.messages = {}; // plan() copies the request.
     }
@@ -45,8 +46,8 @@ public:
     const ChannelConfig &channel() const { return m_channel; }
     /// Returns the enabled destinations that the request names.
     std::vector<MetaDataId> requestedDestinations() const;
-    /// Returns `ids`, which are ascending, in the order of their originals. Only one message
-    /// of each original remains. The result is incomplete if `stop` is requested.
+    /// Returns `ids`, which are ascending, in the order of their originals. For a resend, only one
+    /// message of each original remains. The result is incomplete if `stop` is requested.
     Result<std::vector<MessageId>> order(const std::vector<MessageId> &ids,
                                          const std::stop_token &stop) const;
     /// Lets plan() tell which messages are outdated, from `oldest` on. Returns the key column,
@@ -63,19 +64,28 @@ public:
                                const std::optional<std::vector<MetaDataId>> &destinations) const;
 
 private:
-    /// Returns the message `id` and its stored originals and copies, by ascending ID.
-    Result<std::vector<Message>> loadFamily(MessageId id) const;
+    struct Subject;
 
-    Result<DestinationFacts> factsAt(const std::vector<Message> &family,
+    /// Returns `selected` and its stored originals and copies, by ascending ID.
+    Result<std::vector<Message>> loadFamily(const Message &selected) const;
+    /// Returns the messages that have taken over failures of `message`, directly or not.
+    Result<std::vector<Message>> loadSuccessors(const Message &message) const;
+    Result<Subject> loadSubject(MessageId id) const;
+    Result<MessageFacts> factsOf(const Subject &subject) const;
+    Result<DestinationFacts> factsAt(const Subject &subject,
                                      const ConnectorConfig &destination) const;
+    Result<void> addInput(const Subject &subject, const MessageFacts &facts,
+                          ReprocessStep &step) const;
     /// Returns whether the target of a Channel Writer has taken over the message that `row` sent.
     Result<bool> isKeptByTarget(const ConnectorMessage &row, const ConnectorConfig &writer) const;
 
     MessageReader &m_reader;
     ChannelConfig m_channel;
+    QString m_basis;
     ReprocessRequest m_request;
     std::vector<ChannelId> m_allChannels;
     NewerDeliveries m_newer;
+    mutable Retransmissions m_retransmissions; ///< A cache.
 };
 
 } // namespace millrace

@@ -24,7 +24,12 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
     case Skip::InProgress: ++plan.inProgress; break;
     case Skip::NotChosen: ++plan.notChosen; break;
     case Skip::Routed: ++plan.routed; break;
+    case Skip::Retransmitted: break;
     }
+    if (decision.isRetransmitted)
+        plan.retransmitted.add(step.messageId);
+    if (decision.skip == Skip::No && decision.way != ReprocessDecision::Way::StoredContent)
+        plan.scriptsRunAgain.add(step.messageId);
     for (const MetaDataId destination : decision.destinations)
         ++plan.sends[destination];
     for (const MetaDataId destination : decision.repeats)
@@ -34,7 +39,6 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
     if (decision.isOutdated)
         plan.outdated.add(step.messageId);
     plan.lackingMaps += step.lacksMaps ? 1 : 0;
-    plan.droppingDestinations += decision.dropsDestination ? 1 : 0;
 }
 
 // Returns the destinations whose output has changed, and counts the other verdicts in `plan`.
@@ -108,15 +112,28 @@ Result<DestinationsByMessage> findChangedOutputs(const std::vector<MessageId> &i
     return changed;
 }
 
-void addMessage(MessageId id, const std::vector<MetaDataId> &destinations,
+// Removes the imported messages from `ids`, and returns how many there were.
+Result<qint64> removeImported(std::vector<MessageId> &ids, MessageReader &reader,
+                              const ChannelId &channel)
+{
+    if (ids.empty())
+        return 0;
+    ASSIGN_OR_RETURN(const auto imported, reader.importedMessages(channel));
+    std::set<MessageId> importedIds;
+    for (const ImportedMessage &message : imported)
+        importedIds.insert(message.id);
+    return qint64(std::erase_if(ids, [&](MessageId id) { return importedIds.contains(id); }));
+}
+
+// `planned` has the messages that earlier calls have added.
+void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &destinations,
                 const ReprocessRequest &request, const ReprocessPlanner &planner,
-                const SendSet &resent, std::set<MessageId> &originals,
-                ReprocessSelection &selection)
+                const SendSet &resent, std::set<MessageId> &planned, ReprocessSelection &selection)
 {
     ReprocessPlan &plan = selection.plan;
     Result<ReprocessStep> step = planner.plan(id, destinations);
-    if (step && request.recipients != ReprocessRequest::Recipients::Undelivered) {
-        ReprocessItem rest{id, step->original, destinations};
+    if (step && !request.isRepair()) {
+        ReprocessItem rest{id, step->original, step->decision.destinations};
         const SendSet::Overlap overlap = resent.subtractFrom(plan.channelId, rest);
         if (overlap != SendSet::Overlap::None)
             plan.alreadyResent.add(id);
@@ -128,12 +145,11 @@ void addMessage(MessageId id, const std::vector<MetaDataId> &destinations,
     }
     if (!step) {
         ++plan.unreadable;
-        selection.items.push_back({id, id, destinations});
+        selection.items.push_back({id, id, destinations.value_or(planner.requestedDestinations())});
         return;
     }
-    // ReprocessPlanner::order() has removed the copies, but not the twins.
-    if (step->decision.skip == ReprocessDecision::Skip::No
-        && !originals.insert(step->original).second) {
+    // A repair of an original leads to the copy that has taken over its failure.
+    if (!planned.insert(step->messageId).second) {
         ++plan.copies;
         return;
     }
@@ -143,8 +159,8 @@ void addMessage(MessageId id, const std::vector<MetaDataId> &destinations,
     }
     addToPlan(plan, *step);
     if (step->decision.skip == ReprocessDecision::Skip::No) {
-        selection.items.push_back(
-            {id, step->original, step->decision.destinations, 0, step->originalReceived});
+        selection.items.push_back({step->messageId, step->original, step->decision.destinations, 0,
+                                   step->originalReceived});
     }
 }
 
@@ -182,7 +198,7 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
     };
     std::map<ChannelId, std::set<MessageId>> failures;
     for (const ReprocessRequest &request : requests) {
-        if (request.recipients != ReprocessRequest::Recipients::Undelivered)
+        if (!request.isRepair())
             return requests;
         ASSIGN_OR_RETURN(const std::vector<MessageId> ids, selected(request));
         for (size_t start = 0; start < ids.size() && !stop.stop_requested(); start += idsPerQuery) {
@@ -202,7 +218,9 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
             requests, channel,
             [](const ReprocessRequest &request) { return request.messages.query.channelId; });
         if (known != requests.end()) {
-            ASSIGN_OR_RETURN(const std::vector<MessageId> ids, selected(*known));
+            ASSIGN_OR_RETURN(std::vector<MessageId> ids, selected(*known));
+            if (!known->messages.ids) // Naming them would have them repaired.
+                RETURN_IF_ERROR(removeImported(ids, reader, channel));
             failed.insert(ids.begin(), ids.end());
             if (failed.size() > ids.size())
                 known->messages.ids.emplace(failed.begin(), failed.end());
@@ -248,6 +266,8 @@ Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections, Me
                 continue;
             }
             --plan.messages;
+            --plan.scriptsRunAgain.count;
+            std::erase(plan.scriptsRunAgain.ids, item.messageId);
             for (auto *counts : {&plan.sends, &plan.repeats}) {
                 for (const MetaDataId destination : item.destinations) {
                     if (--(*counts)[destination] <= 0)
@@ -273,32 +293,27 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
         return selection; // The channel has never been deployed.
     RETURN_IF_ERROR(selected);
     std::vector<MessageId> own = *selected;
-    if (request.recipients != ReprocessRequest::Recipients::All && !own.empty()) {
-        ASSIGN_OR_RETURN(const auto imported, reader.importedMessages(plan.channelId));
-        std::set<MessageId> importedIds;
-        for (const ImportedMessage &message : imported)
-            importedIds.insert(message.id);
-        plan.imported = qint64(
-            std::erase_if(own, [&](MessageId id) { return importedIds.contains(id); }));
+    const bool compares = request.recipients == ReprocessRequest::Recipients::Changed;
+    // Their failures are another engine's, so a search alone does not send them.
+    if (compares || (request.isRepair() && !request.messages.ids)) {
+        ASSIGN_OR_RETURN(plan.imported, removeImported(own, reader, plan.channelId));
     }
     ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(own, control.stop));
     plan.copies = std::ssize(own) - std::ssize(ids);
     if (!ids.empty()) {
         ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids.front(), control.stop));
     }
-    const bool compares = request.recipients == ReprocessRequest::Recipients::Changed;
     DestinationsByMessage changed;
     if (compares && !ids.empty()) {
         ASSIGN_OR_RETURN(
             changed,
             findChangedOutputs(ids, request.ignored, planner, reader, previews, control, plan));
     }
-    const std::vector<MetaDataId> requested = planner.requestedDestinations();
-    std::set<MessageId> originals;
+    std::set<MessageId> planned;
     for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {
         if (!compares || changed.contains(*id))
-            addMessage(*id, compares ? changed[*id] : requested, request, planner, resent,
-                       originals, selection);
+            addMessage(*id, compares ? std::optional(changed[*id]) : std::nullopt, request, planner,
+                       resent, planned, selection);
     }
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};

@@ -36,42 +36,32 @@ Result<std::optional<MessageSummary>> oldestOriginalOf(MessageReader &reader,
     return oldest;
 }
 
-Result<std::vector<MessageSummary>> twinsOfOriginal(MessageReader &reader, const ChannelId &channel,
-                                                    const MessageSummary &message, size_t depth)
+// Returns the connectors at which the message that is routed in place of `id` must not be filtered.
+// If its sender has split its input, nothing says which of the new parts that is.
+Result<std::vector<MetaDataId>> connectorsToRepair(MessageReader &reader, const ChannelId &channel,
+                                                   MessageId id)
 {
-    std::vector<MessageSummary> twins;
-    const std::optional<MessageOrigin> &origin = message.origin;
-    if (!origin || depth >= maxRouteLength)
-        return twins;
-    ASSIGN_OR_RETURN(const auto sender,
-                     oldestOriginalOf(reader, origin->channelId, origin->messageId));
-    if (!sender || sender->receivedDate > message.receivedDate)
-        return twins;
-    ASSIGN_OR_RETURN(auto senders, twinsOfOriginal(reader, origin->channelId, *sender, depth + 1));
-    senders.push_back(*sender);
-    for (size_t at = 0; at < senders.size(); ++at) {
-        MessageQuery query;
-        query.originalId = {senders[at].messageId, senders[at].messageId};
-        ASSIGN_OR_RETURN(const auto copies, findIn(reader, origin->channelId, query));
-        // An imported message has no `originalId`, because its original is in another store.
-        std::ranges::copy_if(copies, std::back_inserter(senders),
-                             [id = senders[at].messageId](const MessageSummary &copy) {
-                                 return copy.originalId && copy.messageId > id;
-                             });
+    std::vector<MetaDataId> connectors;
+    MessageQuery query;
+    query.ids = {id};
+    ASSIGN_OR_RETURN(const auto failed, findIn(reader, channel, query));
+    ASSIGN_OR_RETURN(const auto routed, oldestOriginalOf(reader, channel, id));
+    if (failed.empty() || !routed || !routed->origin)
+        return connectors;
+    query.ids.clear();
+    query.routedFrom = routed->origin;
+    ASSIGN_OR_RETURN(const auto siblings, findIn(reader, channel, query));
+    const auto isOtherPart = [&routed](const MessageSummary &each) {
+        return each.messageId != routed->messageId && each.origin == routed->origin
+            && std::ranges::none_of(each.connectors, isTakenOver, &ConnectorSummary::resolvedBy);
+    };
+    if (std::ranges::any_of(siblings, isOtherPart))
+        return connectors;
+    for (const ConnectorSummary &row : failed.front().connectors) {
+        if (isOpenFailure(row))
+            connectors.push_back(row.metaDataId);
     }
-    for (size_t at = 0; senders.size() > 1 && at < senders.size(); ++at) {
-        MessageQuery query;
-        query.routedFrom = MessageOrigin{origin->channelId, senders[at].messageId};
-        ASSIGN_OR_RETURN(auto routed, findIn(reader, channel, query));
-        std::erase_if(routed, [&origin](const MessageSummary &each) {
-            return each.origin->metaDataId != origin->metaDataId;
-        });
-        if (routed.size() > 1)
-            return std::vector<MessageSummary>();
-        if (!routed.empty() && routed.front().messageId != message.messageId)
-            twins.push_back(routed.front());
-    }
-    return twins;
+    return connectors;
 }
 
 } // namespace
@@ -92,12 +82,25 @@ Result<std::vector<MessageOrigin>> routeOf(MessageReader &reader, const ChannelI
     return route;
 }
 
-Result<std::vector<MessageSummary>> twinsOf(MessageReader &reader, const ChannelId &channel,
-                                            MessageId id)
+Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const ChannelId &channel,
+                                                  const std::vector<MessageId> &runs)
 {
-    ASSIGN_OR_RETURN(const auto original, oldestOriginalOf(reader, channel, id));
-    return original ? twinsOfOriginal(reader, channel, *original, 0)
-                    : std::vector<MessageSummary>();
+    std::vector<EarlierFailure> failures;
+    ASSIGN_OR_RETURN(const MessagesByChannel found, reader.routedFailures(channel, runs, {}));
+    for (const auto &[failedIn, ids] : found) {
+        for (const MessageId id : ids) {
+            ASSIGN_OR_RETURN(const auto route, routeOf(reader, failedIn, id));
+            const auto start = std::ranges::find(route, channel, &MessageOrigin::channelId);
+            if (start == route.end())
+                continue; // A part of the path has been removed.
+            EarlierFailure failure{start->metaDataId,
+                                   start == route.begin() ? failedIn : (start - 1)->channelId,
+                                   failedIn, id};
+            ASSIGN_OR_RETURN(failure.connectors, connectorsToRepair(reader, failedIn, id));
+            failures.push_back(std::move(failure));
+        }
+    }
+    return failures;
 }
 
 } // namespace millrace

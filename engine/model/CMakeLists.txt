@@ -33,6 +33,7 @@ millrace_add_module(millrace_model
         preview.cpp
         problem_subject.cpp
         property_tree.cpp
+        repair_records.cpp
         response.cpp
         response_xml.cpp
         rules/attention_rules.cpp

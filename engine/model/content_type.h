@@ -24,6 +24,7 @@ enum class ContentType {
     FilteredBy = 16, ///< Holds ConnectorMessage::filteredBy. Neither searched nor exported.
     Warnings = 17, ///< Holds ConnectorMessage::warnings, one per line.
     ResolutionNote = 18, ///< Holds MessageSummary::resolutionNote. Not exported.
+    EarlierAttempts = 19, ///< Holds ConnectorMessage::earlierAttempts. Not searched or exported.
 };
 
 } // namespace millrace

@@ -51,17 +51,30 @@ struct BatchPosition
     qint64 bytes = 0; ///< The total size of the messages up to and including this one.
 };
 
+/// A failure that has been replaced by sending the message again in place.
+struct EarlierAttempt
+{
+    MetaDataId metaDataId = sourceMetaDataId;
+    QString connectorName;
+    Timestamp time = 0;
+    SendResult sendResult = SendResult::NotSent; ///< Not used for the source.
+    QString reason; ///< The errorSummary() of its error, so it may quote the message.
+};
+
 /// Identifies the stored message to reprocess, and whether the result replaces it.
 struct Reprocessing
 {
     MessageId messageId = 0;
     enum class Target { NewMessage, Overwrite };
     Target target = Target::NewMessage;
-    /// The result resolves the failures of the stored message, and of these copies of it, at the
-    /// destinations that it goes to.
+    /// The result takes over the failures of the stored message, and of these others that stand for
+    /// the same one, at the destinations that it goes to.
     std::vector<MessageId> copies = {};
-    /// Further connectors whose failures it resolves.
-    std::vector<MetaDataId> settledConnectors = {};
+    /// The connectors whose failures it answers for. Those that do not get the message, because it
+    /// is filtered or they are left out, fail again.
+    std::vector<MetaDataId> repaired = {};
+    /// For Overwrite: the new ConnectorMessage::earlierAttempts.
+    std::vector<EarlierAttempt> earlierAttempts = {};
 };
 
 struct MessageTrail;
@@ -111,6 +124,11 @@ struct RawMessage
     /// If set, the channel reports here what it has made of the message.
     std::shared_ptr<std::atomic<Routing>> routing = {};
 };
+
+/// Orders a queue. A message has the place of its ID, and the numbers up to that of the next ID are
+/// for the repaired messages that have joined the queue behind it.
+using QueuePlace = qint64;
+inline constexpr QueuePlace queuePlacesPerId = 1 << 24;
 
 /// The content of a message at one processing stage.
 struct Content
@@ -183,6 +201,13 @@ struct ConnectorMessage
     /// The number of `router` calls that another channel has taken. If fewer messages are found
     /// there, the path has a gap.
     int routes = 0;
+    /// Set if a repair has put the message behind newer ones in its queue; see placeInQueue().
+    std::optional<QueuePlace> queuePlace = {};
+    /// The ContentBasis that `sent` was made with. Empty if that is unknown, or if `sent` does not
+    /// suffice to repeat the send. Stored with that content, but not exported.
+    QString basis = {};
+    /// Those of all connectors, oldest first. Only the source has them. Stored, but not exported.
+    std::vector<EarlierAttempt> earlierAttempts = {};
 
     /// Return `transformed` and `sent`, or produce them if they were deferred.
     std::optional<Content> transformedContent() const
@@ -209,6 +234,7 @@ struct ConnectorMessage
     void addWarning(const QString &text);
     void addDoubt(Doubt added) { doubt = std::max(doubt, added); }
 
+    QueuePlace placeInQueue() const { return queuePlace.value_or(messageId * queuePlacesPerId); }
     bool isSource() const { return metaDataId == sourceMetaDataId; }
     /// Returns the ErrorKind bits of the errors that are set.
     int errorCode() const
@@ -276,6 +302,8 @@ inline const QString reprocessed = u"reprocessed"_s;
 inline const QString skippedDestinations = u"skippedDestinations"_s;
 /// In a reprocessed message, the failed destinations that may have had it before.
 inline const QString mayHaveArrivedAt = u"mayHaveArrivedAt"_s;
+inline const QString repairedConnectors = u"repairedConnectors"_s; ///< Reprocessing::repaired.
+inline const QString earlierFailures = u"earlierFailures"_s; ///< See EarlierFailure.
 inline const QString replaced = u"replaced"_s;
 inline const QString postprocessor = u"Postprocessor"_s;
 inline const QString alertId = u"alertId"_s; ///< Set on messages created by an alert.

@@ -16,21 +16,26 @@
 
 namespace millrace {
 
-/// Processes stored messages again from their raw content.
+/// A repair or resend of stored messages. See docs/reference/message_browser.md.
 struct ReprocessRequest
 {
     MessageSelection messages;
     std::optional<std::vector<MetaDataId>> destinations = {}; ///< Unset means all.
+    /// Where the results of a resend go. A repair adds no message in either case: Overwrite makes
+    /// it run the scripts again even where it could send the stored content.
     enum class Target { NewMessages, Overwrite };
     Target target = Target::NewMessages;
     /// Which of the `destinations` get a message. Each original goes once, however many of its
     /// copies are selected.
     enum class Recipients {
         All,
-        /// Those that have neither sent nor queued the message or a reprocessed copy of it.
+        /// A repair: those that have failed, and those that a failure has kept the message from.
         Undelivered,
         /// Those that would now get something else than they got last, according to a preview.
         Changed,
+        /// Those that an edited copy goes to unless the user chooses others: the ones that lack the
+        /// message, or all if it has not failed. Only for a plan; see MessageService::send().
+        Edited,
     };
     Recipients recipients = Recipients::All;
     /// The version of the channel that a plan assumes. Reprocessing always uses the deployed one.
@@ -53,6 +58,8 @@ struct ReprocessRequest
     /// What a resend does with the messages that an unfinished resend has sent already.
     enum class AlreadyResent { LeaveOut, Send };
     AlreadyResent alreadyResent = AlreadyResent::LeaveOut;
+
+    bool isRepair() const { return recipients == Recipients::Undelivered; }
 };
 
 /// Some of the messages of a ReprocessPlan or a ReprocessJob.
@@ -81,9 +88,9 @@ struct ReprocessPlan
     /// Those of `messages` for which a later destination of a chain would not see the response and
     /// maps of a skipped one, because they are not stored.
     qint64 lackingMaps = 0;
-    /// Those of `messages` that a failure has kept from a destination that is not chosen. It will
-    /// not get them, and no failure will remain to say so.
-    qint64 droppingDestinations = 0;
+    /// Those of `messages` that run through the source's and the destinations' scripts again. For
+    /// the others, the stored Sent content is sent.
+    PlannedMessages scriptsRunAgain = {};
     /// The messages that a repair could send, whether or not their result is chosen. One with
     /// several destinations can be in several groups.
     std::map<SendResult, PlannedMessages> groups = {};
@@ -91,14 +98,17 @@ struct ReprocessPlan
     /// Those in the chosen groups that are outdated, whether or not they are left out.
     PlannedMessages outdated = {};
     // These are left out.
-    qint64 delivered = 0; ///< Every chosen destination has sent or queued them.
+    qint64 delivered = 0; ///< No chosen destination has failed or lacks them.
     qint64 copies = 0; ///< Another selected message has the same original.
     qint64 notChosen = 0; ///< Their results are not chosen, or they are outdated.
     qint64 routed = 0; ///< A Channel Writer has failed, but its target has them.
     qint64 resolved = 0;
-    qint64 imported = 0; ///< Another engine has processed them. Only Recipients::All sends those.
+    qint64 imported = 0; ///< Another engine has processed them. A repair needs their IDs.
     qint64 inProgress = 0;
     qint64 unreadable = 0; ///< Their raw content is missing or damaged.
+    /// Their sender was answered with an error, and has sent the same content again. The later
+    /// message stands for them, at one destination or more.
+    PlannedMessages retransmitted = {};
     /// Those that an unfinished job has sent, or a running one is about to send. See
     /// ReprocessRequest::alreadyResent for whether they are left out.
     PlannedMessages alreadyResent = {};
@@ -117,7 +127,7 @@ struct ReprocessPlan
     bool isDeployScriptBlocked = false;
 };
 
-/// What has become of one message of a ReprocessJob.
+/// What has become of one message of a ReprocessJob. The values are stored.
 enum class ReprocessResult {
     Accepted,
     Waiting,
@@ -150,9 +160,9 @@ struct ReprocessJob
     std::vector<ChannelId> channelIds = {}; ///< Not empty.
     QStringList destinationNames = {};
     qint64 total = 0;
-    /// Of the messages that have had their turn, as they are stored now. No entry is zero.
+    /// Of the messages that have had their turn. Only Waiting can still change. No entry is zero.
     std::map<ReprocessResult, qint64> results = {};
-    std::map<ChannelId, PlannedMessages> messages = {}; ///< Those that it has made or overwritten.
+    std::map<ChannelId, PlannedMessages> messages = {}; ///< Those that it has made or repaired.
 
     bool canResume() const { return state != State::Running && state != State::Finished; }
     /// Returns how many messages have had their turn.
@@ -262,6 +272,7 @@ struct JobOutcome
     qint64 waiting = 0; ///< For reprocessing: how many of the `done` messages were queued.
     qint64 jobId = 0; ///< For reprocessing: the ReprocessJob, or zero if there was nothing to do.
     qint64 foreign = 0; ///< For importing: how many of the `done` messages are of another channel.
+    qint64 scriptsRanAgain = 0; ///< For reprocessing: see ReprocessPlan::scriptsRunAgain.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

@@ -56,10 +56,19 @@ QString doubtName(Doubt doubt);
 /// The inverse of doubtName(). An unknown name gives None.
 Doubt doubtFromName(QStringView name);
 
-/// The message that has taken over a failed delivery, or `resolvedByUser`. Unset if the failure is
-/// unresolved. If that message fails too, the failure is counted and repaired there.
+/// The message of the same channel that has taken over a failed delivery, or one of the constants
+/// below. Unset if the failure is open. If that message fails too, the failure is counted and
+/// repaired there.
 using ResolvedBy = std::optional<MessageId>;
 inline constexpr MessageId resolvedByUser = 0;
+/// An earlier channel has routed the message again.
+inline constexpr MessageId resolvedByRouting = -1;
+
+/// Returns whether a message has taken over the failure.
+inline bool isTakenOver(const ResolvedBy &by)
+{
+    return by && *by > 0;
+}
 
 /// A part of a message's path that lies beyond its own connectors.
 struct Continuation
@@ -67,7 +76,7 @@ struct Continuation
     /// The values are stored.
     enum class Kind {
         Routed, ///< A message that a Channel Writer or `router` has made of it.
-        Repair, ///< A reprocessed copy that has taken over a failure.
+        Repair, ///< A resent or edited copy that has taken over a failure.
         Transfer, ///< An AS4 transfer that the partner has not acknowledged.
         Document, ///< A published document that has not reached its broker.
         Removed, ///< A message or connector message that was deleted, pruned or never stored.

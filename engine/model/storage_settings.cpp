@@ -75,6 +75,7 @@ bool StorageSettings::stores(ContentType type, bool isSource) const
     case ContentType::FilteredBy:
     case ContentType::Warnings:
     case ContentType::ResolutionNote:
+    case ContentType::EarlierAttempts:
     case ContentType::ProcessingError:
     case ContentType::PostprocessorError:
     case ContentType::ResponseError: return enabled;

@@ -217,7 +217,7 @@ ENUM(ContentCondition::Kind, Text, Pattern);
 ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
      ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,
-     ResponseError, SourceMap, FilteredBy, Warnings, ResolutionNote);
+     ResponseError, SourceMap, FilteredBy, Warnings, ResolutionNote, EarlierAttempts);
 ENUM(Breakpoint::Kind, Line, Exception);
 ENUM(DebugStep, Continue, Into, Over, Out);
 ENUM(DeleteAllRequest::WhenRunning, Refuse, StopAndRestart);
@@ -271,7 +271,7 @@ ENUM(publisher::StorageType, Guaranteed, Volatile);
 ENUM(Reprocessing::Target, NewMessage, Overwrite);
 ENUM(Qt::CaseSensitivity, CaseInsensitive, CaseSensitive);
 ENUM(ReprocessRequest::Outdated, Send, LeaveOut);
-ENUM(ReprocessRequest::Recipients, All, Undelivered, Changed);
+ENUM(ReprocessRequest::Recipients, All, Undelivered, Changed, Edited);
 ENUM(ReprocessRequest::AlreadyResent, LeaveOut, Send);
 ENUM(ReprocessJob::State, Running, Paused, Canceled, Interrupted, Finished);
 ENUM(ReprocessResult, Accepted, Waiting, Filtered, NotSent, Refused, MayHaveArrived, Failed,
@@ -356,7 +356,8 @@ STRUCT(Response, status, message, statusMessage, error, check, errorLocation, re
        routing);
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
-STRUCT(Reprocessing, messageId, target, copies, settledConnectors);
+STRUCT(EarlierAttempt, metaDataId, connectorName, time, sendResult, reason);
+STRUCT(Reprocessing, messageId, target, copies, repaired, earlierAttempts);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
 STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
@@ -384,20 +385,20 @@ STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connecto
        processedResponse, processedResponseDataType, sourceMap, connectorMap, channelMap,
        responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
        damage, filteredBy, deferredTransformed, deferredSent, warnings, resolvedBy, sendResult,
-       revision, doubt, routes);
+       revision, doubt, routes, queuePlace, basis, earlierAttempts);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
        connectorMessages, attachments, continuations);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
-       filtered, waiting, jobId, foreign);
+       filtered, waiting, jobId, foreign, scriptsRanAgain);
 STRUCT(MessageSelection, query, ids);
 STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
        keyColumn, outdated, ignored, alreadyResent);
 STRUCT(PlannedMessages, count, ids);
-STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, droppingDestinations,
-       groups, keyColumn, outdated, delivered, copies, notChosen, routed, resolved, imported,
-       inProgress, unreadable, alreadyResent, unchanged, dropped, uncompared, differences,
+STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, scriptsRunAgain, groups,
+       keyColumn, outdated, delivered, copies, notChosen, routed, resolved, imported, inProgress,
+       unreadable, retransmitted, alreadyResent, unchanged, dropped, uncompared, differences,
        isDeployScriptBlocked);
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
        total, results, messages);

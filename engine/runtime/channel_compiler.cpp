@@ -66,6 +66,11 @@ ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
     return services;
 }
 
+QString ChannelCompiler::contentBasis(const ChannelConfig &config) const
+{
+    return ContentBasis(config, servicesFor(config)).current();
+}
+
 ValidationContext ChannelCompiler::contextFor(const ChannelId &id) const
 {
     ValidationContext context;

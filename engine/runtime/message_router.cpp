@@ -55,6 +55,13 @@ Result<DispatchResult> MessageRouter::reprocess(const ChannelId &id, RawMessage 
     return unavailable(id);
 }
 
+Result<void> MessageRouter::repeat(const ChannelId &id, const RepeatedSend &repair)
+{
+    if (const auto channel = m_deployments.channel(id))
+        return channel->repeat(repair);
+    return unavailable(id);
+}
+
 Result<MessageRouter::Entrance> MessageRouter::tryEnter(const ChannelId &id,
                                                         Channel::Admission admission) const
 {

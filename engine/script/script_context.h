@@ -11,7 +11,9 @@
 #include <QHash>
 #include <QString>
 
+#include <QCryptographicHash>
 #include <algorithm>
+
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -31,15 +33,25 @@ public:
     }
     void replace(ValueMap values)
     {
+        const QByteArray digest = QCryptographicHash::hash(mapToStored(values),
+                                                           QCryptographicHash::Sha256);
         auto replacement = std::make_shared<const ValueMap>(std::move(values));
         const std::lock_guard lock(m_mutex);
         m_values.swap(replacement);
+        m_digest = m_values->isEmpty() ? QByteArray() : digest;
+    }
+    /// Returns a value that is the same exactly if the map is.
+    QByteArray digest() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_digest;
     }
 
 private:
     mutable std::mutex m_mutex;
     /// Guarded by m_mutex.
     std::shared_ptr<const ValueMap> m_values = std::make_shared<const ValueMap>();
+    QByteArray m_digest; ///< Guarded by m_mutex.
 };
 
 /// The variable maps that a script can access. The raw pointers are not owned, and null means that

@@ -25,6 +25,8 @@ public:
 
     /// Returns the present version of a table, which never changes, or null if there is none.
     virtual std::shared_ptr<const DatedLookupTable> find(const QString &name) const = 0;
+    /// Returns a value that is the same exactly if the names and rows of all tables are.
+    virtual QByteArray digest() const { return {}; }
 };
 
 } // namespace millrace

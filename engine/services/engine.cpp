@@ -263,7 +263,8 @@ struct Engine::Components
                 .scriptServices = scriptServices(),
                 .waits = waits,
                 .attempts = &attempts,
-                .scriptPool = {.onAbandoned = reportAbandonedScriptsTo(events)}};
+                .scriptPool = {.onAbandoned = reportAbandonedScriptsTo(events)},
+                .basisKey = store->key().derive("content basis").toText()};
     }
 
     const EngineOptions options;
@@ -350,7 +351,7 @@ struct Engine::Components
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{deployer, *store};
-    ReprocessJobs reprocessing{repository, deployments, router, previews, *store};
+    ReprocessJobs reprocessing{repository, deployments, compiler, router, previews, *store};
     MessageFiles messageFiles{repository,     deployments, *store,
                               store->spool(), archiveKeys, reservedFiles};
     MessageAudit audit{events};

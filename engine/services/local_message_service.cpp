@@ -53,7 +53,11 @@ QFuture<Result<SendOutcome>> LocalMessageService::send(const ChannelId &id, RawM
 {
     return m_runner.run([this, id, raw = std::move(message)]() -> Result<SendOutcome> {
         const ThreadName name(u"Message Sender Thread"_s);
-        ASSIGN_OR_RETURN(auto result, m_router.dispatch(id, raw, Channel::Admission::Forced));
+        const bool isEdited = raw.reprocessing
+            && raw.reprocessing->target == Reprocessing::Target::NewMessage;
+        ASSIGN_OR_RETURN(auto result,
+                         isEdited ? m_reprocessing.sendEdited(id, raw)
+                                  : m_router.dispatch(id, raw, Channel::Admission::Forced));
         result.delivered({}); // Returning the response counts as delivering it.
         return SendOutcome{result.messageId, result.sourceStatus, result.response};
     });

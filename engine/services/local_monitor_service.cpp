@@ -52,6 +52,7 @@ Result<std::vector<QueueState>> readQueues(MessageReader &reader,
             query.status = connector.metaDataId == sourceMetaDataId ? MessageStatus::Received
                                                                     : MessageStatus::Queued;
             query.limit = 1;
+            query.afterPlace = 0;
             const auto head = reader.connectorMessages(query);
             // NotFound only means that the channel is being removed.
             if (!head && head.error().code != ErrorCode::NotFound)

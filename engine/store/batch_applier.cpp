@@ -297,8 +297,12 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
         while (rows.next())
             operation.counted.push_back({rows.value(0).toInt(), statusOf(rows.value(1))});
     }
+    // The note may be that of a destination that stays.
+    const QString contents = byOwner.isEmpty()
+        ? byOwner
+        : byOwner + u" AND content_type <> %1"_s.arg(int(ContentType::ResolutionNote));
     const std::pair<const char *, QString> tables[] = {
-        {"d_ma", {}}, {"d_mcm", byOwner}, {"d_mc", byOwner}, {"d_mm", byId}};
+        {"d_ma", {}}, {"d_mcm", byOwner}, {"d_mc", contents}, {"d_mm", byId}};
     for (const auto &[table, some] : tables) {
         const Result<void> deleted = m_connection.execute(
             u"DELETE FROM %1%2 WHERE message_id = %3"_s.arg(QLatin1String(table))
@@ -326,6 +330,39 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
 Result<void> BatchApplier::run(const WriteBatch::ResolveFailures &operation)
 {
     return resolveByMessage(m_connection, m_local, m_tables->channelId, operation);
+}
+
+Result<void> BatchApplier::run(const WriteBatch::CloseFailures &operation)
+{
+    return resolveByRouting(m_connection, m_tables->channelId, operation);
+}
+
+Result<void> BatchApplier::run(const WriteBatch::RenewConnectorMessage &operation)
+{
+    ASSIGN_OR_RETURN(
+        const int renewed,
+        m_connection.change(
+            u"UPDATE d_mm%1 SET received_date = %2, queue_place = NULL"
+            " WHERE message_id = %3 AND id = %4 AND %5 AND resolved_by IS NULL"_s.arg(m_local)
+                .arg(operation.receivedDate)
+                .arg(operation.messageId)
+                .arg(operation.metaDataId)
+                .arg(isFailedConnector())
+                .toUtf8()));
+    if (renewed == 0)
+        return Error{ErrorCode::NotFound,
+                     u"message %1 has been deleted or resolved"_s.arg(operation.messageId)};
+    return {};
+}
+
+Result<void> BatchApplier::run(const WriteBatch::StoreQueuePlace &operation)
+{
+    return m_connection.execute(
+        u"UPDATE d_mm%1 SET queue_place = %2 WHERE message_id = %3 AND id = %4"_s.arg(m_local)
+            .arg(operation.place)
+            .arg(operation.messageId)
+            .arg(operation.metaDataId)
+            .toUtf8());
 }
 
 Result<void> BatchApplier::run(const WriteBatch::InsertConnectorMessage &operation)

@@ -8,8 +8,6 @@
 #include "engine/store/schema.h"
 #include "engine/store/search/search_index.h"
 
-#include <set>
-
 namespace millrace {
 
 namespace {
@@ -92,19 +90,9 @@ Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
                               const ChannelId &channelId,
                               const WriteBatch::ResolveFailures &operation)
 {
-    // The failure of a message may have passed on to a copy that the caller does not know.
-    std::set<MessageId> earlier(operation.earlier.begin(), operation.earlier.end());
-    for (size_t known = 0; std::exchange(known, earlier.size()) != earlier.size();) {
-        ASSIGN_OR_RETURN(QSqlQuery rows,
-                         connection.query(u"SELECT resolved_by FROM d_mm%1 WHERE message_id IN (%2)"
-                                          " AND resolved_by > 0"_s.arg(QString::number(local),
-                                                                       sqlList(earlier))));
-        while (rows.next())
-            earlier.insert(rows.value(0).toLongLong());
-    }
     const QString change =
         u" SET resolved_by = %1 WHERE resolved_by IS NULL AND message_id IN (%2)"_s.arg(
-            QString::number(operation.messageId), sqlList(earlier));
+            QString::number(operation.messageId), sqlList(operation.earlier));
     if (operation.connectors.empty())
         return {};
     const QString connectors = sqlList(operation.connectors);
@@ -115,6 +103,26 @@ Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
             change, isFailedEntry(), connectors,
             operation.includesTransfers ? u" OR metadata_id IS NULL"_s : QString()),
         {channelId}));
+    return {};
+}
+
+Result<void> resolveByRouting(SqlConnection &connection, const ChannelId &channelId,
+                              const WriteBatch::CloseFailures &operation)
+{
+    for (const auto &[channel, id] : operation.earlier) {
+        ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channel));
+        if (!local)
+            continue;
+        const QString change =
+            u" SET resolved_by = %1 WHERE resolved_by IS NULL AND message_id = %2 AND "_s
+                .arg(channel == channelId ? operation.messageId : resolvedByRouting)
+                .arg(id);
+        RETURN_IF_ERROR(
+            connection.query(u"UPDATE d_mm%1"_s.arg(*local) + change + isFailedConnector()));
+        RETURN_IF_ERROR(connection.query(u"UPDATE path_entry"_s + change + isFailedEntry()
+                                             + u" AND channel_id = ?"_s,
+                                         {channel}));
+    }
     return {};
 }
 

@@ -54,9 +54,7 @@ Result<std::vector<ChannelRows>> targetsOf(const ChannelRows &sender)
     return targets;
 }
 
-// Returns when the run began that a message's rows describe. Reprocessing in place renews the rows,
-// and a channel that is removed and imported again reuses its IDs. What was routed before this time
-// is therefore on another path.
+// Returns when the run began that a message's rows describe. Reprocessing in place renews the rows.
 Timestamp startOfRun(const MessageSummary &message, MetaDataId connector)
 {
     const auto row = std::ranges::find(message.connectors, connector,
@@ -156,7 +154,7 @@ private:
             if (connector.status == MessageStatus::Error)
                 continue;
             const auto found = std::ranges::count_if(node.steps, [&connector](const Step &step) {
-                return step.connector == connector.metaDataId
+                return step.connector == connector.metaDataId && !step.isOfEarlierRun
                     && (step.kind == StepKind::Routed
                         || (step.kind == StepKind::Removed
                             && step.outcome >= MessageOutcome::Resolved));
@@ -180,8 +178,12 @@ private:
         while (rows.next()) {
             Node &node = m_paths.m_nodes.at({sender.id, rows.value(2).toLongLong()});
             const MetaDataId connector = rows.value(3).toInt();
-            if (rows.value(1).toLongLong() >= startOfRun(node.message, connector))
-                add(node, {StepKind::Routed, connector, {target.id, rows.value(0).toLongLong()}});
+            // A channel that is removed and imported again reuses its IDs.
+            const Timestamp routed = rows.value(1).toLongLong();
+            Step step{StepKind::Routed, connector, {target.id, rows.value(0).toLongLong()}};
+            step.isOfEarlierRun = routed < startOfRun(node.message, connector);
+            if (routed >= node.message.receivedDate)
+                add(node, std::move(step));
         }
         return {};
     }
@@ -216,7 +218,7 @@ private:
     void addRepair(const ChannelRows &channel, Node &node, std::optional<MetaDataId> connector,
                    const ResolvedBy &by)
     {
-        if (by && *by != resolvedByUser && *by != node.message.messageId)
+        if (isTakenOver(by) && *by != node.message.messageId)
             add(node, {StepKind::Repair, connector, {channel.id, *by}});
     }
 
@@ -274,7 +276,7 @@ public:
                 const Predecessor predecessor{{m_channel.id, message.messageId}, row.metaDataId};
                 RETURN_IF_ERROR(addEntry(predecessor, StepKind::Removed, afterRemoval(outcome),
                                          {m_channel.id, 0}));
-                if (row.resolvedBy.value_or(resolvedByUser) != resolvedByUser)
+                if (isTakenOver(row.resolvedBy))
                     RETURN_IF_ERROR(addLink(predecessor, {m_channel.id, *row.resolvedBy}));
             }
         }
@@ -482,6 +484,8 @@ bool MessagePaths::evaluate(Node &node, int pass)
                 continue;
             isExact = evaluate(target->second, pass) && isExact;
             next.outcome = target->second.outcome;
+            if (step.isOfEarlierRun && next.outcome < MessageOutcome::Waiting)
+                continue;
             next.place = placeIn(step.target);
         }
         // A connector can route any number of messages, of which only the worst matters.

@@ -57,6 +57,7 @@ private:
         MessageOutcome outcome = MessageOutcome::Filtered; // Only for a row that is no link.
         ResolvedBy resolvedBy = {};
         QString reference = {};
+        bool isOfEarlierRun = false; // Then it counts only while it is waiting or has failed.
 
         bool isLink() const { return target.second > 0; }
     };

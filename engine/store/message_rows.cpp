@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/message_rows.h"
 
+#include "engine/model/repair_records.h"
 #include "engine/store/content_sharing.h"
 
 #include <QVariant>
@@ -120,7 +121,10 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::ProcessedRaw: owner.processedRaw = Content{content, dataType}; break;
     case ContentType::Transformed: owner.transformed = Content{content, dataType}; break;
     case ContentType::Encoded: owner.encoded = Content{content, dataType}; break;
-    case ContentType::Sent: owner.sent = Content{content, dataType}; break;
+    case ContentType::Sent:
+        owner.basis = dataType.startsWith(basisMark) ? dataType.sliced(1) : QString();
+        owner.sent = Content{content, owner.basis.isEmpty() ? dataType : QString()};
+        break;
     case ContentType::ResponseTransformed:
         owner.responseTransformed = Content{content, dataType};
         break;
@@ -135,6 +139,7 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::ResponseMap: return placeMap(owner.responseMap);
     case ContentType::SourceMap: return placeMap(owner.sourceMap);
     case ContentType::ResolutionNote: break;
+    case ContentType::EarlierAttempts: owner.earlierAttempts = attemptsFromStored(content); break;
     case ContentType::FilteredBy: owner.filteredBy = rulesFromStored(content); break;
     case ContentType::Warnings: owner.warnings = QString::fromUtf8(content).split(u'\n'); break;
     case ContentType::ProcessingError:

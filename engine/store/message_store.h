@@ -31,6 +31,9 @@ struct ConnectorMessageQuery
     int limit = 1000;
     /// Limits the total content size. The message that exceeds it is the last of the page.
     qint64 maxBytes = 32 << 20;
+    /// If set, the page follows this place in the order of the queue, instead of that of the IDs.
+    /// `after` must then be `*afterPlace / queuePlacesPerId`.
+    std::optional<QueuePlace> afterPlace = {};
 };
 
 /// The size and ID range of a queue.
@@ -39,6 +42,7 @@ struct QueueExtent
     qint64 count = 0;
     MessageId lowest = 0; ///< 0 if the queue is empty.
     MessageId highest = 0;
+    QueuePlace highestGivenPlace = 0; ///< Of ConnectorMessage::queuePlace, or 0.
 };
 
 /// A request to delete messages, or parts of them, from a channel.

@@ -41,6 +41,8 @@ QueueRows queueRowsOf(LocalChannelId local, const ConnectorMessageQuery &query,
     case MessageStatus::Transformed:
     case MessageStatus::Sent: break;
     }
+    if (query.afterPlace)
+        rows.where += u" AND c.queue_place IS NULL"_s;
     return rows;
 }
 
@@ -72,12 +74,13 @@ Result<std::vector<ConnectorMessage>> queueRows(const ChannelRows &channel,
     ASSIGN_OR_RETURN(
         QSqlQuery found,
         channel.connection.query(
-            u"SELECT %1 FROM %2 WHERE %3 ORDER BY %4 LIMIT ?"_s.arg(
+            u"SELECT %1, c.queue_place FROM %2 WHERE %3 ORDER BY %4 LIMIT ?"_s.arg(
                 connectorMessageColumns, wanted.from, wanted.where, orderOf(query.status)),
             wanted.values + QVariantList{std::max(1, query.limit)}));
     std::vector<ConnectorMessage> rows;
     while (found.next()) {
         ConnectorMessage row = connectorMessageOf(found);
+        row.queuePlace = optionalNumber(found.value(14));
         row.channelId = query.channelId;
         row.channelName = name;
         rows.push_back(std::move(row));
@@ -153,10 +156,9 @@ Result<void> fillQueueRows(const ChannelRows &channel, const ConnectorMessageQue
     return {};
 }
 
-} // namespace
-
-Result<std::vector<ConnectorMessage>> connectorMessages(const ChannelRows &channel,
-                                                        const ConnectorMessageQuery &query)
+// If query.afterPlace is set, leaves out the rows that have been given a place.
+Result<std::vector<ConnectorMessage>> pageById(const ChannelRows &channel,
+                                               const ConnectorMessageQuery &query)
 {
     // A damaged database page fails a whole query. Halve the range until it ends before the damage
     // or is one damaged message.
@@ -180,6 +182,54 @@ Result<std::vector<ConnectorMessage>> connectorMessages(const ChannelRows &chann
     }
 }
 
+struct GivenPlace
+{
+    QueuePlace place = 0;
+    MessageId messageId = 0; // Zero if there is none.
+};
+
+// Returns the first row in `order` of those that have been given a place after `after`.
+Result<GivenPlace> givenPlace(const ChannelRows &channel, const ConnectorMessageQuery &query,
+                              QueuePlace after, const QString &order)
+{
+    ASSIGN_OR_RETURN(
+        QSqlQuery row,
+        channel.connection.query(
+            u"SELECT queue_place, message_id FROM d_mm%1 WHERE queue_place > ? AND id = ?"
+            " AND status = ? AND server_id = ? ORDER BY queue_place %2 LIMIT 1"_s.arg(
+                QString::number(channel.local), order),
+            {after, query.metaDataId, QString(QLatin1Char(char(query.status))), channel.serverId}));
+    if (!row.next())
+        return GivenPlace();
+    return GivenPlace{row.value(0).toLongLong(), row.value(1).toLongLong()};
+}
+
+} // namespace
+
+// In the order of a queue, a page has the rows up to the next repaired one, or else that alone.
+Result<std::vector<ConnectorMessage>> connectorMessages(const ChannelRows &channel,
+                                                        const ConnectorMessageQuery &query)
+{
+    if (!query.afterPlace)
+        return pageById(channel, query);
+    for (QueuePlace after = *query.afterPlace;;) {
+        ASSIGN_OR_RETURN(const GivenPlace next, givenPlace(channel, query, after, u"ASC"_s));
+        ConnectorMessageQuery page = query;
+        if (next.messageId != 0)
+            page.upTo = std::min(query.upTo, next.place / queuePlacesPerId);
+        Result<std::vector<ConnectorMessage>> rows = pageById(channel, page);
+        if (!rows || !rows->empty() || next.messageId == 0)
+            return rows;
+        page.afterPlace.reset();
+        page.after = next.messageId - 1;
+        page.upTo = next.messageId;
+        rows = pageById(channel, page);
+        if (!rows || (!rows->empty() && rows->front().queuePlace == next.place))
+            return rows;
+        after = next.place; // It has left its place meanwhile.
+    }
+}
+
 Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataId,
                                 MessageStatus status)
 {
@@ -187,6 +237,7 @@ Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataI
     query.channelId = channel.id;
     query.metaDataId = metaDataId;
     query.status = status;
+    ASSIGN_OR_RETURN(const GivenPlace last, givenPlace(channel, query, 0, u"DESC"_s));
     const QueueRows wanted = queueRowsOf(channel.local, query, channel.serverId);
     ASSIGN_OR_RETURN(
         QSqlQuery row,
@@ -196,7 +247,7 @@ Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataI
             wanted.values));
     row.next();
     return QueueExtent{row.value(0).toLongLong(), row.value(1).toLongLong(),
-                       row.value(2).toLongLong()};
+                       row.value(2).toLongLong(), last.place};
 }
 
 Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, MessageId after,

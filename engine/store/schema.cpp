@@ -52,7 +52,8 @@ CREATE INDEX IF NOT EXISTS d_m@_open ON d_m@ (processed) WHERE processed = FALSE
 CREATE TABLE IF NOT EXISTS d_mm@ (message_id BIGINT NOT NULL, id INT NOT NULL, server_id VARCHAR(36) NOT NULL,
     received_date BIGINT NOT NULL, status CHAR(1) NOT NULL, connector_name TEXT, send_attempts INT NOT NULL DEFAULT 0,
     send_date BIGINT, response_date BIGINT, error_code INT NOT NULL DEFAULT 0, chain_id INT NOT NULL, order_id INT NOT NULL,
-    resolved_by BIGINT, send_result INT, revision INT, doubt INT, routes INT, PRIMARY KEY (message_id, id)) CLUSTERED;
+    resolved_by BIGINT, send_result INT, revision INT, doubt INT, routes INT, queue_place BIGINT,
+    PRIMARY KEY (message_id, id)) CLUSTERED;
 CREATE INDEX IF NOT EXISTS d_mm@_status ON d_mm@ (status, message_id) WHERE status IN ('E', 'F', 'P', 'Q');
 CREATE INDEX IF NOT EXISTS d_mm@_queue ON d_mm@ (id, status, server_id, message_id) WHERE status IN ('P', 'Q');
 CREATE TABLE IF NOT EXISTS d_mc@ (message_id BIGINT NOT NULL, metadata_id INT NOT NULL, content_type INT NOT NULL,
@@ -99,6 +100,11 @@ static_assert(int(SendResult::Routed) == 4);
 // Added in version 11.
 constexpr const char *importIndex = R"sql(
 CREATE INDEX IF NOT EXISTS d_m@_imported ON d_m@ (import_id) WHERE import_id IS NOT NULL;
+)sql";
+
+// Added in version 12.
+constexpr const char *queuePlaceIndex = R"sql(
+CREATE INDEX IF NOT EXISTS d_mm@_placed ON d_mm@ (id, status, queue_place) WHERE queue_place IS NOT NULL;
 )sql";
 
 constexpr const char *workspaceTables = R"sql(
@@ -246,6 +252,7 @@ ALTER TABLE d_mm@ ADD COLUMN revision INT;
 constexpr const char *channelChanges12 = R"sql(
 ALTER TABLE d_mm@ ADD COLUMN doubt INT;
 ALTER TABLE d_mm@ ADD COLUMN routes INT;
+ALTER TABLE d_mm@ ADD COLUMN queue_place BIGINT;
 )sql";
 
 QByteArray withTypes(const char *sql, const SqlDialect &dialect)
@@ -490,7 +497,9 @@ Result<void> alterToVersion12(SqlConnection &connection)
     ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
     QByteArray sql;
     for (const auto &[id, local] : channels)
-        sql += QByteArray(channelChanges12).replace('@', QByteArray::number(local));
+        sql += QByteArray(channelChanges12)
+                   .append(queuePlaceIndex)
+                   .replace('@', QByteArray::number(local));
     return connection.execute(sql + "UPDATE schema_version SET version = 12;");
 }
 
@@ -572,7 +581,7 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
             return inserted.error();
     }
     QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes
-        + repairIndex + failureIndex + importIndex;
+        + repairIndex + failureIndex + importIndex + queuePlaceIndex;
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing.has_value() && !disableCompression.isEmpty()) {
         for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})

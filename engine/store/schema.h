@@ -7,8 +7,10 @@
 /// Each channel has a local number N and these tables:
 /// - d_mN: messages; for an imported one, server_id is that of the server that processed it
 /// - d_mmN: connector messages; resolved_by holds a ResolvedBy, and send_result a SendResult or,
-///   if none was recorded, null; doubt and routes are null in most rows, which means zero
-/// - d_mcN: content, maps and errors; for an error, data_type holds its SourceLocation
+///   if none was recorded, null; doubt and routes are null in most rows, which means zero;
+///   queue_place is ConnectorMessage::queuePlace
+/// - d_mcN: content, maps and errors; data_type holds the SourceLocation of an error, and the
+///   ConnectorMessage::basis of Sent content
 /// - d_mcmN: custom metadata, in one column each or together in millrace_encrypted
 /// - d_maN: attachments
 /// - d_msN: statistics; a null metadata_id marks the channel totals

@@ -146,11 +146,15 @@ QString queueHeadQuery(const UndeliveredItem &item, LocalChannelId local)
                u"m.processed ="
                " FALSE AND c.message_id = m.id AND c.id = 0 AND c.status = 'R' ORDER BY m.id LIMIT 1"_s
                    .arg(local);
-    case UndeliveredStore::DestinationQueue: // The order is that of the index.
-        return u"SELECT received_date, error_code, message_id FROM d_mm%1 WHERE id = %2 AND status "
-               u"="
-               " 'Q' AND status IN ('P', 'Q') ORDER BY server_id, message_id LIMIT 1"_s.arg(local)
-                   .arg(item.metaDataId);
+    case UndeliveredStore::DestinationQueue: // Each of the two orders is that of an index.
+        return u"SELECT * FROM (SELECT received_date, error_code, message_id,"
+               " message_id * %3 AS place FROM d_mm%1 WHERE id = %2 AND status = 'Q'"
+               " AND status IN ('P', 'Q') AND queue_place IS NULL ORDER BY server_id, message_id"
+               " LIMIT 1) a UNION ALL SELECT * FROM (SELECT received_date, error_code, message_id,"
+               " queue_place FROM d_mm%1 WHERE id = %2 AND status = 'Q' AND queue_place > 0"
+               " ORDER BY queue_place LIMIT 1) b ORDER BY 4 LIMIT 1"_s.arg(local)
+                   .arg(item.metaDataId)
+                   .arg(queuePlacesPerId);
     case UndeliveredStore::OutboundStore:
         return u"SELECT published, 0, 0 FROM outbound_document WHERE connection_name = ?"
                " ORDER BY number LIMIT 1"_s;

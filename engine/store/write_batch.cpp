@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/write_batch.h"
 
+#include "engine/model/repair_records.h"
 #include "engine/store/message_rows.h"
 
 #include <algorithm>
@@ -168,6 +169,32 @@ void WriteBatch::resolveFailures(ResolveFailures operation)
     m_operations.push_back(std::move(operation));
 }
 
+void WriteBatch::closeFailures(CloseFailures operation)
+{
+    if (!m_settings.enabled || operation.earlier.empty())
+        return;
+    m_reads = true;
+    m_operations.push_back(std::move(operation));
+}
+
+void WriteBatch::renewConnectorMessage(const ConnectorMessage &failed)
+{
+    m_reads = true;
+    m_operations.push_back(
+        RenewConnectorMessage{failed.messageId, failed.metaDataId, failed.receivedDate});
+    for (const ContentType type :
+         {ContentType::Response, ContentType::ResponseTransformed, ContentType::ProcessedResponse})
+        dropContent(failed, type);
+}
+
+void WriteBatch::storeQueuePlace(const ConnectorMessage &owner)
+{
+    if (!m_settings.enabled || !owner.queuePlace)
+        return;
+    m_reads = true;
+    m_operations.push_back(StoreQueuePlace{owner.messageId, owner.metaDataId, *owner.queuePlace});
+}
+
 void WriteBatch::importMessage(const Message &message, const std::vector<Attachment> &attachments,
                                MessageId importId, const ChannelId &importChannelId,
                                const QString &importServerId)
@@ -242,6 +269,19 @@ void WriteBatch::storeContent(const ConnectorMessage &owner, ContentType type,
     const bool isStoredElsewhere = type == ContentType::Raw && !owner.isSource();
     if (m_settings.enabled && !isStoredElsewhere && m_settings.stores(type, owner.isSource()))
         putContent(StoreContent{owner.messageId, owner.metaDataId, type, content, dataType, false});
+}
+
+void WriteBatch::storeSent(const ConnectorMessage &owner)
+{
+    storeContent(owner, ContentType::Sent, owner.sent->data,
+                 owner.basis.isEmpty() ? QString() : basisMark + owner.basis);
+}
+
+void WriteBatch::storeEarlierAttempts(const ConnectorMessage &source)
+{
+    if (!source.earlierAttempts.empty())
+        storeContent(source, ContentType::EarlierAttempts,
+                     attemptsToStored(source.earlierAttempts));
 }
 
 void WriteBatch::storeMaps(const ConnectorMessage &owner)

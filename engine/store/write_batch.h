@@ -77,6 +77,19 @@ public:
         bool includesTransfers;
     };
     void resolveFailures(ResolveFailures operation);
+    /// Closes all open failures of messages in any channels, because `messageId` has been routed
+    /// in their place. Those that are gone are skipped.
+    struct CloseFailures
+    {
+        MessageId messageId;
+        std::vector<std::pair<ChannelId, MessageId>> earlier;
+    };
+    void closeFailures(CloseFailures operation);
+    /// Prepares a failed connector message for another send: stores its received date, and deletes
+    /// its responses and its place. The batch fails with NotFound unless its failure is open.
+    void renewConnectorMessage(const ConnectorMessage &failed);
+    /// Stores ConnectorMessage::queuePlace, if that is set.
+    void storeQueuePlace(const ConnectorMessage &owner);
     /// Inserts an exported message as processed, without counting it. Unfinished connector messages
     /// become ERROR. The storage mode applies to content only. `importId`, `importChannelId` and
     /// `importServerId` record its origin. The last two are empty for this channel and server.
@@ -88,6 +101,10 @@ public:
     /// Inserts or replaces one content row. A destination's Raw content is never stored.
     void storeContent(const ConnectorMessage &owner, ContentType type, const QByteArray &content,
                       const QString &dataType = {});
+    /// Stores the Sent content, which must be set, with its basis.
+    void storeSent(const ConnectorMessage &owner);
+    /// Stores the earlier attempts, if there are any.
+    void storeEarlierAttempts(const ConnectorMessage &source);
     /// Stores the connector, channel and response maps. An empty map deletes its row.
     void storeMaps(const ConnectorMessage &owner);
     void storeSourceMap(const ConnectorMessage &source);
@@ -183,6 +200,18 @@ public:
         MessageId messageId;
         std::optional<std::vector<MetaDataId>> destinations;
         std::vector<ReplacedRow> counted; /* filled in by the store */
+    };
+    struct RenewConnectorMessage
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        Timestamp receivedDate;
+    };
+    struct StoreQueuePlace
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        QueuePlace place;
     };
     struct InsertConnectorMessage
     {
@@ -288,7 +317,8 @@ public:
         std::variant<InsertMessage, ReopenMessage, InsertConnectorMessage, StoreContent,
                      DeleteContent, StoreMetaData, UpdateStatus, UpdateErrorCode, UpdateSend,
                      MarkProcessed, RemoveContent, RemoveAttachments, StoreAttachment,
-                     StoreBatchPosition, RemoveBatchPosition, ResolveFailures, UpdateDoubt>;
+                     StoreBatchPosition, RemoveBatchPosition, ResolveFailures, UpdateDoubt,
+                     CloseFailures, RenewConnectorMessage, StoreQueuePlace>;
 
     const ChannelId &channelId() const { return m_channelId; }
     Transaction transaction() const { return m_transaction; }

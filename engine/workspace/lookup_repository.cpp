@@ -59,6 +59,14 @@ DatedLookupTable withRowTimes(const LookupTable &table, const DatedLookupTable &
     return dated;
 }
 
+QByteArray digestOfLookups(const std::map<QString, std::shared_ptr<const DatedLookupTable>> &tables)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    for (const auto &[name, dated] : tables)
+        hash.addData(writeLookupJson({name, {}, dated->table.values}));
+    return hash.result();
+}
+
 } // namespace
 
 Result<void> LookupRepository::load()
@@ -74,8 +82,10 @@ Result<void> LookupRepository::load()
         else
             Log::error("engine", u"A stored lookup table is damaged and is not used"_s);
     }
+    const QByteArray digest = digestOfLookups(loaded);
     const std::lock_guard lock(m_mutex);
     m_tables.swap(loaded);
+    m_digest = digest;
     return {};
 }
 
@@ -99,6 +109,12 @@ std::shared_ptr<const DatedLookupTable> LookupRepository::find(const QString &na
     const std::lock_guard lock(m_mutex);
     const auto found = m_tables.find(name);
     return found == m_tables.end() ? nullptr : found->second;
+}
+
+QByteArray LookupRepository::digest() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_digest;
 }
 
 Result<void> LookupRepository::save(const LookupTables &wanted,
@@ -140,8 +156,10 @@ Result<void> LookupRepository::put(const LookupTables &wanted)
     if (changes.empty())
         return {};
     RETURN_IF_ERROR(m_store.saveSettings(changes));
+    const QByteArray digest = digestOfLookups(next);
     const std::lock_guard lock(m_mutex);
     m_tables.swap(next);
+    m_digest = digest;
     ++m_version;
     return {};
 }

@@ -24,6 +24,7 @@ public:
 
     LookupTables tables() const;
     std::shared_ptr<const DatedLookupTable> find(const QString &name) const override;
+    QByteArray digest() const override;
 
     /// Replaces all tables in one transaction. Fails like checkLookupTables(), with Conflict (see
     /// Original), or with Io.
@@ -41,6 +42,7 @@ private:
     std::mutex m_saveMutex;
     mutable std::mutex m_mutex;
     Tables m_tables; ///< Guarded by m_mutex.
+    QByteArray m_digest; ///< Guarded by m_mutex.
     int m_version = 0; ///< Guarded by m_mutex.
 };
 

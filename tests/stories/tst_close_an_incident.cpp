@@ -130,16 +130,14 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY2(plan().startsWith(u"Sends 150 to “Feed 57 / EHR”, in"_s), qPrintable(plan()));
         QCOMPARE(m_person->see<QPushButton>("jobStart")->text(),
-                 u"Save, deploy and reprocess 150 messages"_s);
+                 u"Save, deploy and repair 150 messages"_s);
         m_person->keepScreen("incident-2-plan");
         QVERIFY(m_person->click("jobStart")); // 6
         QTRY_COMPARE_WITH_TIMEOUT(browser()->messageActions()->bar()->text().trimmed(),
-                                  u"150 messages reprocessed."_s, pollTimeoutMs);
+                                  u"150 messages repaired."_s, pollTimeoutMs);
         expectEachSentOnce();
-        QTRY_COMPARE_WITH_TIMEOUT(list()->rowCount(), 7, pollTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(cell(1, Column::Outcome), u"Resolved"_s, pollTimeoutMs);
-        QCOMPARE(cell(0, Column::Outcome), u"Delivered"_s);
-        QVERIFY(cell(1, Column::Note).startsWith(u"Reprocessed as 193"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(cell(0, Column::Outcome), u"Delivered"_s, pollTimeoutMs);
+        QCOMPARE(list()->rowCount(), 6);
         QTRY_COMPARE_WITH_TIMEOUT(m_person->find<QToolButton>("statusFailed")->text(),
                                   u"0 failed"_s, pollTimeoutMs);
         m_person->keepScreen("incident-3-repaired");
@@ -152,12 +150,11 @@ private Q_SLOTS:
         m_workspace->reopen();
         m_person = std::make_unique<SimulatedUser>(engine());
         QVERIFY(m_person->click("rail.messages"));
-        QVERIFY(
-            m_person->chooseFromMenu("outcomePicker", {u"Status of a connector"_s, u"Error"_s}));
         QVERIFY(waitForIdle() && browser());
-        QCOMPARE(list()->rowCount(), failureCount);
-        QVERIFY(m_person->click("reprocess") && m_person->click("which1") && waitForIdle());
-        QCOMPARE(plan(), u"Sends nothing. Left out: 150 resolved."_s);
+        QVERIFY(m_person->click("repair") && m_person->click("which1") && waitForIdle());
+        QVERIFY2(plan().startsWith(u"Sends nothing. Left out: "_s)
+                     && plan().endsWith(u" without a failure."_s),
+                 qPrintable(plan()));
         QVERIFY(!m_person->find("jobStart")->isEnabled());
         QVERIFY(m_person->click("jobCancel"));
         expectEachSentOnce();
@@ -179,17 +176,16 @@ private Q_SLOTS:
                                          item->text(ErrorGroupsView::Unresolved),
                                          item->text(ErrorGroupsView::Count));
         };
-        QCOMPARE(groups->topLevelItemCount(), 2);
+        QCOMPARE(groups->topLevelItemCount(), 1); // A repair leaves no error behind.
         QCOMPARE(counts(0), u"Feed 19: 1 of 1"_s);
-        QCOMPARE(counts(1), u"Feed 57: 0 of 150"_s);
         QCOMPARE(browser()->channelId(), other);
         m_person->keepScreen("incident-4-errors");
 
         QVERIFY(m_person->chooseFromMenu("moreActions", {u"Mark as resolved…"_s}));
         QVERIFY(m_person->write("jobNote", u"Phoned"_s) && m_person->click("jobStart"));
         QVERIFY(waitForIdle());
-        QCOMPARE(counts(1), u"Feed 19: 0 of 1"_s);
-        QVERIFY(m_person->clickItem(groups, groups->model()->index(1, ErrorGroupsView::Count)));
+        QCOMPARE(counts(0), u"Feed 19: 0 of 1"_s);
+        QVERIFY(m_person->clickItem(groups, groups->model()->index(0, ErrorGroupsView::Count)));
         QVERIFY(waitForIdle());
         QCOMPARE(list()->rowCount(), 1);
         QVERIFY(cell(0, Column::Note).startsWith(u"Resolved by a user · Phoned"_s));
@@ -197,7 +193,7 @@ private Q_SLOTS:
 
     void aFrequentValueFiltersTheList()
     {
-        browser()->setFilterText(u"outcome:resolved"_s);
+        browser()->setFilterText(u"channel:\"Feed 57\" id:2..151"_s);
         QVERIFY(m_person->clickTab("messageViews", u"Fields"_s));
         auto *fields = m_person->see<QTreeWidget>("fieldTable");
         QVERIFY(fields && m_person->clickItem(fields, SimulatedUser::row(fields, u"PID-8"_s)));
@@ -210,7 +206,7 @@ private Q_SLOTS:
         setMasking(Masking::Off);
         QVERIFY(m_person->clickItem(fields, SimulatedUser::row(fields, u"PID-8"_s)));
         QVERIFY(m_person->clickItem(values, values->model()->index(1, 1)) && waitForIdle());
-        QCOMPARE(browser()->filterText(), u"outcome:resolved PID-8==F"_s);
+        QCOMPARE(browser()->filterText(), u"channel:\"Feed 57\" id:2..151 PID-8==F"_s);
         QCOMPARE(list()->rowCount(), 50);
     }
 

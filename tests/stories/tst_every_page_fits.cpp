@@ -489,7 +489,8 @@ class EveryPageFitsTest : public QObject
         const CommandRegistry *commands = m_window->registry();
         m_window->navigateTo({PageId::Messages, m_ids[0]});
         QVERIFY(waitForIdle());
-        for (const QString &job : {u"reprocess"_s, u"export"_s, u"import"_s, u"delete"_s}) {
+        for (const QString &job :
+             {u"repair"_s, u"resend"_s, u"export"_s, u"import"_s, u"delete"_s}) {
             QAction *action = commands->find(u"messages."_s + job);
             QVERIFY(action);
             if (action->isEnabled()) // Without messages, it is not.

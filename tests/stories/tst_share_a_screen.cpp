@@ -173,7 +173,7 @@ class TestShareAScreen : public QObject
         QTreeWidget *attachments = panes->details()->attachments()->list();
         attachments->setCurrentItem(attachments->topLevelItem(0));
         look(u"attachment"_s);
-        QVERIFY(m_window->run(u"messages.resend"_s));
+        QVERIFY(m_window->run(u"messages.editAndResend"_s));
         look(u"resend"_s);
         m_window->find<QDialog>("sendDialog")->close();
         browser->setFilterText(QString::fromLatin1(name));

@@ -107,22 +107,22 @@ private Q_SLOTS:
         QVERIFY(person.clickItem(revisions, revisions->model()->index(1, 0))); // 2
         QVERIFY(person.click("tool.history.revert") && waitForIdle()); // 3
         person.press(Qt::Key_Left, Qt::AltModifier); // 4
-        QVERIFY(person.click("reprocess")); // 5
+        QVERIFY(person.click("resend")); // 5
         QVERIFY(person.click("which1")); // 6
         QVERIFY(person.click("onlyChanged")); // 7
         const auto *start = person.see<QPushButton>("jobStart");
         QVERIFY(start);
         person.keepScreen("deployment-2-plan");
-        QCOMPARE(start->text(), u"Deploy and reprocess %1 messages"_s.arg(wrong.size()));
+        QCOMPARE(start->text(), u"Deploy and resend %1 messages"_s.arg(wrong.size()));
         QCOMPARE(person.find<QAbstractButton>("difference0")->text(),
                  u"FT1-10 (%1)"_s.arg(wrong.size()));
         QVERIFY(person.click("jobStart")); // 8
         QTRY_COMPARE_WITH_TIMEOUT(browser->messageActions()->bar()->text().section(u'.', 0, 0),
-                                  u"%1 messages reprocessed"_s.arg(wrong.size()), pollTimeoutMs);
+                                  u"%1 messages resent"_s.arg(wrong.size()), pollTimeoutMs);
         QCOMPARE(received().sliced(messageCount), wrong);
 
         // Nothing is left to correct.
-        QVERIFY(person.click("reprocess") && person.click("which1") && person.click("onlyChanged"));
+        QVERIFY(person.click("resend") && person.click("which1") && person.click("onlyChanged"));
         QVERIFY(waitForIdle());
         QVERIFY(person.find<QLabel>("jobMeaning")->text().startsWith(u"Sends nothing."_s));
         QCOMPARE(person.find<QLabel>("progressOfJob1")->text(),
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(person.click("jobCancel"));
         browser->setFilterText(u"\"FT1|1|2|\""_s);
         QCOMPARE(person.see<QLabel>("searchResult")->text(), u"1 found"_s);
-        QVERIFY(person.click("reprocess") && person.click("resend") && person.click("jobStart"));
+        QVERIFY(person.click("resend") && waitForIdle() && person.click("jobStart"));
         QVERIFY(waitForIdle());
         QCOMPARE(person.see<QLabel>("searchResult")->text(), u"2 found"_s);
         QCOMPARE(browser->shownMessage(), browser->table()->currentMessage());

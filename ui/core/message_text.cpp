@@ -59,6 +59,7 @@ QString contentLabel(ContentType type)
     case ContentType::SourceMap: return MessageTextTr::tr("Source map");
     case ContentType::Warnings: return MessageTextTr::tr("Warnings");
     case ContentType::FilteredBy:
+    case ContentType::EarlierAttempts:
     case ContentType::ResolutionNote: break;
     }
     return {};
@@ -153,9 +154,9 @@ QString resolutionText(const MessageSummary &message)
     QStringList parts;
     const auto add = [&parts](const ResolvedBy &by) {
         if (by) {
-            parts += *by == resolvedByUser
-                ? MessageTextTr::tr("Resolved by a user")
-                : MessageTextTr::tr("Reprocessed as %1").arg(grouped(*by));
+            parts += *by == resolvedByUser ? MessageTextTr::tr("Resolved by a user")
+                : *by == resolvedByRouting ? MessageTextTr::tr("Routed again by an earlier channel")
+                                           : MessageTextTr::tr("Resent as %1").arg(grouped(*by));
         }
     };
     for (const ConnectorSummary &connector : message.connectors)
@@ -247,7 +248,7 @@ QString connectorNote(const ConnectorSummary &connector)
             return MessageTextTr::tr("failed") + attempts;
         return (connector.resolvedBy == resolvedByUser
                     ? MessageTextTr::tr("failed, and was resolved")
-                    : MessageTextTr::tr("failed, and was reprocessed"))
+                    : MessageTextTr::tr("failed, and was resent"))
             + attempts;
     case MessageStatus::Received:
         return connector.metaDataId == sourceMetaDataId ? MessageTextTr::tr("not processed yet")

@@ -292,10 +292,23 @@ void MessageDetails::fillErrors()
             }
         }
     }
-    if (m_errorCount == 0 && m_message) {
-        QTextCharFormat quiet;
-        quiet.setForeground(tokens[Token::Text2]);
+    QTextCharFormat quiet;
+    quiet.setForeground(tokens[Token::Text2]);
+    if (m_errorCount == 0 && m_message)
         cursor.insertText(tr("No errors."), quiet);
+    const ConnectorMessage *source = m_message ? findConnector(*m_message, sourceMetaDataId)
+                                               : nullptr;
+    for (const EarlierAttempt &attempt :
+         source ? source->earlierAttempts : std::vector<EarlierAttempt>()) {
+        QStringList parts{connectorLabel(attempt.metaDataId, attempt.connectorName),
+                          tr("Earlier attempt"), shortTime(attempt.time)};
+        if (attempt.metaDataId != sourceMetaDataId)
+            parts += sendResultLabel(attempt.sendResult);
+        cursor.insertBlock(gap);
+        cursor.insertText(parts.join(u" · "_s), heading);
+        cursor.insertBlock(QTextBlockFormat());
+        cursor.insertText(shownError(m_mask ? m_mask->hidden(attempt.reason) : attempt.reason),
+                          quiet);
     }
     m_tabs->setTabData(int(Page::Errors), m_errorCount > 0);
     m_tabs->setAccessibleTabName(int(Page::Errors), tr("Errors, %1").arg(m_errorCount));

@@ -46,6 +46,7 @@ QJsonObject jobJson(const JobOutcome &outcome)
             {u"endedInError"_s, outcome.endedInError},
             {u"filtered"_s, outcome.filtered},
             {u"waiting"_s, outcome.waiting},
+            {u"scriptsRanAgain"_s, outcome.scriptsRanAgain},
             {u"job"_s, outcome.jobId},
             {u"failures"_s, failures},
             {u"endedBecause"_s, outcome.abortReason}};
@@ -122,7 +123,8 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
             {u"outdated"_s, plan.outdated.count},
             {u"destinations"_s, destinations},
             {u"lackingMaps"_s, plan.lackingMaps},
-            {u"droppingDestinations"_s, plan.droppingDestinations},
+            {u"scriptsRunAgain"_s, plannedMessagesJson(plan.scriptsRunAgain)},
+            {u"retransmitted"_s, plannedMessagesJson(plan.retransmitted)},
             {u"skipped"_s,
              QJsonObject{{u"delivered"_s, plan.delivered},
                          {u"copies"_s, plan.copies},
@@ -330,12 +332,16 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
     warn(plan.lackingMaps,
          u"for %1 messages, later destinations of a chain will not see the "
          "responses and maps of skipped ones, which are not stored"_s);
-    warn(plan.droppingDestinations,
-         u"%1 messages will not reach a destination that is left "
-         "out, and will no longer count as failed"_s);
+    warn(request.isRepair() ? plan.scriptsRunAgain.count : 0,
+         u"the scripts run again for %1 messages, including those of the source, so what they "
+         "route or write is repeated"_s);
+    warn(
+        plan.retransmitted.count,
+        u"%1 messages are left out because their sender has sent them again; --dry-run lists them"_s);
     warn(plan.messages == 0 ? plan.delivered + plan.resolved : 0,
-         u"%1 messages are already delivered or resolved; --resend sends them again"_s);
-    warn(plan.imported, u"%1 imported messages are left out; only --resend sends them"_s);
+         u"%1 messages have no open failure; --resend sends them again"_s);
+    warn(plan.imported,
+         u"%1 imported messages are left out; name them with --id, or pass --resend"_s);
 }
 
 Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
@@ -345,6 +351,9 @@ Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
         return misused(id.error());
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    printError(u"warning: the scripts run again for each message whose stored content is no longer "
+               "valid, as after a change to its channel"_s,
+               LogLevel::Warning);
     return finishReprocessing([&] { return services.messages.resumeReprocessing(*id); });
 }
 
@@ -395,11 +404,10 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     if (const Result<void> read = readRepairChoices(line, request); !read)
         return misused(read.error());
     const bool onlyPlans = line.has(u"--dry-run"_s);
-    // A resend depends on the running jobs, and a comparison on the deployed version.
-    const Need planning = request.recipients == Undelivered ? Need::Read : Need::Inspect;
-    ASSIGN_OR_RETURN(
-        const EngineServices services,
-        engine.open(onlyPlans ? planning : Need::RunningEngine, subscriptionForSelection(line)));
+    // A plan depends on the deployed version and on the running jobs.
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(onlyPlans ? Need::Inspect : Need::RunningEngine,
+                                 subscriptionForSelection(line)));
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
     ASSIGN_OR_RETURN(const auto plans, awaitResult(services.messages.planReprocess({request})));
     const ReprocessPlan &plan = plans.front();
@@ -604,11 +612,12 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
 
 void addMessageJobCommands(CommandList &list)
 {
-    list.add(Topic::Message, "reprocess", reprocess, "Reprocess stored messages")
+    list.add(Topic::Message, "reprocess", reprocess,
+             "Repair failed messages in place, or resend messages")
         .selection()
         .destinations()
-        .flag("--overwrite", "Replace the messages instead of adding new ones")
-        .flag("--resend", "Also send to destinations that have sent or queued the message")
+        .flag("--overwrite", "Run the scripts again; a resend then adds no messages")
+        .flag("--resend", "Send a copy to all destinations, failed or not")
         .option("--include", "RESULT",
                 "Also send what is may-have-arrived or accepted (repeatable)")
         .choices("may-have-arrived accepted")

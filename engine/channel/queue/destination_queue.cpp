@@ -152,7 +152,7 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             taken.reset();
             continue;
         }
-        last = {id, taken->lap, last.retry};
+        last = {message.placeInQueue(), taken->lap, last.retry};
         const std::stop_token retry = retryToken();
         const auto outcome = unlessOutOfMemory([&] { return Result<Outcome>(m_attempt(message)); });
         if (!outcome) { // Only the stored row can tell whether the message is still queued.
@@ -197,12 +197,12 @@ std::optional<QueueBuffer::Taken> DestinationQueue::next(int bucket,
 std::optional<std::stop_token> DestinationQueue::retryTokenToWaitFor(
     const QueueBuffer::Taken &taken, const Last &last)
 {
-    const MessageId id = taken.message.messageId;
-    const bool lapIsOver = taken.lap != last.lap && id < last.messageId;
+    const QueuePlace place = taken.message.placeInQueue();
+    const bool lapIsOver = taken.lap != last.lap && place < last.place;
     const std::lock_guard lock(m_mutex);
-    if (const auto tried = m_tried.extract(id))
+    if (const auto tried = m_tried.extract(taken.message.messageId))
         return tried.mapped();
-    if (id == last.messageId || lapIsOver)
+    if (place == last.place || lapIsOver)
         return last.retry.value_or(m_retry.get_token());
     return std::nullopt;
 }

@@ -80,7 +80,7 @@ private:
     /// The message that a thread attempted last.
     struct Last
     {
-        MessageId messageId = 0;
+        QueuePlace place = 0;
         int lap = 0;
         /// The retry token from before the first failure since the thread last waited.
         std::optional<std::stop_token> retry = {};

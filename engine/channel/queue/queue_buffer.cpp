@@ -50,27 +50,36 @@ Result<void> QueueBuffer::start(const QueueExtent &extent, const ReadPage &read)
     forgetAll();
     m_setAside.clear();
     m_unloadedCount = extent.count;
-    m_highest = std::max(m_highest, extent.highest);
+    m_highest = std::max({m_highest, extent.highest * queuePlacesPerId, extent.highestGivenPlace});
     return readRows(lock, m_buckets.front(), read);
+}
+
+std::optional<QueuePlace> QueueBuffer::reservePlaceAtEnd(MessageId messageId)
+{
+    const std::lock_guard lock(m_mutex);
+    if (messageId * queuePlacesPerId >= m_highest)
+        return std::nullopt;
+    return ++m_highest;
 }
 
 void QueueBuffer::add(ConnectorMessage message)
 {
     const int number = bucketOf(message);
     const MessageId id = message.messageId;
+    const QueuePlace place = message.placeInQueue();
     {
         const std::lock_guard lock(m_mutex);
         Bucket &bucket = m_buckets[size_t(number)];
-        m_highest = std::max(m_highest, id);
+        m_highest = std::max(m_highest, place);
         endWithdrawal(id);
-        if (isInMemory(id))
+        if (isInMemory(id, place))
             return; // A page read after the commit already contained it.
-        if (bucket.covers(id)) {
+        if (bucket.covers(place)) {
             put(bucket, std::move(message));
         } else {
             ++m_unloadedCount;
             if (m_isReading)
-                m_late.emplace_back(id, number);
+                m_late.push_back({id, place, number});
         }
     }
     m_changed.notify_all();
@@ -85,7 +94,8 @@ Result<std::optional<QueueBuffer::Taken>> QueueBuffer::acquire(int number, const
     Bucket &bucket = m_buckets[size_t(number)];
     while (!stop.stop_requested()) {
         if (const auto found = next(bucket); found != bucket.waiting.end()) {
-            MILLRACE_CHECK(bucket.covers(found->first) && !m_taken.contains(found->first));
+            MILLRACE_CHECK(bucket.covers(found->first)
+                           && !m_taken.contains(found->second.messageId));
             Taken taken{found->second, bucket.lap};
             erase(bucket, found);
             m_taken.insert(taken.message.messageId);
@@ -133,26 +143,27 @@ void QueueBuffer::requeue(ConnectorMessage message)
 {
     const int number = bucketOf(message);
     const MessageId id = message.messageId;
+    const QueuePlace place = message.placeInQueue();
     {
         const std::lock_guard lock(m_mutex);
         m_taken.erase(id);
         Bucket &bucket = m_buckets[size_t(number)];
         if (m_options.order == Order::Rotating) {
-            bucket.position = std::max(bucket.position, id);
+            bucket.position = std::max(bucket.position, place);
             if (bucket.lapEnd == 0)
                 bucket.lapEnd = m_highest;
         }
         if (m_withdrawn.contains(id)) {
             if (m_isReading)
                 m_gone.insert(id);
-        } else if (bucket.covers(id)) {
+        } else if (bucket.covers(place)) {
             put(bucket, std::move(message));
         } else {
             ++m_unloadedCount;
             if (m_isReading) { // The page being read may contain a stale copy of the row.
                 m_gone.insert(id);
-                if (id >= bucket.missingFrom)
-                    m_late.emplace_back(id, number);
+                if (place >= bucket.missingFrom)
+                    m_late.push_back({id, place, number});
             }
         }
     }
@@ -194,7 +205,9 @@ bool QueueBuffer::withdraw(MessageId messageId, std::stop_token stop)
     std::unique_lock lock(m_mutex);
     m_withdrawn.insert(messageId);
     for (Bucket &bucket : m_buckets) {
-        if (const auto found = bucket.waiting.find(messageId); found != bucket.waiting.end())
+        const auto found = std::ranges::find(bucket.waiting, messageId,
+                                             [](const auto &row) { return row.second.messageId; });
+        if (found != bucket.waiting.end())
             erase(bucket, found);
     }
     m_changed.notify_all();
@@ -243,11 +256,11 @@ int QueueBuffer::bucketOf(const ConnectorMessage &message) const
 }
 
 // Searches all buckets, because the message's assignment value may have changed.
-bool QueueBuffer::isInMemory(MessageId id) const
+bool QueueBuffer::isInMemory(MessageId id, QueuePlace place) const
 {
     return m_taken.contains(id)
         || std::any_of(m_buckets.begin(), m_buckets.end(),
-                       [id](const Bucket &bucket) { return bucket.waiting.contains(id); });
+                       [place](const Bucket &bucket) { return bucket.waiting.contains(place); });
 }
 
 void QueueBuffer::endWithdrawal(MessageId id)
@@ -256,7 +269,7 @@ void QueueBuffer::endWithdrawal(MessageId id)
         m_gone.insert(id); // The page being read may contain the old row.
 }
 
-std::map<MessageId, ConnectorMessage>::iterator QueueBuffer::next(Bucket &bucket) const
+QueueBuffer::Waiting::iterator QueueBuffer::next(Bucket &bucket) const
 {
     const auto found = bucket.waiting.upper_bound(bucket.position);
     const bool isInLap = bucket.lapEnd == 0 || found == bucket.waiting.end()
@@ -288,30 +301,31 @@ void QueueBuffer::startLap(Bucket &bucket)
     ++bucket.lap;
 }
 
-// Evicts the highest IDs when full, so that the buffered range has no gaps.
+// Evicts the highest places when full, so that the buffered range has no gaps.
 void QueueBuffer::put(Bucket &bucket, ConnectorMessage message)
 {
-    const MessageId id = message.messageId;
-    MILLRACE_CHECK(bucket.covers(id) && !isInMemory(id));
+    const QueuePlace place = message.placeInQueue();
+    MILLRACE_CHECK(bucket.covers(place) && !isInMemory(message.messageId, place));
     bucket.bytes += bytesOf(message);
-    bucket.waiting.emplace(id, std::move(message));
+    bucket.waiting.emplace(place, std::move(message));
     while (bucket.waiting.size() > 1
            && (bucket.waiting.size() > m_share || bucket.bytes > m_shareBytes))
         forgetFrom(bucket, bucket.waiting.rbegin()->first);
 }
 
-void QueueBuffer::erase(Bucket &bucket, std::map<MessageId, ConnectorMessage>::iterator which)
+void QueueBuffer::erase(Bucket &bucket, Waiting::iterator which)
 {
     bucket.bytes -= bytesOf(which->second);
     MILLRACE_CHECK(bucket.bytes >= 0);
     bucket.waiting.erase(which);
 }
 
-void QueueBuffer::forgetFrom(Bucket &bucket, MessageId id)
+void QueueBuffer::forgetFrom(Bucket &bucket, QueuePlace place)
 {
-    for (auto row = bucket.waiting.lower_bound(id); row != bucket.waiting.end(); ++m_unloadedCount)
+    for (auto row = bucket.waiting.lower_bound(place); row != bucket.waiting.end();
+         ++m_unloadedCount)
         erase(bucket, row++);
-    bucket.missingFrom = std::min(bucket.missingFrom, id);
+    bucket.missingFrom = std::min(bucket.missingFrom, place);
 }
 
 // Frees space for the rest of a lap that is longer than the buffer.
@@ -343,7 +357,8 @@ Result<void> QueueBuffer::readRows(std::unique_lock<std::mutex> &lock, Bucket &b
     query.channelId = m_options.channelId;
     query.metaDataId = m_options.metaDataId;
     query.status = m_options.status;
-    query.after = bucket.missingFrom - 1;
+    query.afterPlace = bucket.missingFrom - 1;
+    query.after = *query.afterPlace / queuePlacesPerId;
     query.limit = capacityOf(m_options);
     query.maxBytes = m_options.maxBytes;
 
@@ -366,35 +381,36 @@ Result<void> QueueBuffer::readRows(std::unique_lock<std::mutex> &lock, Bucket &b
     if (!page)
         return page.error();
     if (generation == m_generation)
-        merge(std::move(rows), query.after);
+        merge(std::move(rows), *query.afterPlace);
     return {};
 }
 
 // A page holds all rows above `after` up to its last row. Only an empty page marks the end, because
 // pages are also limited by size in bytes.
-void QueueBuffer::merge(std::vector<Row> rows, MessageId after)
+void QueueBuffer::merge(std::vector<Row> rows, QueuePlace after)
 {
-    const MessageId end = rows.empty() ? nowhere : rows.back().message.messageId + 1;
+    const QueuePlace end = rows.empty() ? nowhere : rows.back().message.placeInQueue() + 1;
     for (Bucket &bucket : m_buckets) {
         if (bucket.missingFrom > after) // Otherwise rows before this page are still missing.
             bucket.missingFrom = std::max(bucket.missingFrom, end);
     }
     for (Row &row : rows) {
         const MessageId id = row.message.messageId;
+        const QueuePlace place = row.message.placeInQueue();
         Bucket &bucket = m_buckets[size_t(row.bucket)];
-        m_highest = std::max(m_highest, id);
-        if (!bucket.covers(id) || isInMemory(id) || m_gone.contains(id) || m_withdrawn.contains(id)
-            || m_setAside.contains(id))
+        m_highest = std::max(m_highest, place);
+        if (!bucket.covers(place) || isInMemory(id, place) || m_gone.contains(id)
+            || m_withdrawn.contains(id) || m_setAside.contains(id))
             continue;
         m_unloadedCount = std::max<qint64>(0, m_unloadedCount - 1);
         put(bucket, std::move(row.message));
     }
     // These rows were committed after the page was read and may fall within its range, so read
     // again from there.
-    for (const auto &[id, number] : m_late) {
+    for (const auto &[id, place, number] : m_late) {
         Bucket &bucket = m_buckets[size_t(number)];
-        if (bucket.covers(id) && !isInMemory(id) && !m_withdrawn.contains(id))
-            forgetFrom(bucket, id);
+        if (bucket.covers(place) && !isInMemory(id, place) && !m_withdrawn.contains(id))
+            forgetFrom(bucket, place);
     }
     if (hasAllRows())
         m_unloadedCount = 0;

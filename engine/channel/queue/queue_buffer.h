@@ -20,12 +20,12 @@ namespace millrace {
 
 /// The in-memory part of a message queue. The queue itself is the set of stored rows of one
 /// connector with one status: RECEIVED for the source, QUEUED for a destination. The buffer holds
-/// those with the lowest IDs and counts the rest. See docs/reference/queues.md.
+/// those with the lowest places (see QueuePlace) and counts the rest. See docs/reference/queues.md.
 ///
 /// A message is never lost, handed out twice at once, or overtaken within its bucket. A queue with
 /// thread assignment has one bucket per thread, so a blocked bucket does not delay the others.
 ///
-/// Each bucket covers a range of IDs without gaps: every row in it is waiting in memory or
+/// Each bucket covers a range of places without gaps: every row in it is waiting in memory or
 /// acquired. Only messages in that range are handed out, so none can overtake a row that is only on
 /// disk. A full bucket shortens its range, and one that has nothing left extends it by reading a
 /// page. Rows that change during that read are noted, so that their stale copies in the page are
@@ -36,7 +36,7 @@ class QueueBuffer
 {
 public:
     /// Strict retries a requeued message first. Rotating tries the others first, in laps: a lap
-    /// ends at the highest ID that was queued at its first requeue.
+    /// ends at the highest place that was queued at its first requeue.
     enum class Order { Strict, Rotating };
 
     /// Selects the rows and limits the memory used.
@@ -69,6 +69,9 @@ public:
     /// before starting consumers.
     Result<void> start(const QueueExtent &extent, const ReadPage &read);
 
+    /// Returns the ConnectorMessage::queuePlace that puts a message behind all that have been in
+    /// the queue, or nothing if its ID does that.
+    std::optional<QueuePlace> reservePlaceAtEnd(MessageId messageId);
     /// Adds a committed message. Call from WriteBatch::whenCommitted() to preserve commit order.
     void add(ConnectorMessage message);
 
@@ -121,23 +124,30 @@ public:
     bool waitUntilEmpty(std::chrono::steady_clock::time_point deadline, std::stop_token stop = {});
 
 private:
-    /// Greater than any ID; means that no row is missing.
-    static constexpr MessageId nowhere = std::numeric_limits<MessageId>::max();
+    /// Greater than any place; means that no row is missing.
+    static constexpr QueuePlace nowhere = std::numeric_limits<QueuePlace>::max();
 
+    using Waiting = std::map<QueuePlace, ConnectorMessage>;
     struct Bucket
     {
-        std::map<MessageId, ConnectorMessage> waiting;
+        Waiting waiting;
         qint64 bytes = 0;
-        /// All rows strictly between these IDs are in `waiting` or acquired.
-        MessageId missingUpTo = 0;
-        MessageId missingFrom = 1;
-        /// IDs up to `position` have had their turn in this lap, which ends at `lapEnd` (0 until
+        /// All rows strictly between these places are in `waiting` or acquired.
+        QueuePlace missingUpTo = 0;
+        QueuePlace missingFrom = 1;
+        /// Places up to `position` have had their turn in this lap, which ends at `lapEnd` (0 until
         /// the first requeue).
-        MessageId position = 0;
-        MessageId lapEnd = 0;
+        QueuePlace position = 0;
+        QueuePlace lapEnd = 0;
         int lap = 0;
 
-        bool covers(MessageId id) const { return id > missingUpTo && id < missingFrom; }
+        bool covers(QueuePlace place) const { return place > missingUpTo && place < missingFrom; }
+    };
+    struct LateRow
+    {
+        MessageId id = 0;
+        QueuePlace place = 0;
+        int bucket = 0;
     };
     struct Row
     {
@@ -147,19 +157,19 @@ private:
 
     int bucketOf(const ConnectorMessage &message) const;
     // These require m_mutex.
-    bool isInMemory(MessageId id) const;
+    bool isInMemory(MessageId id, QueuePlace place) const;
     void endWithdrawal(MessageId id);
-    std::map<MessageId, ConnectorMessage>::iterator next(Bucket &bucket) const;
+    Waiting::iterator next(Bucket &bucket) const;
     bool hasUnreadRows(const Bucket &bucket) const;
     bool isLapOver(Bucket &bucket) const;
     void startLap(Bucket &bucket);
     void put(Bucket &bucket, ConnectorMessage message);
-    void erase(Bucket &bucket, std::map<MessageId, ConnectorMessage>::iterator which);
-    void forgetFrom(Bucket &bucket, MessageId id);
+    void erase(Bucket &bucket, Waiting::iterator which);
+    void forgetFrom(Bucket &bucket, QueuePlace place);
     void forgetTurned(Bucket &bucket);
     void forgetAll();
     Result<void> readRows(std::unique_lock<std::mutex> &lock, Bucket &bucket, const ReadPage &read);
-    void merge(std::vector<Row> rows, MessageId after);
+    void merge(std::vector<Row> rows, QueuePlace after);
     qint64 waitingCount() const;
     bool hasAllRows() const;
     bool isDrained() const;
@@ -176,12 +186,12 @@ private:
     std::set<MessageId> m_withdrawn;
     std::set<MessageId> m_setAside;
     qint64 m_unloadedCount = 0; ///< Rows that are only in the database.
-    MessageId m_highest = 0; ///< The highest ID seen.
+    QueuePlace m_highest = 0; ///< The highest place seen or reserved.
     // The state of the page read; only one runs at a time.
     bool m_isReading = false;
     int m_generation = 0; ///< Detects an invalidate() during the read.
     std::set<MessageId> m_gone; ///< Messages whose rows in the page are stale.
-    std::vector<std::pair<MessageId, int>> m_late; ///< ID and bucket of unbuffered additions.
+    std::vector<LateRow> m_late; ///< Additions that were not buffered.
 };
 
 } // namespace millrace

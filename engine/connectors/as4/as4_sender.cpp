@@ -194,7 +194,8 @@ Response As4Sender::send(const OutgoingMessage &message, std::stop_token)
                                .properties = typedProperties(values, "ebmsProperties"),
                                .payloads = payloadsOf(*parts, values),
                                .channelId = context().channelId(),
-                               .channelMessageId = message.message->messageId};
+                               .channelMessageId = message.message->messageId,
+                               .connector = message.message->metaDataId};
     const Result<as4::TransferId> transfer = m_access.submit(submission);
     if (!transfer)
         return fail(transfer.error());

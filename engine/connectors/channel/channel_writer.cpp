@@ -5,6 +5,7 @@
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/model/repair_records.h"
 
 namespace millrace {
 
@@ -154,6 +155,7 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
         raw.attachments.push_back(std::move(part));
     }
     raw.sourceMap = sourceMapFor(message);
+    passOnEarlierFailures(*message.message, raw);
     raw.outputDurability = message.durability;
     raw.duringOutage = DuringOutage::Wait;
     raw.trail = message.trail;

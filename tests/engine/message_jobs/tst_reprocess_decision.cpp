@@ -15,9 +15,11 @@ class tst_ReprocessDecision : public QObject
 
     static QByteArray describe(const ReprocessDecision &decision)
     {
-        const char *skips[] = {"send",        "delivered",  "resolved",
-                               "in-progress", "not-chosen", "routed"};
-        QByteArray text = skips[int(decision.skip)];
+        const char *skips[] = {"send",       "delivered", "resolved",     "in-progress",
+                               "not-chosen", "routed",    "retransmitted"};
+        const char *ways[] = {"repeat", "overwrite", "copy"};
+        QByteArray text = decision.skip == ReprocessDecision::Skip::No ? ways[int(decision.way)]
+                                                                       : skips[int(decision.skip)];
         const auto add = [&text](const char *label, const std::vector<MetaDataId> &ids) {
             text += ids.empty() ? "" : label;
             for (const MetaDataId id : ids)
@@ -25,11 +27,10 @@ class tst_ReprocessDecision : public QObject
         };
         add("", decision.destinations);
         add(", repeats", decision.repeats);
-        add(", settles", decision.settled);
+        add(", owes", decision.owed);
         for (const SendResult result : decision.groups)
             text += " [" + sendResultName(result).toLatin1() + ']';
-        return text + (decision.isOutdated ? " outdated" : "")
-            + (decision.dropsDestination ? " drops" : "");
+        return text + (decision.isOutdated ? " outdated" : "");
     }
 
 private Q_SLOTS:
@@ -53,8 +54,11 @@ private Q_SLOTS:
         const Request onlyRefused = with(&Request::results, std::set{Refused});
         const Request onlyFirst = with(&Request::destinations, std::vector{1});
         const Request onlyCurrent = with(&Request::outdated, Request::Outdated::LeaveOut);
-        Request onlyFirstInPlace = onlyFirst;
-        onlyFirstInPlace.target = Request::Target::Overwrite;
+        const Request withScripts = with(&Request::target, Request::Target::Overwrite);
+        const Request edit = with(&Request::recipients, Request::Recipients::Edited);
+        const auto unsent = [](MetaDataId id, std::vector<MetaDataId> inputs = {}) {
+            return DestinationFacts{id, Failed, NotSent, false, true, inputs};
+        };
         const auto failed = [](std::vector<DestinationFacts> destinations) {
             return MessageFacts{FailedAtDestination, destinations};
         };
@@ -65,47 +69,52 @@ private Q_SLOTS:
             Request choices;
             const char *expected;
         } table[] = {
-            {failed({{1, Undelivered, NotSent}}), repair, "send 1, settles 0 [not-sent]"},
-            {failed({{1, Undelivered, Refused}}), repair, "send 1, settles 0 [refused]"},
-            {failed({{1, Undelivered, MayHaveArrived}}), repair, "not-chosen [may-have-arrived]"},
-            {failed({{1, Undelivered, Accepted}}), repair, "not-chosen [accepted]"},
-            {failed({{1, Undelivered, Accepted}}), everyGroup,
-             "send 1, repeats 1, settles 0 [accepted]"},
-            {failed({{1, Undelivered, NotSent}}), onlyRefused, "not-chosen [not-sent]"},
-            {failed({{1, Undelivered, Accepted}, {2, Undelivered, Refused}}), repair,
-             "send 2 [refused] [accepted]"},
-            {failed({{1, Delivered}, {2, Undelivered}, {3, Unwanted}}), repair,
-             "send 2, settles 1 0 [not-sent]"},
-            {failed({{1, FailedSinceDelivery}, {2, Undelivered}}), repair,
-             "send 2, settles 0 [not-sent]"},
+            {failed({{1, Failed, NotSent}}), repair, "overwrite 1 [not-sent]"},
+            {failed({{1, Failed, Refused}}), repair, "overwrite 1 [refused]"},
+            {failed({{1, Failed, MayHaveArrived}}), repair, "not-chosen [may-have-arrived]"},
+            {failed({{1, Failed, Accepted}}), repair, "not-chosen [accepted]"},
+            {failed({{1, Failed, Accepted}}), everyGroup, "overwrite 1, repeats 1 [accepted]"},
+            {failed({{1, Failed, NotSent}}), onlyRefused, "not-chosen [not-sent]"},
+            {failed({{1, Failed, Accepted}, {2, Failed, Refused}}), repair,
+             "overwrite 2 [refused] [accepted]"},
+
+            {failed({{1, Delivered}, unsent(2), {3, Unwanted}}), repair, "repeat 2 [not-sent]"},
+            {failed({unsent(1), unsent(2)}), repair, "repeat 1 2 [not-sent]"},
+            {failed({unsent(1)}), withScripts, "overwrite 1 [not-sent]"},
+            {failed({unsent(1), {2, Failed}}), repair, "overwrite 1 2 [not-sent]"},
+            {failed({unsent(1), {2, Failed}}), onlyFirst, "repeat 1 [not-sent]"},
+            {failed({unsent(1), unsent(2, {1})}), repair, "overwrite 1 2 [not-sent]"},
+            {{FailedAtSource, {unsent(1)}}, repair, "overwrite 1 [not-sent]"},
+            {{FailedAtDestination, {unsent(1)}, false, false, true}, repair, "copy 1 [not-sent]"},
 
             {failed({{1, Routed, MayHaveArrived}}), everyGroup, "routed"},
-            {failed({{1, Routed}, {2, Undelivered}}), repair, "send 2, settles 0 [not-sent]"},
-            {failed({{1, Routed}}), resend, "send 1, repeats 1, settles 0"},
+            {failed({{1, Routed}, unsent(2)}), repair, "repeat 2 [not-sent]"},
+            {failed({{1, Routed}}), resend, "copy 1, repeats 1"},
+            {failed({{1, Retransmitted}}), everyGroup, "retransmitted"},
+            {{FailedAtSource, {}, false, true}, repair, "retransmitted"},
 
-            {failed({{1, Undelivered, NotSent, true}}), repair,
-             "send 1, settles 0 [not-sent] outdated"},
-            {failed({{1, Undelivered, NotSent, true}}), onlyCurrent,
-             "not-chosen [not-sent] outdated"},
-            {failed({{1, Undelivered, NotSent, true}, {2, Undelivered}}), onlyCurrent,
-             "send 2 [not-sent] outdated"},
-            {failed({{1, Undelivered, Accepted, true}}), repair, "not-chosen [accepted]"},
+            {failed({{1, Failed, NotSent, true}}), repair, "overwrite 1 [not-sent] outdated"},
+            {failed({{1, Failed, NotSent, true}}), onlyCurrent, "not-chosen [not-sent] outdated"},
+            {failed({{1, Failed, NotSent, true}, unsent(2)}), onlyCurrent,
+             "repeat 2 [not-sent] outdated"},
+            {failed({{1, Failed, Accepted, true}}), repair, "not-chosen [accepted]"},
 
-            {failed({{1, Undelivered}, {2, Unreached}}), onlyFirst, "send 1 [not-sent] drops"},
-            {failed({{1, Undelivered}, {2, Undelivered}}), onlyFirst, "send 1 [not-sent]"},
-            {{FailedAtSource, {{1}, {2}}}, repair, "send 1 2, settles 0 [not-sent]"},
-            {{FailedAtSource, {{1}, {2}}}, onlyFirst, "send 1 [not-sent]"},
-            {{FailedAtSource, {{1}, {2}}}, onlyFirstInPlace, "send 1 [not-sent] drops"},
-            {{FailedAtSource, {{1, Unwanted}}}, repair, "send, settles 0 [not-sent]"},
+            {failed({unsent(1), {2, Unreached}}), onlyFirst, "overwrite 1, owes 2 [not-sent]"},
+            {{FailedAtSource, {{1}, {2}}}, repair, "overwrite 1 2 [not-sent]"},
+            {{FailedAtSource, {{1}, {2}}}, onlyFirst, "overwrite 1, owes 2 [not-sent]"},
+            {{FailedAtSource, {{1, Unwanted}}}, repair, "overwrite [not-sent]"},
             {{FailedAtSource, {}}, onlyRefused, "not-chosen [not-sent]"},
-            {{FailedAtSource, {{1, Delivered}}}, repair, "delivered"},
+            {{FailedAtSource, {{1, Delivered}}}, repair, "overwrite [not-sent]"},
+            {{FailedAtSource, {{1}, {2, Unwanted}}}, resend, "copy 1"},
 
-            {{NeverFailed, {{1, Delivered}}}, everyGroup, "delivered"},
-            {{NeverFailed, {{1, Delivered}, {2, Unwanted}}},
-             resend,
-             "send 1 2, repeats 1, settles 0"},
-            {{Resolved, {{1, Undelivered}}}, repair, "resolved"},
-            {{InProgress, {{1, Undelivered}}}, repair, "in-progress"},
+            {failed({{1, Delivered}, {2, Failed}, {3, Routed}}), edit, "copy 2 3, repeats 3"},
+            {failed({{1, Failed, MayHaveArrived}, {2, Failed}}), edit, "copy 2"},
+            {{NoFailure, {{1, Delivered}}}, edit, "copy 1, repeats 1"},
+
+            {{NoFailure, {{1, Delivered}, {2, Unwanted}}}, everyGroup, "delivered"},
+            {{NoFailure, {{1, Delivered}, {2, Unwanted}}}, resend, "copy 1 2, repeats 1"},
+            {{Resolved, {{1, Unwanted}}}, repair, "resolved"},
+            {{InProgress, {{1, Failed}}}, repair, "in-progress"},
         };
         for (const auto &row : table)
             QCOMPARE(describe(decideReprocessing(row.facts, row.choices)), row.expected);

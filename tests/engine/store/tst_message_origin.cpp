@@ -102,6 +102,8 @@ private:
         QVERIFY_OK((*connection)
                        ->execute("DROP INDEX d_mm1_repaired;"
                                  "DROP INDEX d_mm1_failed;"
+                                 "DROP INDEX d_mm1_placed;"
+                                 "ALTER TABLE d_mm1 DROP COLUMN queue_place;"
                                  "DROP TABLE channel_route;"
                                  "ALTER TABLE d_mm1 DROP COLUMN send_result;"
                                  "ALTER TABLE d_mm1 DROP COLUMN revision;"

@@ -40,6 +40,7 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTextBrowser>
 #include <QTimer>
 
 namespace tst_message_actions {
@@ -123,11 +124,10 @@ private:
     }
     void click(const char *name);
     void clickLink(const QString &text);
-    /// Chooses to send delivered messages again.
-    void resend()
+    /// Clicks a button that leads to a new plan, and waits for that.
+    void choose(const char *button)
     {
-        QVERIFY(waitForIdle());
-        click("resend");
+        click(button);
         QVERIFY(waitForIdle());
     }
     void focusTable();
@@ -208,10 +208,13 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QCOMPARE(find<QRadioButton>("which0")->text(), u"The 2 selected messages"_s);
     QVERIFY(find<QRadioButton>("which0")->isChecked());
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
-    QCOMPARE(meaning(), u"Sends nothing. Left out: 2 already sent or queued."_s);
-    resend();
+    QCOMPARE(meaning(), u"Sends nothing. Left out: 2 without a failure."_s);
+    QVERIFY(!find<QWidget>("how0") && !find<QWidget>("destination1"));
+    click("resend");
+    QVERIFY(!find<QPushButton>("jobStart")->isEnabled()); // There is no plan yet.
+    QVERIFY(waitForIdle());
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 4."_s);
-    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
+    QCOMPARE(startText(), u"Resend 2 messages"_s);
     ui::test::keepScreen(*m_browser, u"messages-reprocess"_s);
     QVERIFY2(meaning().contains(u"2 to “to nothing”"_s), qPrintable(meaning()));
     click("destination2");
@@ -221,7 +224,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     press(Qt::Key_Space, {});
     QVERIFY(m_browser->messageActions()->panel()->isHidden());
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
+    QCOMPARE(barText().trimmed(), u"2 messages resent."_s);
     QCOMPARE(model()->rowCount(), 5);
     const Message again = *m_engine->messages().loadMessage(m_channel, 5).result();
     QVERIFY(again.originalId.has_value());
@@ -246,10 +249,7 @@ void tst_MessageActions::newOnesAreThoseOfThisRun()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 6);
     select({3, 5}); // messages 3 and 1
-    press(Qt::Key_R, Qt::ControlModifier);
-    QVERIFY(waitForIdle());
-    QVERIFY(m_browser->messageActions()->panel()->isVisible());
-    resend();
+    choose("resend");
     click("jobStart");
     clickLink(u"Show the results"_s);
     QVERIFY(waitForIdle());
@@ -265,16 +265,15 @@ void tst_MessageActions::reprocessesInPlace()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     select({0});
-    click("reprocess");
+    click("resend");
     QCOMPARE(find<QRadioButton>("which0")->text(), u"Message 2"_s);
     click("how1");
     QVERIFY(meaning().contains(u"permanently replaced"_s));
-    click("which1");
-    resend();
-    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
+    choose("which1");
+    QCOMPARE(startText(), u"Resend 2 messages"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
+    QCOMPARE(barText().trimmed(), u"2 messages resent."_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(m_engine->messages().loadMessage(m_channel, 3).result().error().code,
@@ -300,9 +299,8 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
     select({0});
-    press(Qt::Key_R, Qt::ControlModifier);
+    choose("resend");
     QVERIFY2(meaning().contains(u"deploy it first"_s), qPrintable(meaning()));
-    resend();
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
@@ -310,12 +308,12 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     clickLink(u"Deploy the channel"_s);
     QVERIFY(waitForIdle());
     QVERIFY(barText().startsWith(u"The channel is deployed."_s));
-    clickLink(u"Reprocess…"_s);
+    clickLink(u"Resend…"_s);
     QVERIFY(!meaning().contains(u"deploy it first"_s));
-    resend();
+    QVERIFY(waitForIdle());
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"1 message reprocessed."_s);
+    QCOMPARE(barText().trimmed(), u"1 message resent."_s);
 }
 
 void tst_MessageActions::savePreprocessor(const char *script)
@@ -332,13 +330,12 @@ void tst_MessageActions::deploysAndReprocesses()
     savePreprocessor("return message.replace('GIVEN', 'MENDED');");
     QVERIFY(waitForIdle());
     select({0});
-    press(Qt::Key_R, Qt::ControlModifier);
-    resend();
-    click("deployFirst");
-    QCOMPARE(startText(), u"Reprocess message 1"_s);
+    choose("resend");
+    choose("deployFirst");
+    QCOMPARE(startText(), u"Resend message 1"_s);
     QVERIFY(meaning().contains(u"without the changes"_s));
-    click("deployFirst");
-    QCOMPARE(startText(), u"Deploy and reprocess message 1"_s);
+    choose("deployFirst");
+    QCOMPARE(startText(), u"Deploy and resend message 1"_s);
     ui::test::keepScreen(*m_browser, u"messages-deploy-first"_s);
     click("jobStart");
     QTRY_COMPARE_WITH_TIMEOUT(m_browser->shownMessage(), MessageId(2), pollTimeoutMs);
@@ -356,14 +353,14 @@ void tst_MessageActions::reportsRepeatedFailure()
     QVERIFY(waitForIdle());
     select({0});
     press(Qt::Key_R, Qt::ControlModifier);
-    click("jobStart");
-    QTRY_COMPARE_WITH_TIMEOUT(m_browser->shownMessage(), MessageId(2), pollTimeoutMs);
-    QCOMPARE(m_browser->table()->currentMessage(), MessageId(2));
-    QCOMPARE(barText().trimmed(), u"1 message reprocessed. It ended with an error."_s);
+    QVERIFY(waitForIdle());
+    QVERIFY2(meaning().contains(u"The scripts run again"_s), qPrintable(meaning()));
+    choose("jobStart");
+    QCOMPARE(model()->rowCount(), 1);
+    QCOMPARE(barText().trimmed(), u"1 message tried again. It ended with an error."_s);
     QCOMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
-    const int note = model()->columnOf(MessageTableModel::Column::Note);
-    QVERIFY(model()->index(0, note).data().toString().startsWith(u"Reprocessed from 1 · "_s));
-    QVERIFY(model()->index(1, note).data().toString().startsWith(u"Reprocessed as 2 · "_s));
+    QTRY_VERIFY_WITH_TIMEOUT(
+        find<QTextBrowser>("errors")->toPlainText().contains(u"Earlier attempt"_s), pollTimeoutMs);
     ui::test::keepScreen(*m_browser, u"messages-failed-again"_s);
 }
 
@@ -372,14 +369,14 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QByteArray xml = adtChannel(m_folder->path());
     xml.replace(
         "<metaDataColumns>",
-        "<metaDataColumns><metaDataColumn><name>WARD</name><type>STRING</type></metaDataColumn>");
+        "<metaDataColumns><metaDataColumn><name>MRN</name><type>STRING</type></metaDataColumn>");
     QVERIFY(m_engine->channels().importXml(xml).result());
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
     Message message;
     message.connectorMessages.resize(2);
     ConnectorMessage &source = message.connectorMessages[0];
     source.status = MessageStatus::Transformed;
-    source.metaData = {{u"WARD"_s, u"3A"_s}};
+    source.metaData = {{u"MRN"_s, u"3A"_s}};
     ConnectorMessage &destination = message.connectorMessages[1];
     destination.metaDataId = 1;
     destination.connectorName = u"Pharmacy"_s;
@@ -408,39 +405,34 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QCOMPARE(
         model()->index(1, model()->columnOf(MessageTableModel::Column::Note)).data().toString(),
         u"Pharmacy: May have arrived · It failed"_s);
-    click("reprocess");
-    click("which1");
+    click("repair");
+    QVERIFY(find<QRadioButton>("which1")->isChecked()); // The user has selected no row.
+    QCOMPARE(find<QRadioButton>("which1")->text(), u"These 5"_s);
     const auto startAfter = [this](const char *button) {
         click(button);
         return waitForIdle() ? startText() : QString();
     };
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 3 messages"_s);
+    QCOMPARE(startText(), u"Repair 3 messages"_s);
     QCOMPARE(find<QLabel>("count-may-have-arrived")->text(), u"2"_s);
     QVERIFY(!find<QCheckBox>("group-accepted")->isVisible());
-    QVERIFY(!find<QLabel>("outdatedWarning")->isVisible());
-
-    auto *columns = find<QComboBox>("keyColumn");
-    columns->setCurrentText(u"WARD"_s);
-    Q_EMIT columns->activated(columns->currentIndex());
-    QVERIFY(waitForIdle());
     QCOMPARE(
         find<QLabel>("outdatedWarning")->text(),
-        u"For 2 of the chosen messages, a newer one with the same WARD has been delivered since."_s);
+        u"For 2 of the chosen messages, a newer one with the same MRN has been delivered since."_s);
     ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
-    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);
-    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3 messages"_s);
-    QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5 messages"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Repair 1 message"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Repair 3 messages"_s);
+    QCOMPARE(startAfter("group-may-have-arrived"), u"Repair 5 messages"_s);
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 2."_s);
-    QCOMPARE(startAfter("group-not-sent"), u"Reprocess 3 messages"_s);
+    QCOMPARE(startAfter("group-not-sent"), u"Repair 3 messages"_s);
 
     // Looking at a group does not change what is sent.
-    QCOMPARE(startAfter("show-may-have-arrived"), u"Reprocess 3 messages"_s);
+    QCOMPARE(startAfter("show-may-have-arrived"), u"Repair 3 messages"_s);
     QCOMPARE(m_browser->filterText(), u"id:2,4"_s);
     QCOMPARE(model()->rowCount(), 2);
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"3 messages reprocessed. Left out: 2."_s);
+    QCOMPARE(barText().trimmed(), u"3 messages repaired. Left out: 2."_s);
 }
 
 void tst_MessageActions::exportsEncryptedArchive()
@@ -477,7 +469,7 @@ void tst_MessageActions::escapeAndDisabledDestinations()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
     select({0});
-    press(Qt::Key_R, Qt::ControlModifier);
+    click("resend");
     click("destination1");
     click("destination2");
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
@@ -504,11 +496,10 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     open();
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 20);
-    press(Qt::Key_R, Qt::ControlModifier);
-    click("which1"); // all of them
-    resend();
+    click("resend");
+    choose("which1"); // all of them
     click("jobStart");
-    QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(u"Reprocessing… 5 %"_s), qPrintable(barText()),
+    QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(u"Resending… 5 %"_s), qPrintable(barText()),
                               pollTimeoutMs);
     clickLink(u"Cancel"_s);
     QVERIFY(gate.remove());
@@ -519,16 +510,15 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     QCOMPARE(barText().trimmed(), canceled);
 
     // Starting it again would leave out what the job has sent.
-    click("reprocess");
-    click("which1");
-    resend();
-    QCOMPARE(startText(), u"Reprocess %1 messages"_s.arg(40 - stored));
+    click("resend");
+    choose("which1");
+    QCOMPARE(startText(), u"Resend %1 messages"_s.arg(40 - stored));
     QVERIFY(find<QLabel>("resentWarning")->isVisible());
     QCOMPARE(find<QLabel>("progressOfJob1")->text(), canceled);
     ui::test::keepScreen(*m_browser, u"messages-earlier-jobs"_s);
     click("leaveOutResent");
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 20 messages"_s);
+    QCOMPARE(startText(), u"Resend 20 messages"_s);
     click("resumeJob1");
     QVERIFY(waitForIdle());
     QCOMPARE(m_engine->messages().messageIds(m_channel, 0, 1000).result()->size(), 40u);
@@ -548,7 +538,7 @@ void tst_MessageActions::saysWhyNothingWouldBeSent()
     QVERIFY(waitForIdle());
     DeleteRequest everything;
     everything.messages.query.channelId = m_channel;
-    click("reprocess");
+    click("repair");
     QVERIFY(m_engine->messages().deleteMessages(everything).result());
     click("which1");
     QVERIFY(waitForIdle());
@@ -563,13 +553,13 @@ void tst_MessageActions::reprocessFollowsTheSelectedErrorGroup()
     open();
     m_browser->setView(MessageBrowser::View::Errors);
     QVERIFY(waitForIdle());
-    click("reprocess");
+    click("repair");
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
+    QCOMPARE(startText(), u"Repair 2 messages"_s);
     auto *groups = find<QAbstractItemView>("errorGroups");
     groups->setCurrentIndex(groups->model()->index(1, 0));
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 1 message"_s);
+    QCOMPARE(startText(), u"Repair 1 message"_s);
 }
 
 void tst_MessageActions::saysWhatWasNotSearched()
@@ -804,8 +794,7 @@ void tst_MessageActions::filtersByCells()
     QCOMPARE(m_browser->filterText(), u"id:3.."_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
-    QVERIFY2(offered.contains(u"Reprocess"_s) && offered.contains(u"Up to 3"_s),
-             qPrintable(offered));
+    QVERIFY2(offered.contains(u"Repair"_s) && offered.contains(u"Up to 3"_s), qPrintable(offered));
     inNextMenu(named(u"Only on that day"_s));
     openTableMenu(MessageTableModel::Column::Received, 0);
     QVERIFY2(m_browser->filterText().startsWith(u"id:3.. on:20"_s),
@@ -894,11 +883,11 @@ void tst_MessageActions::nothingToDoWithoutMessages()
     QVERIFY(!model()->isLoading());
     ui::test::keepScreen(*m_browser, u"messages-empty"_s);
     using Command = MessageActions::Command;
-    for (const Command command :
-         {Command::Reprocess, Command::Resend, Command::Export, Command::Delete})
+    for (const Command command : {Command::Repair, Command::Resend, Command::EditAndResend,
+                                  Command::Export, Command::Delete})
         QVERIFY(!m_browser->messageActions()->action(command)->isEnabled());
     QVERIFY(m_browser->messageActions()->action(Command::Import)->isEnabled());
-    QVERIFY(!find<QAbstractButton>("reprocess")->isEnabled());
+    QVERIFY(!find<QAbstractButton>("repair")->isEnabled());
     for (const QAction *action : m_browser->messageActions()->actions()) {
         QVERIFY(!action->shortcut().isEmpty());
         QVERIFY(!action->toolTip().isEmpty());

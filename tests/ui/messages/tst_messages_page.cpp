@@ -144,7 +144,7 @@ private Q_SLOTS:
             QVERIFY(browser->panes()->pane(5)->height() >= browser->panes()->pane(4)->height());
 
             const QRect list = table->geometry();
-            QVERIFY(m_window->click(m_window->find("reprocess")));
+            QVERIFY(m_window->click(m_window->find("repair")));
             keepScreen(**m_window, name + u"-job"_s);
             QVERIFY(m_window->find("jobPanel") && !browser->panes()->isVisible());
             QCOMPARE(table->geometry(), list);

@@ -888,7 +888,8 @@ void tst_MainWindow::resendsWithTheSourceMap()
     QVERIFY(browser);
     QVERIFY(waitForIdle());
     QCOMPARE(browser->shownMessage(), MessageId(1));
-    browser->messageActions()->action(MessageActions::Command::Resend)->trigger();
+    browser->messageActions()->action(MessageActions::Command::EditAndResend)->trigger();
+    QVERIFY(waitForIdle());
     auto *dialog = find<SendDialog>("sendDialog");
     QVERIFY(dialog);
     QVERIFY(find<QLabel>("sendWhat")->text().contains(u"source map"_s));

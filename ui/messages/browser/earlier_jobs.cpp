@@ -114,7 +114,7 @@ void EarlierJobs::load()
     m_loading = QFuture<void>(jobs);
     whenReady(this, jobs, [this](const Result<std::vector<ReprocessJob>> &found) {
         showJobs(found ? *found : std::vector<ReprocessJob>());
-        m_notice->setText(found ? tr("No messages have been reprocessed yet.")
+        m_notice->setText(found ? tr("No messages have been repaired or resent yet.")
                                 : found.error().message);
         m_notice->setVisible(m_jobs.empty());
         setVisible(m_place == Place::Alone || !found || !m_jobs.empty());

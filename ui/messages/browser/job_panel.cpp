@@ -2,6 +2,7 @@
 #include "ui/messages/browser/job_panel.h"
 
 #include "engine/api/message_deletion.h"
+#include "engine/api/message_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
@@ -44,7 +45,7 @@ constexpr double widestName = 200;
 
 // Button IDs of the radio groups.
 enum Which { Selected, Matching, SameCause };
-enum How { NewMessages, Overwrite }; // Reprocessing.
+enum How { NewMessages, Overwrite }; // Resend.
 enum Resolution { Resolved, Reopened };
 enum ExportScope { WholeMessages, SingleContent, OieMessages }; // Export.
 
@@ -104,7 +105,7 @@ void JobPanel::clear()
     m_body = nullptr;
     m_which = m_how = nullptr;
     m_destinations.clear();
-    m_clearCounters = m_entireMessages = m_includeCredentials = m_deploysFirst = m_resends =
+    m_clearCounters = m_entireMessages = m_includeCredentials = m_deploysFirst = m_runsScripts =
         nullptr;
     m_onlyChanged = nullptr;
     m_choices = nullptr;
@@ -165,17 +166,20 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
 {
     m_job = job;
     m_openedAt = QDateTime::currentMSecsSinceEpoch();
+    m_awaitsFirstPlan = true;
     m_scope = scope;
     const JobChannel state = scope.channel(channel);
     m_channel = state.config;
     m_isRunning = state.isRunning;
     m_files.clear();
     static constexpr const char *titles[] = {
-        QT_TR_NOOP("Reprocess"), QT_TR_NOOP("Delete messages"), QT_TR_NOOP("Export messages"),
+        QT_TR_NOOP("Repair"),          QT_TR_NOOP("Resend"),
+        QT_TR_NOOP("Delete messages"), QT_TR_NOOP("Export messages"),
         QT_TR_NOOP("Import messages"), QT_TR_NOOP("Resolve failures")};
     const QString title = tr(titles[int(job)]);
     QVBoxLayout *frame = createBody(title);
-    frame->addWidget(new PaneHeader(title));
+    m_header = new PaneHeader(title);
+    frame->addWidget(m_header);
     auto *column = new QVBoxLayout;
     frame->addLayout(column);
     column->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
@@ -193,7 +197,8 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     if (job != Job::Import)
         addScope();
     switch (job) {
-    case Job::Reprocess: addReprocess(); break;
+    case Job::Repair:
+    case Job::Resend: addReprocess(); break;
     case Job::Delete: addDelete(); break;
     case Job::Export: addExport(); break;
     case Job::Import: addImport(); break;
@@ -203,7 +208,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     if (m_undelivered)
         addRow({}, m_undelivered);
     addButtons();
-    if (job == Job::Reprocess)
+    if (reprocesses())
         addEarlierJobs(frame,
                        new EarlierJobs(m_messageService, scope, EarlierJobs::Place::BelowForm));
     frame->addStretch(1);
@@ -264,19 +269,20 @@ void JobPanel::addScope()
     const QString selected = count == 1
         ? tr("Message %1").arg(grouped(m_scope.selected.begin()->second.front()))
         : tr("The %1 selected messages").arg(grouped(count));
-    const QString number = m_scope.isCounted ? grouped(m_scope.found)
-                                             : tr("more than %1").arg(grouped(m_scope.found));
     const QString all = m_scope.filter.isEmpty()
         ? (m_scope.hasSeveralChannels ? tr("All messages of these channels")
                                       : tr("All messages of the channel"))
-        : tr("All that match %1 (%2)").arg(m_scope.filter.left(40), number);
+        : m_scope.isCounted ? tr("These %1").arg(grouped(m_scope.found))
+                            : tr("All that match");
     m_which = addChoices(tr("Scope"), u"which"_s, {selected, all, tr("All that failed this way")});
-    const bool repairs = m_job == Job::Reprocess || m_job == Job::Resolve;
+    const bool repairs = reprocesses() || m_job == Job::Resolve;
     m_which->button(Selected)->setHidden(count == 0);
     m_which->button(Matching)->setHidden(m_scope.hasSeveralChannels && !repairs);
     m_which->button(SameCause)->setHidden(!m_scope.sameCause || !repairs);
     if (count == 0)
         m_which->button(m_scope.sameCause && repairs ? SameCause : Matching)->setChecked(true);
+    else if (m_job == Job::Repair && m_scope.isSelectionAutomatic && !m_scope.filter.isEmpty())
+        m_which->button(Matching)->setChecked(true);
 }
 
 void JobPanel::addReprocess()
@@ -287,22 +293,16 @@ void JobPanel::addReprocess()
     connect(m_choices, &RepairChoices::filterRequested, this, &JobPanel::filterRequested);
     addRow({}, m_choices);
 
-    m_how = addChoices(
-        tr("As"), u"how"_s,
-        {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
-    m_resends = new QCheckBox(tr("Also send to destinations that have already sent or queued it"));
-    m_resends->setObjectName(u"resend"_s);
-    connect(m_resends, &QCheckBox::toggled, this, &JobPanel::describe);
-    m_onlyChanged = new QCheckBox(tr("Only messages whose output would now differ"));
-    m_onlyChanged->setObjectName(u"onlyChanged"_s);
-    m_onlyChanged->setToolTip(tr("Runs each message in a preview, and sends it again to the "
-                                 "destinations that would get something else"));
-    connect(m_onlyChanged, &QCheckBox::toggled, this, [this](bool isChecked) {
-        m_resends->setDisabled(isChecked);
-        describe();
-    });
-    addRow({}, m_resends);
-    addRow({}, m_onlyChanged);
+    if (m_job == Job::Resend) {
+        addResendChoices();
+    } else {
+        m_runsScripts = new QCheckBox(tr("Run the scripts again"));
+        m_runsScripts->setObjectName(u"runScripts"_s);
+        m_runsScripts->setToolTip(tr("Makes the content anew, even where the stored one could be "
+                                     "sent. Use it after a change to data that scripts read."));
+        connect(m_runsScripts, &QCheckBox::toggled, this, &JobPanel::describe);
+        addRow({}, m_runsScripts);
+    }
     m_deploysFirst = new QCheckBox;
     m_deploysFirst->setObjectName(u"deployFirst"_s);
     m_deploysFirst->setChecked(true);
@@ -311,6 +311,24 @@ void JobPanel::addReprocess()
     m_undelivered = new ColorLabel(Token::Error);
     m_undelivered->setObjectName(u"jobWarning"_s);
     m_undelivered->setWordWrap(true);
+}
+
+void JobPanel::addResendChoices()
+{
+    m_how = addChoices(
+        tr("As"), u"how"_s,
+        {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
+    addDestinations();
+    m_onlyChanged = new QCheckBox(tr("Only messages whose output would now differ"));
+    m_onlyChanged->setObjectName(u"onlyChanged"_s);
+    m_onlyChanged->setToolTip(tr("Runs each message in a preview, and sends it again to the "
+                                 "destinations that would get something else"));
+    connect(m_onlyChanged, &QCheckBox::toggled, this, &JobPanel::describe);
+    addRow({}, m_onlyChanged);
+}
+
+void JobPanel::addDestinations()
+{
     // The destinations of one channel say nothing about those of another.
     if (m_channel.destinations.size() < 2 || m_scope.hasSeveralChannels)
         return;
@@ -559,7 +577,8 @@ void JobPanel::describe()
         return;
     m_start->setEnabled(true);
     switch (m_job) {
-    case Job::Reprocess: planReprocess(); break;
+    case Job::Repair:
+    case Job::Resend: planReprocess(); break;
     case Job::Resolve: m_meaning->setText(describeResolve()); break;
     case Job::Delete: m_meaning->setText(describeDelete()); break;
     case Job::Export: m_meaning->setText(describeExport()); break;
@@ -573,15 +592,16 @@ std::vector<ReprocessRequest> JobPanel::reprocessRequests() const
         return choice.second->isChecked() || !choice.second->isEnabled();
     });
     using Request = ReprocessRequest;
+    const bool repairs = m_job == Job::Repair;
+    const bool overwrites = repairs ? m_runsScripts->isChecked() : m_how->checkedId() == Overwrite;
     std::vector<Request> requests;
     for (const MessageSelection &messages : selections()) {
         requests.push_back(
             {messages, toAll ? std::nullopt : std::optional(chosenDestinations()),
-             m_how->checkedId() == Overwrite ? Request::Target::Overwrite
-                                             : Request::Target::NewMessages,
-             m_onlyChanged->isChecked()   ? Request::Recipients::Changed
-                 : m_resends->isChecked() ? Request::Recipients::All
-                                          : Request::Recipients::Undelivered,
+             overwrites ? Request::Target::Overwrite : Request::Target::NewMessages,
+             repairs                          ? Request::Recipients::Undelivered
+                 : m_onlyChanged->isChecked() ? Request::Recipients::Changed
+                                              : Request::Recipients::All,
              m_deploysFirst->isChecked() ? Request::Version::Saved : Request::Version::Deployed});
         m_choices->applyTo(requests.back());
     }
@@ -592,7 +612,6 @@ void JobPanel::planReprocess()
 {
     m_planning.cancel();
     m_plans.reset();
-    m_startsWhenPlanned = false;
     m_counting = std::make_unique<QObject>();
     m_planning = m_messageService.planReprocess(reprocessRequests());
     whenReady(m_counting.get(), m_planning,
@@ -605,11 +624,11 @@ void JobPanel::planReprocess()
                   m_plans = *plans;
                   m_choices->setPlans(*plans);
                   m_choices->setHidden(m_choices->isEmpty());
-                  // A deployment that the user has not seen offered must not begin by itself.
-                  const bool wasOffered = !m_deploysFirst->isHidden();
                   showPlans();
-                  if (m_startsWhenPlanned && (wasOffered || m_deploysFirst->isHidden()))
-                      QMetaObject::invokeMethod(m_start, &QPushButton::click, Qt::QueuedConnection);
+                  // The focus has been waiting at the scope, unless the user has moved on.
+                  if (std::exchange(m_awaitsFirstPlan, false) && m_start->isEnabled()
+                      && m_which->checkedButton()->hasFocus())
+                      m_start->setFocus(Qt::OtherFocusReason);
               });
     showPlans();
 }
@@ -648,26 +667,33 @@ void JobPanel::showPlans()
     qint64 count = 0;
     for (const ReprocessPlan &plan : m_plans.value_or(std::vector<ReprocessPlan>()))
         count += plan.messages;
-    const QString action = !deploys ? tr("Reprocess %1")
-        : saves                     ? tr("Save, deploy and reprocess %1")
-                                    : tr("Deploy and reprocess %1");
+    const bool repairs = m_job == Job::Repair;
+    const QString plain = repairs ? tr("Repair %1") : tr("Resend %1");
+    const QString action = !deploys ? plain
+        : saves ? (repairs ? tr("Save, deploy and repair %1") : tr("Save, deploy and resend %1"))
+                : (repairs ? tr("Deploy and repair %1") : tr("Deploy and resend %1"));
     const bool namesOne = worksOnSelection() && m_selectedCount == 1;
-    m_start->setText(action.arg(m_plans && !namesOne ? counted(int(count)) : messagesText()));
+    const QString messages = m_plans && !namesOne ? counted(int(count)) : messagesText();
+    m_header->title()->setText(plain.arg(messages));
+    m_start->setText(action.arg(messages));
     const bool lacksDestination = !m_destinations.empty() && chosenDestinations().empty();
-    if (m_start->hasFocus() && m_plans && count == 0)
-        m_resends->setFocus(Qt::OtherFocusReason);
-    // A comparison can select far more than the user expects, so its plan must be seen first.
-    const bool compares = m_onlyChanged->isChecked();
-    const bool lacksEdits = compares && deploys && saves;
-    m_start->setEnabled(!lacksDestination && !lacksEdits && (m_plans ? count > 0 : !compares));
+    const bool lacksEdits = !repairs && m_onlyChanged->isChecked() && deploys && saves;
+    // Nothing is sent before the user has seen what that is.
+    const bool canStart = !lacksDestination && !lacksEdits && count > 0;
+    if (m_start->hasFocus() && !canStart)
+        m_which->checkedButton()->setFocus(Qt::OtherFocusReason);
+    m_start->setEnabled(canStart);
 
     QStringList lines{lacksDestination ? tr("Select at least one destination.")
                           : m_plans    ? reprocessPlanText(*m_plans, m_scope)
                                        : tr("Finding out what would go where…")};
     if (lacksEdits)
         lines = {tr("Save the changes first. Only a saved version can be compared.")};
-    if (m_how->checkedId() == Overwrite)
-        lines += tr("Each message is reprocessed under its existing ID. Its previous results are "
+    // Unsaved edits are not in the plan, but change what the stored content was made with.
+    if (repairs && count > 0)
+        lines += repairMethodText(count, deploys && saves ? count : scriptRunsIn(*m_plans));
+    if (!repairs && m_how->checkedId() == Overwrite)
+        lines += tr("Each message is resent under its existing ID. Its previous results are "
                     "permanently replaced.");
     for (const ChannelId &id : channelsToReprocess()) {
         if (const JobChannel channel = m_scope.channel(id); !channel.isRunning)
@@ -686,10 +712,6 @@ void JobPanel::showPlans()
 void JobPanel::startReprocess()
 {
     std::vector<ReprocessRequest> requests = reprocessRequests();
-    // Only the plan tells which of several channels are concerned.
-    m_startsWhenPlanned = requests.size() > 1 && !m_plans;
-    if (m_startsWhenPlanned)
-        return;
     const std::vector<ChannelId> concerned = channelsToReprocess();
     std::erase_if(requests, [&concerned](const ReprocessRequest &request) {
         return std::ranges::count(concerned, request.messages.query.channelId) == 0;
@@ -706,7 +728,7 @@ QString JobPanel::describeResolve()
     m_note->setEnabled(resolves);
     m_start->setText((resolves ? tr("Resolve %1") : tr("Reopen %1")).arg(messagesText()));
     m_start->setEnabled(!resolves || !m_note->text().trimmed().isEmpty());
-    return resolves ? tr("Nothing is sent. These failures are no longer counted, and reprocessing "
+    return resolves ? tr("Nothing is sent. These failures are no longer counted, and a repair "
                          "leaves them out. Statuses and statistics stay as they are.")
                     : tr("Failures that a user has resolved count as failed again.");
 }
@@ -873,7 +895,8 @@ void JobPanel::start()
     const QString path = m_path ? m_path->text().trimmed() : QString();
     const QString password = m_password ? m_password->text() : QString();
     switch (m_job) {
-    case Job::Reprocess: return startReprocess();
+    case Job::Repair:
+    case Job::Resend: return startReprocess();
     case Job::Resolve: {
         using enum ResolveRequest::Action;
         std::vector<ResolveRequest> requests;
@@ -933,7 +956,6 @@ void JobPanel::dismiss()
         return;
     m_counting.reset();
     m_planning.cancel();
-    m_startsWhenPlanned = false;
     hide();
     Q_EMIT dismissed();
 }

@@ -27,9 +27,10 @@ namespace millrace::ui {
 
 class ColorLabel;
 class EarlierJobs;
+class PaneHeader;
 class RepairChoices;
 
-/// An inline form in which the user sets up and confirms a job that reprocesses, resolves,
+/// An inline form in which the user sets up and confirms a job that repairs, resends, resolves,
 /// deletes, exports or imports messages.
 ///
 /// The panel changes nothing: it emits a request and closes. MessageActions runs the job and
@@ -40,14 +41,14 @@ class JobPanel : public QFrame
 
 public:
     /// The kind of job that the form sets up.
-    enum class Job { Reprocess, Delete, Export, Import, Resolve };
+    enum class Job { Repair, Resend, Delete, Export, Import, Resolve };
 
     /// `messageService` is used to count what a job would affect, and must outlive this object.
     explicit JobPanel(MessageService &messageService, QWidget *parent = nullptr);
 
     ~JobPanel() override { m_planning.cancel(); }
 
-    /// Rebuilds the form for `job` and shows it. Only Reprocess and Resolve can apply to other
+    /// Rebuilds the form for `job` and shows it. Only Repair, Resend and Resolve can apply to other
     /// channels than `channel`.
     void open(Job job, const JobScope &scope, const ChannelId &channel);
     /// Shows only the earlier repairs and resends.
@@ -92,6 +93,8 @@ private:
     void addEarlierJobs(QVBoxLayout *frame, EarlierJobs *jobs);
     void addScope();
     void addReprocess();
+    void addResendChoices();
+    void addDestinations();
     void addResolve();
     void addDelete();
     void addExport();
@@ -119,6 +122,7 @@ private:
     QString describeExport();
     QString describeImport();
     void start();
+    bool reprocesses() const { return m_job == Job::Repair || m_job == Job::Resend; }
     bool worksOnSelection() const;
     QString messagesText() const; ///< For example "3 messages".
     std::vector<MessageSelection> selections() const; ///< One for each channel.
@@ -129,8 +133,8 @@ private:
     std::unique_ptr<QObject> m_counting; ///< Destroying it ends countUndelivered().
     QFuture<Result<std::vector<ReprocessPlan>>> m_planning;
     std::optional<std::vector<ReprocessPlan>> m_plans; ///< Unset while they are being made.
-    bool m_startsWhenPlanned = false;
-    Job m_job = Job::Reprocess;
+    bool m_awaitsFirstPlan = false;
+    Job m_job = Job::Repair;
     JobScope m_scope;
     ChannelConfig m_channel;
     bool m_isRunning = false;
@@ -138,6 +142,7 @@ private:
     Timestamp m_openedAt = 0;
     QStringList m_files;
     QWidget *m_body = nullptr; ///< Owns the widgets below; rebuilt by open().
+    PaneHeader *m_header = nullptr;
     QGridLayout *m_rows = nullptr;
     QButtonGroup *m_which = nullptr;
     QButtonGroup *m_how = nullptr;
@@ -146,7 +151,7 @@ private:
     QCheckBox *m_entireMessages = nullptr;
     QCheckBox *m_includeCredentials = nullptr;
     QCheckBox *m_deploysFirst = nullptr;
-    QCheckBox *m_resends = nullptr;
+    QCheckBox *m_runsScripts = nullptr;
     QCheckBox *m_onlyChanged = nullptr;
     RepairChoices *m_choices = nullptr;
     QLineEdit *m_note = nullptr;

@@ -22,6 +22,7 @@ struct JobChannel
 struct JobScope
 {
     std::map<ChannelId, std::vector<MessageId>> selected;
+    bool isSelectionAutomatic = false; ///< Whether the browser has selected its first row itself.
     std::vector<MessageQuery> matching; ///< The table's queries, one for each channel.
     QString filter; ///< The filter text of `matching`; empty for all messages.
     int found = 0; ///< The number of matches found so far.

@@ -41,12 +41,15 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
 {
     m_channel = channel;
     m_bar->setObjectName(u"jobBar"_s);
-    addAction(Command::Reprocess, tr("&Reprocess…"), u"reprocess"_s,
-              QKeySequence(Qt::CTRL | Qt::Key_R), tr("Run messages through the channel again"));
+    addAction(Command::Repair, tr("&Repair…"), u"reprocess"_s, QKeySequence(Qt::CTRL | Qt::Key_R),
+              tr("Send failed messages to the destinations that lack them"));
+    addAction(Command::Resend, tr("Rese&nd…"), u"reprocess"_s,
+              QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_N),
+              tr("Run copies of messages through the channel, whether or not they have failed"));
     addAction(Command::Resolve, tr("Mark as resolved…"), u"check"_s,
               QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_E),
               tr("Close a failure with a note, without sending anything"));
-    addAction(Command::Resend, tr("Edit and re&send…"), u"send"_s,
+    addAction(Command::EditAndResend, tr("Edit and re&send…"), u"send"_s,
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
               tr("Change the raw content and send it as a new message"));
     addAction(Command::Preview, tr("&Open in preview"), u"code"_s,
@@ -87,9 +90,9 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
     static constexpr const char *ids[] = {
-        "messages.reprocess",  "messages.resolve", "messages.resend", "messages.preview",
-        "messages.saveAsTest", "messages.trace",   "messages.export", "messages.import",
-        "messages.delete",     "messages.jobs"};
+        "messages.repair",  "messages.resend",     "messages.resolve", "messages.editAndResend",
+        "messages.preview", "messages.saveAsTest", "messages.trace",   "messages.export",
+        "messages.import",  "messages.delete",     "messages.jobs"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -103,13 +106,13 @@ void MessageActions::update(Message message)
 {
     const JobScope scope = m_scope();
     const bool hasAny = !scope.selected.empty() || scope.found > 0;
-    for (const Command command : {Command::Reprocess, Command::Resolve})
+    for (const Command command : {Command::Repair, Command::Resend, Command::Resolve})
         action(command)->setEnabled(hasAny || scope.sameCause);
     const bool isInOneChannel = scope.selected.size() == 1 && scope.selected.contains(m_channel);
     for (const Command command : {Command::Export, Command::Delete})
         action(command)->setEnabled(scope.hasSeveralChannels ? isInOneChannel : hasAny);
     action(Command::Import)->setVisible(!scope.hasSeveralChannels);
-    for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest})
+    for (const Command command : {Command::EditAndResend, Command::Preview, Command::SaveAsTest})
         action(command)->setEnabled(message == Message::Shown);
 }
 
@@ -127,15 +130,18 @@ JobScope MessageActions::currentScope() const
 void MessageActions::trigger(Command command)
 {
     switch (command) {
-    case Command::Reprocess:
-        m_panel->open(JobPanel::Job::Reprocess, currentScope(), m_channel);
+    case Command::Repair:
+    case Command::Resend:
+        m_lastWay = command;
+        m_panel->open(command == Command::Repair ? JobPanel::Job::Repair : JobPanel::Job::Resend,
+                      currentScope(), m_channel);
         break;
     case Command::Resolve: m_panel->open(JobPanel::Job::Resolve, currentScope(), m_channel); break;
     case Command::Export: m_panel->open(JobPanel::Job::Export, currentScope(), m_channel); break;
     case Command::Import: m_panel->open(JobPanel::Job::Import, currentScope(), m_channel); break;
     case Command::Delete: m_panel->open(JobPanel::Job::Delete, currentScope(), m_channel); break;
     case Command::Jobs: m_panel->openEarlierJobs(currentScope()); break;
-    case Command::Resend: Q_EMIT resendRequested(); break;
+    case Command::EditAndResend: Q_EMIT resendRequested(); break;
     case Command::Preview: break; // The page opens the editor.
     case Command::SaveAsTest: Q_EMIT testRequested(); break;
     case Command::Trace: Q_EMIT traceRequested(); break;
@@ -263,7 +269,8 @@ void MessageActions::showFailure(const Error &error)
 {
     const auto offerAgain = [this] {
         m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
-                    {{tr("Reprocess…"), [this] { trigger(Command::Reprocess); }}});
+                    {{m_lastWay == Command::Repair ? tr("Repair…") : tr("Resend…"),
+                      [this] { trigger(m_lastWay); }}});
     };
     std::vector<MessageBar::Link> links;
     if (error.code == ErrorCode::Stopped && !m_scope().hasSeveralChannels) {
@@ -320,8 +327,10 @@ void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
     std::vector<ChannelId> channels;
     for (const ReprocessRequest &request : requests)
         channels.push_back(request.messages.query.channelId);
-    const bool isNew = requests.front().target == ReprocessRequest::Target::NewMessages;
-    runReprocessing(requests.size() > 1 ? m_messageService.reprocessChannels(requests)
+    const bool repairs = requests.front().isRepair();
+    const bool isNew = !repairs && requests.front().target == ReprocessRequest::Target::NewMessages;
+    runReprocessing(repairs ? Command::Repair : Command::Resend,
+                    requests.size() > 1 ? m_messageService.reprocessChannels(requests)
                                         : m_messageService.reprocess(requests.front()),
                     channels, [this, isNew, channels](const JobOutcome &outcome) {
                         if (isNew && outcome.done == 1 && outcome.lastMessageId > 0
@@ -332,22 +341,26 @@ void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
 
 void MessageActions::resume(qint64 jobId)
 {
-    runReprocessing(m_messageService.resumeReprocessing(jobId), {});
+    runReprocessing(std::nullopt, m_messageService.resumeReprocessing(jobId), {});
 }
 
-void MessageActions::runReprocessing(const QFuture<Result<JobOutcome>> &job,
+void MessageActions::runReprocessing(std::optional<Command> command,
+                                     const QFuture<Result<JobOutcome>> &job,
                                      const std::vector<ChannelId> &channels,
                                      const std::function<void(const JobOutcome &)> &succeeded)
 {
-    const auto ended = [this, succeeded](const JobOutcome &outcome) {
-        showReprocessed(outcome);
+    const auto ended = [this, command, succeeded](const JobOutcome &outcome) {
+        showReprocessed(command, outcome);
         if (succeeded)
             succeeded(outcome);
     };
-    run<JobOutcome>(tr("Reprocessing…"), job, ended, [this, job, channels] {
-        if (job.progressMaximum() > 0) // Otherwise it was still being planned.
-            showCanceledJob(channels);
-    });
+    run<JobOutcome>(command == Command::Repair ? tr("Repairing…")
+                        : command              ? tr("Resending…")
+                                               : tr("Resuming…"),
+                    job, ended, [this, job, channels] {
+                        if (job.progressMaximum() > 0) // Otherwise it was still being planned.
+                            showCanceledJob(channels);
+                    });
 }
 
 // A canceled future has no result that would name its job.
@@ -380,9 +393,16 @@ void MessageActions::showResultsOf(qint64 jobId)
               });
 }
 
-void MessageActions::showReprocessed(const JobOutcome &outcome)
+void MessageActions::showReprocessed(std::optional<Command> command, const JobOutcome &outcome)
 {
-    QString text = tr("%1 reprocessed.").arg(counted(outcome.done));
+    const bool isRepaired = command == Command::Repair
+        && outcome.endedInError + outcome.filtered + outcome.waiting == 0;
+    const QString done = isRepaired  ? tr("%1 repaired.")
+        : command == Command::Resend ? tr("%1 resent.")
+                                     : tr("%1 tried again.");
+    QString text = done.arg(counted(outcome.done));
+    if (!command && outcome.scriptsRanAgain > 0)
+        text += u' ' + tr("The scripts ran again for %1.").arg(counted(outcome.scriptsRanAgain));
     if (outcome.endedInError > 0)
         text += u' '
             + (outcome.done == 1

@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 class MessageBar;
 
-/// The Message Browser's commands: reprocess, resolve, resend, trace, export, import and delete.
+/// The Message Browser's commands: repair, resend, resolve, trace, export, import and delete.
 ///
 /// A command opens panel() for confirmation and then starts a job in the engine, which continues
 /// even if the browser is closed. Progress, results and errors appear in bar(). UI thread only.
@@ -27,9 +27,10 @@ class MessageActions : public QObject
 public:
     /// Identifies one of the actions.
     enum class Command {
-        Reprocess,
-        Resolve,
+        Repair,
         Resend,
+        Resolve,
+        EditAndResend,
         Preview,
         SaveAsTest,
         Trace,
@@ -73,13 +74,13 @@ Q_SIGNALS:
     void resendRequested();
     /// The user wants to see the trace of the displayed message.
     void traceRequested();
-    /// Reprocessing a single message has created the message `id`.
+    /// Resending a single message has created the message `id`.
     void messageCreated(millrace::MessageId id);
     /// A job may have changed messages, so the browser should reload.
     void done();
     /// The user wants to save the displayed message as a test.
     void testRequested();
-    /// The user wants to see the messages that a job created; `terms` select them.
+    /// The user wants to see the messages that a job has sent; `terms` select them.
     void filterRequested(const QString &terms);
 
 private:
@@ -99,8 +100,9 @@ private:
     void runAll(const QString &running, const QList<QFuture<Result<T>>> &jobs,
                 std::function<void(const std::vector<Result<T>> &)> ended);
     void resume(qint64 jobId);
-    /// Runs a repair or resend of `channels`, or of any channels if that is empty.
-    void runReprocessing(const QFuture<Result<JobOutcome>> &job,
+    /// Runs a repair or resend of `channels`, or of any channels if that is empty. `command` is
+    /// unset for a job that is resumed.
+    void runReprocessing(std::optional<Command> command, const QFuture<Result<JobOutcome>> &job,
                          const std::vector<ChannelId> &channels,
                          const std::function<void(const JobOutcome &)> &succeeded = {});
     /// Shows how far the last job that was canceled has got, and offers to resume it.
@@ -111,7 +113,7 @@ private:
     void exportMessages(const ExportRequest &request);
     void importMessages(const QStringList &files, const QString &password);
     void showOutcome(const QString &done, const JobOutcome &outcome);
-    void showReprocessed(const JobOutcome &outcome);
+    void showReprocessed(std::optional<Command> command, const JobOutcome &outcome);
     void deployThen(const std::vector<ChannelId> &channels, const std::function<void()> &next);
     void deployInTurn(std::vector<ChannelId> channels, const std::function<void()> &next);
     void showFailure(const Error &error);
@@ -121,6 +123,7 @@ private:
     ChannelId m_channel;
     const std::function<JobScope()> m_scope;
     UnsavedWork m_unsaved;
+    Command m_lastWay = Command::Repair; ///< Repair or Resend, whichever was opened last.
     QWidget *m_browser;
     std::array<QAction *, commandCount> m_actions{};
     JobPanel *m_panel;

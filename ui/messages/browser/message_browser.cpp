@@ -4,6 +4,7 @@
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/repair_records.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/error_groups_view.h"
 #include "ui/messages/browser/fields_view.h"
@@ -470,21 +471,24 @@ void MessageBrowser::connectActions()
     menu->addSeparator();
     menu->addAction(m_compare);
     for (const Command command :
-         {Command::Resolve, Command::Jobs, Command::Resend, Command::Preview, Command::SaveAsTest,
-          Command::Trace, Command::Export, Command::Import})
+         {Command::Resolve, Command::Jobs, Command::EditAndResend, Command::Preview,
+          Command::SaveAsTest, Command::Trace, Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));
     m_actions->action(Command::Delete)->setShortcutContext(Qt::WidgetShortcut);
     m_table->addAction(m_actions->action(Command::Delete));
-    QAction *reprocessing = m_actions->action(Command::Reprocess);
-    auto *reprocess = new QPushButton(QString(reprocessing->text()).remove(u'&'));
-    reprocess->setObjectName(u"reprocess"_s);
-    reprocess->setToolTip(reprocessing->toolTip());
-    reprocess->setFocusPolicy(Qt::TabFocus);
-    connect(reprocess, &QPushButton::clicked, reprocessing, &QAction::trigger);
-    connect(reprocessing, &QAction::enabledChanged, reprocess, &QWidget::setEnabled);
-    m_searchBar->appendWidget(reprocess);
+    for (const Command command : {Command::Repair, Command::Resend}) {
+        QAction *action = m_actions->action(command);
+        auto *button = new QPushButton(QString(action->text()).remove(u'&'));
+        button->setObjectName(action->objectName().section(u'.', 1));
+        button->setToolTip(action->toolTip());
+        button->setFocusPolicy(Qt::TabFocus);
+        connect(button, &QPushButton::clicked, action, &QAction::trigger);
+        connect(action, &QAction::enabledChanged, button, &QWidget::setEnabled);
+        m_searchBar->appendWidget(button);
+    }
+    connect(m_table, &QAbstractItemView::pressed, this, [this] { m_selectedFirst.clear(); });
     m_searchBar->appendWidget(more);
 
     connect(m_actions, &MessageActions::resendRequested, this, [this] {
@@ -494,10 +498,7 @@ void MessageBrowser::connectActions()
         if (!source || !source->raw)
             return;
         ValueMap sourceMap = source->sourceMap;
-        // These describe an earlier run, and the edited message may be another patient's.
-        for (const QString &key : {MapKey::destinationSet, MapKey::skippedDestinations,
-                                   MapKey::mayHaveArrivedAt, MapKey::reprocessed, MapKey::replaced})
-            sourceMap.remove(key);
+        removeRunRecords(sourceMap);
         Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap, m_shown);
     });
     const auto openScript = [this](MetaDataId connector, const SourceLocation &location) {
@@ -676,6 +677,7 @@ JobScope MessageBrowser::jobScope()
     JobScope scope;
     if (view() == View::List)
         scope.selected = m_table->selectionByChannel();
+    scope.isSelectionAutomatic = scope.selected == m_selectedFirst;
     scope.matching = m_queries;
     scope.hasSeveralChannels = m_hasSeveralChannels;
     scope.sameCause = sameCauseQuery();
@@ -931,7 +933,7 @@ void MessageBrowser::rowsArrived()
         && m_model->rowCount() > 0) {
         m_selectFirst = false; // Without a selection, the job applies to all matches.
         updateActions();
-        m_actions->action(MessageActions::Command::Reprocess)->trigger();
+        m_actions->action(MessageActions::Command::Repair)->trigger();
     }
     if (rowOf(m_toFollow).isValid())
         m_toSelect = std::exchange(m_toFollow, 0);
@@ -940,6 +942,7 @@ void MessageBrowser::rowsArrived()
         if (row.isValid()) {
             m_toSelect = 0;
             m_selectFirst = false;
+            m_selectedFirst.clear();
             m_table->setCurrentIndex(row);
             m_table->scrollTo(row);
         } else if (!m_model->isLoading()) {
@@ -969,6 +972,7 @@ void MessageBrowser::rowsArrived()
         const QModelIndex shown = rowOf(m_shown ? m_shown : m_shownBefore);
         m_table->setCurrentIndex(shown.isValid() && !m_hasSeveralChannels ? shown
                                                                           : m_model->index(0, 0));
+        m_selectedFirst = m_table->selectionByChannel();
     }
 }
 

@@ -77,7 +77,7 @@ public:
     /// Sets the filter text and runs it.
     void setFilterText(const QString &line);
     QString filterText() const;
-    /// Opens Reprocess for all matches, once the filter has found some.
+    /// Opens Repair for all matches, once the filter has found some.
     void repairMatches();
 
     MessageTableView *table() const { return m_table; }
@@ -169,6 +169,8 @@ private:
     bool m_isLoadingMessage = false;
     bool m_shownIsFinal = false; ///< The displayed message will not change again.
     bool m_selectFirst = false; ///< Select the first result of the filter just run.
+    /// The selection that this has led to, until the user makes one.
+    std::map<ChannelId, std::vector<MessageId>> m_selectedFirst;
     bool m_shownFailed = false; ///< The panes show a load error.
     bool m_refreshWaits = false;
 

@@ -280,7 +280,7 @@ QString MessageListModel::noteText(int row) const
     if (message.importId)
         parts += tr("Imported, originally %1").arg(grouped(*message.importId));
     if (message.originalId)
-        parts += tr("Reprocessed from %1").arg(grouped(*message.originalId));
+        parts += tr("Resent from %1").arg(grouped(*message.originalId));
     parts += resolutionText(message);
     parts += m_texts == Texts::Shown ? message.resolutionNote : masked(message.resolutionNote);
     // What has happened later on the path matters more than the errors that it has caused here.

@@ -13,7 +13,6 @@
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
-#include <QComboBox>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QMenu>
@@ -127,17 +126,6 @@ RepairChoices::RepairChoices(const JobScope &scope, QWidget *parent)
         ++row;
     }
 
-    m_keyColumns = new QComboBox;
-    m_keyColumns->setObjectName(u"keyColumn"_s);
-    m_keyColumns->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    auto *keyLabel = new ColorLabel(tr("Look for newer messages with the same"), Token::Text2);
-    m_keyColumns->setAccessibleName(keyLabel->text());
-    connect(m_keyColumns, &QComboBox::activated, this, [this] {
-        m_keyColumn = m_keyColumns->currentData().toString();
-        Q_EMIT changed();
-    });
-    m_keyRow = packedRow({keyLabel, m_keyColumns});
-
     constexpr int maxFields = 4;
     m_moreFields = new ColorLabel(Token::Text2);
     m_fieldRow = packedRow(
@@ -153,8 +141,9 @@ RepairChoices::RepairChoices(const JobScope &scope, QWidget *parent)
             Q_EMIT changed();
         });
     }
-    for (QWidget *wide : {m_keyRow, createRemark(m_outdated, u"Outdated"_s, &m_leavesOutOutdated),
-                          m_fieldRow, createRemark(m_resent, u"Resent"_s, &m_leavesOutResent),
+    for (QWidget *wide : {createRemark(m_outdated, u"Outdated"_s, &m_leavesOutOutdated),
+                          createRemark(m_retransmitted, u"Retransmitted"_s, nullptr), m_fieldRow,
+                          createRemark(m_resent, u"Resent"_s, &m_leavesOutResent),
                           createRemark(m_dropped, u"Dropped"_s, nullptr),
                           createRemark(m_uncompared, u"Uncompared"_s, nullptr)})
         grid->addWidget(wide, row++, Box, 1, Rest + 1);
@@ -236,6 +225,8 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
              "since.");
     m_outdated.show(plans, &ReprocessPlan::outdated, warning.replace(u"%2"_s, columns.join(u'/')));
     m_outdated.toggle->setText(m_leavesOutOutdated ? tr("Send anyway") : tr("Leave out"));
+    m_retransmitted.show(plans, &ReprocessPlan::retransmitted,
+                         tr("Left out because their sender has sent them again: %1."));
     m_resent.show(plans, &ReprocessPlan::alreadyResent,
                   m_leavesOutResent
                       ? tr("Left out because an unfinished job has sent them: %1.")
@@ -245,7 +236,6 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
                    tr("Left out where they would now be filtered or fail: %1."));
     m_uncompared.show(plans, &ReprocessPlan::uncompared,
                       tr("Left out where their output cannot be compared: %1."));
-    offerKeyColumns(plans);
     offerFields(plans);
 }
 
@@ -282,27 +272,6 @@ void RepairChoices::showFields()
     m_fieldRow->setHidden(counts.isEmpty());
 }
 
-void RepairChoices::offerKeyColumns(const std::vector<ReprocessPlan> &plans)
-{
-    QStringList names;
-    QString used;
-    for (const ReprocessPlan &plan : plans) {
-        if (plan.groups.empty())
-            continue;
-        used = used.isEmpty() ? plan.keyColumn : used;
-        const ChannelConfig channel = m_scope.channel(plan.channelId).config;
-        for (const MetaDataColumn &column : channel.metaDataColumns)
-            names += column.name;
-    }
-    names.removeDuplicates();
-    m_keyColumns->clear();
-    m_keyColumns->addItem(tr("(no column)"), QString());
-    for (const QString &name : std::as_const(names))
-        m_keyColumns->addItem(name, name);
-    m_keyColumns->setCurrentIndex(int(names.indexOf(used)) + 1);
-    m_keyRow->setHidden(names.isEmpty());
-}
-
 void RepairChoices::applyTo(ReprocessRequest &request) const
 {
     request.results.clear();
@@ -315,12 +284,6 @@ void RepairChoices::applyTo(ReprocessRequest &request) const
     if (!m_leavesOutResent)
         request.alreadyResent = ReprocessRequest::AlreadyResent::Send;
     request.ignored = m_ignored;
-    if (!m_keyColumn)
-        return;
-    const ChannelConfig channel = m_scope.channel(request.messages.query.channelId).config;
-    const bool hasColumn =
-        std::ranges::count(channel.metaDataColumns, *m_keyColumn, &MetaDataColumn::name) > 0;
-    request.keyColumn = hasColumn ? *m_keyColumn : QString();
 }
 
 } // namespace millrace::ui

@@ -7,7 +7,6 @@
 #include <QWidget>
 
 class QCheckBox;
-class QComboBox;
 class QLabel;
 
 namespace millrace::ui {
@@ -23,8 +22,8 @@ QString filterFor(const ChannelId &channel, const PlannedMessages &messages, con
 void chooseFilter(QWidget *link, const MessagesByChannel &messages, const JobScope &scope,
                   const std::function<void(const QString &)> &apply);
 
-/// The part of the Reprocess panel that groups a repair's messages by whether the receiver has
-/// them, lets the user choose among the groups, and warns of outdated messages. For a resend,
+/// The part of the Repair and Resend forms that groups a repair's messages by whether the receiver
+/// has them, lets the user choose among the groups, and warns of outdated messages. For a resend,
 /// it lists the fields that differ and the messages that are left out. No operation can fail. UI
 /// thread only.
 class RepairChoices : public QWidget
@@ -73,15 +72,14 @@ private:
     LinkButton *createShowLink(const MessagesByChannel &messages);
     void showFields();
     void offerFields(const std::vector<ReprocessPlan> &plans);
-    void offerKeyColumns(const std::vector<ReprocessPlan> &plans);
 
     const JobScope m_scope;
     std::map<SendResult, Group> m_groups;
     Remark m_outdated;
+    Remark m_retransmitted;
     Remark m_resent;
     Remark m_dropped;
     Remark m_uncompared;
-    std::optional<QString> m_keyColumn; ///< Unset until the user chooses one.
     bool m_leavesOutOutdated = false;
     bool m_leavesOutResent = true;
     QStringList m_ignored;
@@ -90,8 +88,6 @@ private:
     std::vector<QCheckBox *> m_fields;
     QLabel *m_moreFields = nullptr;
     QWidget *m_fieldRow = nullptr;
-    QWidget *m_keyRow = nullptr;
-    QComboBox *m_keyColumns = nullptr;
 };
 
 } // namespace millrace::ui

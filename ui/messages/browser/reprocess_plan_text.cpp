@@ -46,7 +46,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
     }
     QStringList leftOut;
     const std::pair<qint64 ReprocessPlan::*, QString> reasons[] = {
-        {&ReprocessPlan::delivered, ReprocessPlanTr::tr("%1 already sent or queued")},
+        {&ReprocessPlan::delivered, ReprocessPlanTr::tr("%1 without a failure")},
         {&ReprocessPlan::unchanged, ReprocessPlanTr::tr("%1 with the same output")},
         {&ReprocessPlan::notChosen, ReprocessPlanTr::tr("%1 not chosen above")},
         {&ReprocessPlan::routed,
@@ -64,7 +64,9 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
         ? ReprocessPlanTr::tr("Sends nothing.")
         : ReprocessPlanTr::tr("Sends %1, in the original order.").arg(sends.join(u", "_s));
     const bool hasRemarks = std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
-        return plan.alreadyResent.count + plan.dropped.count + plan.uncompared.count > 0;
+        return plan.alreadyResent.count + plan.retransmitted.count + plan.dropped.count
+            + plan.uncompared.count
+            > 0;
     });
     if (sends.isEmpty() && sumOverPlans(plans, &ReprocessPlan::messages) > 0)
         text += u' '
@@ -81,19 +83,31 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
     return text;
 }
 
+qint64 scriptRunsIn(const std::vector<ReprocessPlan> &plans)
+{
+    qint64 sum = 0;
+    for (const ReprocessPlan &plan : plans)
+        sum += plan.scriptsRunAgain.count;
+    return sum;
+}
+
+QString repairMethodText(qint64 messages, qint64 scriptRuns)
+{
+    if (scriptRuns == 0)
+        return ReprocessPlanTr::tr("The stored content is sent again.");
+    return scriptRuns == messages
+        ? ReprocessPlanTr::tr("The scripts run again, including those of the source.")
+        : ReprocessPlanTr::tr(
+              "The scripts run again for %1 of them, including those of the source.")
+              .arg(grouped(scriptRuns));
+}
+
 QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans)
 {
     qint64 repeats = 0;
     for (const ReprocessPlan &plan : plans) {
         for (const auto &[id, count] : plan.repeats)
             repeats += count;
-    }
-    if (const qint64 dropped = sumOverPlans(plans, &ReprocessPlan::droppingDestinations);
-        dropped > 0) {
-        return ReprocessPlanTr::tr(
-                   "A destination that is not selected has never had these messages. It will not "
-                   "get them, and they will no longer count as failed. Messages affected: %1.")
-            .arg(grouped(dropped));
     }
     if (repeats > 0)
         return ReprocessPlanTr::tr("Deliveries that will be repeated: %1.").arg(grouped(repeats));

@@ -313,6 +313,10 @@ void SendDialog::setContent(const QByteArray &content, const QString &name,
     m_fileName = name;
     m_lineEnds = LineEnds(isText ? text : QString());
     m_original = 0;
+    if (std::exchange(m_planned, 0) != 0) { // That selection was for another message.
+        m_options->setChannel(nullptr);
+        m_options->setChannel(m_channels.find(m_channelId));
+    }
     if (!sourceMap.isEmpty() || m_hasLoadedMap)
         m_options->setSourceMap(sourceMap);
     m_hasLoadedMap = !sourceMap.isEmpty();
@@ -320,6 +324,29 @@ void SendDialog::setContent(const QByteArray &content, const QString &name,
     m_fromFile = true;
     m_carriageReturns->setChecked(m_lineEnds.areAllCr());
     describe();
+}
+
+void SendDialog::setOriginal(MessageId original)
+{
+    m_original = original;
+    m_planned = 0;
+    describe();
+    ReprocessRequest request{.messages = {{}, std::vector{original}},
+                             .recipients = ReprocessRequest::Recipients::Edited};
+    request.messages.query.channelId = m_channelId;
+    whenReady(this, m_messageService.planReprocess({request}),
+              [this, original](const Result<std::vector<ReprocessPlan>> &plans) {
+                  if (m_original != original)
+                      return;
+                  // Without a plan, nothing says who has the message, so the user has to choose.
+                  std::vector<MetaDataId> ids;
+                  for (const auto &[id, count] :
+                       plans ? plans->front().sends : ReprocessPlan().sends)
+                      ids.push_back(id);
+                  m_options->setDestinations(ids);
+                  m_planned = original;
+                  describe();
+              });
 }
 
 void SendDialog::edited()
@@ -359,7 +386,8 @@ void SendDialog::describe()
         what += tr(", with its source map");
     m_description->setText(what);
     m_carriageReturns->setEnabled(!m_fromFile);
-    m_send->setEnabled(m_channel->currentIndex() >= 0 && size > 0);
+    m_send->setEnabled(m_channel->currentIndex() >= 0 && size > 0
+                       && (m_original == 0 || m_planned == m_original));
 }
 
 void SendDialog::send()
@@ -369,8 +397,10 @@ void SendDialog::send()
     message.content = content();
     message.sourceMap = m_options->sourceMap();
     message.destinationIds = m_options->destinations();
-    if (m_original > 0)
+    if (m_original > 0) {
         message.reprocessing = Reprocessing{m_original};
+        message.destinationIds = m_options->selectedDestinations();
+    }
     m_editor->setFocus();
     m_send->setEnabled(false);
     clearOutcome();

@@ -40,7 +40,8 @@ public:
     void setContent(const QByteArray &content, const QString &name, const ValueMap &sourceMap = {});
     /// Links the content to the stored message of the current channel that it came from, whose
     /// attachments it keeps. The link ends when the content is replaced or the channel changes.
-    void setOriginal(MessageId original) { m_original = original; }
+    /// Selects the destinations that lack that message, or all if it has not failed.
+    void setOriginal(MessageId original);
     /// Returns the bytes that would be sent now.
     QByteArray content() const;
     /// Offers the sample of the preview too. `previews` must outlive the dialog.
@@ -78,6 +79,7 @@ private:
     Previews *m_previews = nullptr;
     ChannelId m_channelId;
     MessageId m_original = 0;
+    MessageId m_planned = 0; ///< The original whose destinations have been selected.
     int m_generation = 0; ///< Identifies the result of an earlier message.
     QByteArray m_fileBytes; ///< Valid until the text is edited.
     QString m_fileName;

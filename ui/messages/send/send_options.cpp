@@ -93,7 +93,16 @@ void SendOptions::setChannel(const ChannelSnapshot *channel)
     }
 }
 
-std::optional<std::vector<MetaDataId>> SendOptions::destinations() const
+void SendOptions::setDestinations(const std::vector<MetaDataId> &ids)
+{
+    for (int row = 0; row < m_destinations->count(); ++row) {
+        QListWidgetItem *item = m_destinations->item(row);
+        const bool isWanted = std::ranges::count(ids, item->data(Qt::UserRole).toInt()) > 0;
+        item->setCheckState(isWanted ? Qt::Checked : Qt::Unchecked);
+    }
+}
+
+std::vector<MetaDataId> SendOptions::selectedDestinations() const
 {
     std::vector<MetaDataId> ids;
     for (int row = 0; row < m_destinations->count(); ++row) {
@@ -101,6 +110,12 @@ std::optional<std::vector<MetaDataId>> SendOptions::destinations() const
             item->checkState() == Qt::Checked)
             ids.push_back(item->data(Qt::UserRole).toInt());
     }
+    return ids;
+}
+
+std::optional<std::vector<MetaDataId>> SendOptions::destinations() const
+{
+    const std::vector<MetaDataId> ids = selectedDestinations();
     return int(ids.size()) == m_destinations->count() ? std::nullopt : std::optional(ids);
 }
 

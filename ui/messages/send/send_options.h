@@ -25,6 +25,10 @@ public:
     void setChannel(const ChannelSnapshot *channel);
     /// Returns the selected destinations, or nothing if all are selected.
     std::optional<std::vector<MetaDataId>> destinations() const;
+    /// Selects exactly these destinations.
+    void setDestinations(const std::vector<MetaDataId> &ids);
+    /// Like destinations(), but lists them even if all are selected.
+    std::vector<MetaDataId> selectedDestinations() const;
     void setSourceMap(const ValueMap &map);
     /// Returns the entries that have a name. A value keeps its type unless it was edited, which
     /// makes it a string.
