@@ -756,8 +756,8 @@
         <translation>id: erwartet eine einzige Liste von Zahlen, etwa id:5,8,13</translation>
     </message>
     <message>
-        <source>has: expects error, failure, warning or attachment</source>
-        <translation>has: erwartet error, failure, warning oder attachment</translation>
+        <source>has: expects error, failure, waiting, warning or attachment</source>
+        <translation>has: erwartet error, failure, waiting, warning oder attachment</translation>
     </message>
 </context>
 <context>

@@ -67,6 +67,7 @@ QString searchCriteria(const MessageQuery &query)
         {!query.outcomes.empty(), "outcome"},
         {!query.causes.isEmpty() || !query.withoutCauses.isEmpty(), "cause"},
         {query.hasFailure.has_value(), "failure"},
+        {query.hasWaiting.has_value(), "waiting"},
         {query.hasWarning.has_value(), "warning"},
         {query.hasAttachment.has_value(), "attachment"},
         {query.isProcessed.has_value(), "processed"},

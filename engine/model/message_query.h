@@ -110,6 +110,8 @@ struct MessageQuery
     NumberRange revision = {}; ///< Applies like `attempts`; see ConnectorMessage::revision.
     /// Whether a failure is counted at this message, and not only later on its path.
     std::optional<bool> hasFailure = {};
+    /// Whether the message waits in this channel, and not only later on its path.
+    std::optional<bool> hasWaiting = {};
 
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
@@ -188,7 +190,7 @@ inline bool MessageQuery::isSearch() const
         || !attempts.isEmpty() || !revision.isEmpty() || !originalId.isEmpty()
         || !importId.isEmpty() || hasError || hasWarning || hasAttachment
         || isProcessed.value_or(false) || !contents.empty() || !columns.empty() || !causes.isEmpty()
-        || !withoutCauses.isEmpty() || hasFailure == false
+        || !withoutCauses.isEmpty() || hasFailure == false || hasWaiting == false
         || (!outcomes.empty() && outcomes != std::vector{MessageOutcome::Failed});
 }
 

@@ -377,7 +377,7 @@ STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted);
 STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore, statuses,
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
        isProcessed, contents, columns, limit, routedFrom, hasWarning, outcomes, causes,
-       withoutCauses, maxMillis, revision, hasFailure);
+       withoutCauses, maxMillis, revision, hasFailure, hasWaiting);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,

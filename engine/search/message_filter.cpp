@@ -302,12 +302,15 @@ private:
             m_query.hasError = has;
         else if (value().compare(QLatin1String("failure"), Qt::CaseInsensitive) == 0)
             m_query.hasFailure = has;
+        else if (value().compare(QLatin1String("waiting"), Qt::CaseInsensitive) == 0)
+            m_query.hasWaiting = has;
         else if (value().compare(QLatin1String("warning"), Qt::CaseInsensitive) == 0)
             m_query.hasWarning = has;
         else if (value().compare(QLatin1String("attachment"), Qt::CaseInsensitive) == 0)
             m_query.hasAttachment = has;
         else
-            return MessageFilterTr::tr("has: expects error, failure, warning or attachment");
+            return MessageFilterTr::tr(
+                "has: expects error, failure, waiting, warning or attachment");
         return {};
     }
 

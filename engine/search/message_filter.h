@@ -11,7 +11,7 @@
 /// - `connector:"D2 Lab",3`: limits the other terms to these connectors.
 /// - `after:2h`, `before:2026-11-30`, `on:today`: the received date (see filter_time.h).
 /// - `id:120`, `id:100..200`, `id>=100`: likewise `original`, `import` and `attempts`.
-/// - `has:error`, `has:failure`, `has:warning`, `has:attachment`, `processed:no`.
+/// - `has:error`, `has:failure`, `has:waiting`, `has:warning`, `has:attachment`, `processed:no`.
 /// - `raw:smith`, `sent:"a b"`: text in that content. `text:` and free text search all content.
 /// - `raw~"OBX\|5"`: a PCRE pattern. ^ and $ match at each line; (?-i) makes case matter.
 /// - `mrn=12*`, `weight>=70`, `mrn~"^1"`: custom metadata columns.
@@ -87,6 +87,9 @@ QString fieldTerm(const QString &path, const QString &value);
 QString channelTerm(const QString &name);
 /// Returns a term such as `cause:1a2b3c4d`.
 QString causeTerm(const QString &cause, Wanted wanted);
+/// The terms that find what every summary counts as failed and as waiting.
+inline const QString failedTerm = QStringLiteral("has:failure");
+inline const QString waitingTerm = QStringLiteral("has:waiting");
 /// Returns a term such as `outcome:failed`.
 QString outcomeTerm(MessageOutcome outcome, Wanted wanted);
 /// Returns a term such as `after:"2026-11-30 10:15:00.000"` for the keyword `word`.

@@ -82,19 +82,15 @@ NavigationTarget messagesOf(const AttentionItem &item)
     if (item.channelId.isEmpty())
         return UndeliveredFeed::target({*item.store, item.name, item.waiting, item.failed});
     QString filter = item.affected > 0 ? u"has:error "_s + timeTerm(u"after"_s, item.since)
+        : item.failed > 0              ? failedTerm
+        : item.metaDataId              ? waitingTerm
                                        : QString();
-    if (item.metaDataId) {
-        const MessageStatus status = item.failed > 0 ? MessageStatus::Error
-            : item.metaDataId == sourceMetaDataId    ? MessageStatus::Received
-                                                     : MessageStatus::Queued;
-        // The name of a deleted destination is not known to the search.
-        filter = messageFilterLine({status}, item.metaDataId,
-                                   item.connectorName.startsWith(u'#') ? QString()
-                                                                       : item.connectorName);
+    if (item.metaDataId) { // The name of a deleted destination is not known to the search.
+        filter += u' '
+            + connectorTerm(*item.metaDataId,
+                            item.connectorName.startsWith(u'#') ? QString() : item.connectorName);
     }
-    if (item.failed > 0)
-        filter.prepend(u"has:failure "_s);
-    return {PageId::Messages, item.channelId, MessagesPlace{filter.trimmed()}};
+    return {PageId::Messages, item.channelId, MessagesPlace{filter}};
 }
 
 bool isConnectorStopped(const ChannelSnapshot &channel, std::optional<MetaDataId> id)

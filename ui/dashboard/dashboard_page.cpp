@@ -544,10 +544,8 @@ void DashboardPage::openCell(const QModelIndex &proxyIndex)
         return showChart();
     case DashboardModel::Messages:
         return openPeriod(proxyIndex, totalVolume(m_history->volume(channel)).start, 0);
-    case DashboardModel::Waiting: // The outcome Waiting would include later channels.
-        return search(u"status:R,Q"_s);
-    case DashboardModel::Failed:
-        return search(u"has:failure"_s + (connector < 0 ? QString() : u" status:E"_s));
+    case DashboardModel::Waiting: return search(waitingTerm);
+    case DashboardModel::Failed: return search(failedTerm);
     case DashboardModel::Warnings: return search(u"has:warning"_s);
     case DashboardModel::Received: break;
     case DashboardModel::Filtered: statuses = {Filtered}; break;

@@ -2,6 +2,7 @@
 #include "ui/shell/status_line.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/message_filter.h"
 #include "ui/core/activity.h"
 #include "ui/core/undelivered_feed.h"
 #include "ui/messages/browser/messages_page.h"
@@ -129,7 +130,7 @@ void StatusLine::openFailures()
         }
     };
     const UndeliveredWork &work = m_undelivered.work();
-    add(tr("Messages"), work.unresolved() - work.failed(), targetForSearch(u"has:failure"_s));
+    add(tr("Messages"), work.unresolved() - work.failed(), targetForSearch(failedTerm));
     for (const UndeliveredItem &item : work.items) {
         add(u"%1 (%2)"_s.arg(UndeliveredFeed::label(item.store),
                              QString(item.name).replace(u'&', "&&"_L1)),

@@ -112,6 +112,17 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
                     local, isOpenEntry + connectorClause(u"t.metadata_id"_s, query.connectors));
         clauses += u"m.id %1 (%2)"_s.arg(*query.hasFailure ? u"IN"_s : u"NOT IN"_s, failed);
     }
+    if (query.hasWaiting) {
+        QString waiting = u"SELECT message_id FROM d_mm%1 WHERE status IN ('E', 'F', 'P', 'Q')"
+                          " AND status IN ('P', 'Q')"_s.arg(local)
+            + connectorClause(u"id"_s, query.connectors) + u" UNION "_s
+            + pathEntryMessages(local,
+                                u"outcome = %1"_s.arg(storedOutcome(MessageOutcome::Waiting))
+                                    + connectorClause(u"t.metadata_id"_s, query.connectors));
+        if (query.connectors.empty() || std::ranges::count(query.connectors, sourceMetaDataId) > 0)
+            waiting += u" UNION SELECT id FROM d_m%1 WHERE processed = FALSE"_s.arg(local);
+        clauses += u"m.id %1 (%2)"_s.arg(*query.hasWaiting ? u"IN"_s : u"NOT IN"_s, waiting);
+    }
     // This only spares keepMatchingOutcomes() from reading the path of every delivered message.
     if (query.outcomes == std::vector{MessageOutcome::Filtered}) {
         add("d_mm",

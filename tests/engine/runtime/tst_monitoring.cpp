@@ -180,6 +180,22 @@ private Q_SLOTS:
         QCOMPARE(attention(), u"failures 1, failures 1"_s);
     }
 
+    void aWaitingMessageIsFoundWhereItIsCounted()
+    {
+        deploy({.name = "end", .targets = {"missing"}, .queues = true});
+        deploy({.name = "in", .targets = {"end"}});
+        send(u"in"_s);
+        for (const ChannelId &id : {u"in"_s, u"end"_s}) {
+            const qint64 counted = m_engine->monitor().attention().result()->waitingIn(id);
+            QCOMPARE(counted, id == u"end" ? 1 : 0);
+            MessageQuery query;
+            query.channelId = id;
+            query.hasWaiting = true;
+            QCOMPARE(std::ssize(m_engine->messages().findMessages(query).result()->messages),
+                     counted);
+        }
+    }
+
     void aFailureIsChartedAndFoundWhereItIsCounted()
     {
         deploy({.name = "end", .step = "throw new Error('no');"});

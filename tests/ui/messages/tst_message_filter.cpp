@@ -88,6 +88,7 @@ QString described(const MessageQuery &q)
             parts += QLatin1String(name) + QLatin1Char(' ') + rangeText(range);
     }
     for (const auto &[name, answer] : {std::pair{"error", q.hasError},
+                                       {"waiting", q.hasWaiting},
                                        {"warning", q.hasWarning},
                                        {"attachment", q.hasAttachment},
                                        {"processed", q.isProcessed}}) {
@@ -185,6 +186,7 @@ void tst_MessageFilter::asks_data()
         "from 11-30 10:15:00.000; before 11-30 10:20:00.000");
     row("has:error", "error");
     row("has:warning", "warning");
+    row("has:waiting", "waiting");
     row("-has:attachment", "no attachment");
     row("has:attachment has:error", "error; attachment");
     row("processed:no", "no processed");
@@ -278,7 +280,7 @@ void tst_MessageFilter::reportsErrors_data()
     row("connector:", "not a connector of this channel");
     row("-id:5", "not id:");
     row("after:someday", "after: expects a time: today, yesterday");
-    row("has:nothing", "has: expects error, failure, warning or attachment");
+    row("has:nothing", "has: expects error, failure, waiting, warning or attachment");
     row("processed:perhaps", "yes or no");
     row("attempts:-1", "expects a number");
     row("raw:", "raw: expects search text");

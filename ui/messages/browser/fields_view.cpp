@@ -277,6 +277,8 @@ FieldStatisticsRequest FieldsView::request(const std::vector<MessageQuery> &quer
         baseline.outcomes = {MessageOutcome::Delivered};
         std::erase(baseline.statuses, MessageStatus::Error);
         baseline.hasError.reset();
+        baseline.hasFailure.reset();
+        baseline.hasWaiting.reset();
         baseline.causes.clear();
     }
     return request;

@@ -258,7 +258,7 @@ void MessageBrowser::buildReports()
             &MessageBrowser::showCurrentGroup);
     connect(m_errorGroups, &ErrorGroupsView::messagesRequested, this, [this] { listGroup({}); });
     connect(m_errorGroups, &ErrorGroupsView::failuresRequested, this,
-            [this] { listGroup(outcomeTerm(MessageOutcome::Failed, Wanted::Present)); });
+            [this] { listGroup(failedTerm); });
     connect(m_errorGroups, &ErrorGroupsView::lineRequested, this, [this] {
         const ErrorGroup group = *m_errorGroups->currentGroup();
         Q_EMIT scriptRequested(group.channelId, group.metaDataId, group.location);

@@ -143,9 +143,15 @@ QPushButton *createOutcomePicker(FilterLine *line)
     addChoice(menu, line, outcomeKeys, FilterPickerTr::tr("Any outcome"), {});
     for (const MessageOutcome outcome : allMessageOutcomes) {
         addChoice(menu, line, outcomeKeys, outcomeLabel(outcome),
-                  outcomeTerm(outcome, Wanted::Present));
+                  outcome == MessageOutcome::Failed        ? failedTerm
+                      : outcome == MessageOutcome::Waiting ? waitingTerm
+                                                           : outcomeTerm(outcome, Wanted::Present));
     }
     menu->addSeparator();
+    addChoice(menu, line, outcomeKeys, FilterPickerTr::tr("Failed here or in a later channel"),
+              outcomeTerm(MessageOutcome::Failed, Wanted::Present));
+    addChoice(menu, line, outcomeKeys, FilterPickerTr::tr("Waiting here or in a later channel"),
+              outcomeTerm(MessageOutcome::Waiting, Wanted::Present));
     addChoice(menu, line, outcomeKeys, FilterPickerTr::tr("With warnings"), u"has:warning"_s);
     QMenu *statuses = menu->addMenu(FilterPickerTr::tr("Status of a connector"));
     for (const MessageStatus status : allMessageStatuses) {
