@@ -21401,6 +21401,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zielwarteschlange</translation>
     </message>
     <message>
+        <source>Unfinished messages</source>
+        <translation>Unfertige Nachrichten</translation>
+    </message>
+    <message>
         <source>Broker</source>
         <translation>Broker</translation>
     </message>

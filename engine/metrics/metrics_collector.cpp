@@ -80,10 +80,25 @@ void addConnectorMetrics(MetricsText &text, const MetricLabels &labels,
     addMessageCounts(text, "millrace_connector_messages_total",
                      "Lifetime statistics of the connector.", labels,
                      connector.statistics.lifetime);
-    text.add("millrace_queue_messages", "Messages in the queue of the connector.", labels,
-             connector.statistics.current.queued);
     text.add("millrace_queue_retrying", "Whether the last attempt of a queued message failed.",
              labels, qint64(connector.isRetrying && connector.metaDataId != sourceMetaDataId));
+}
+
+void addQueueSizes(MetricsText &text, const std::vector<ChannelSnapshot> &channels,
+                   const UndeliveredWork &work)
+{
+    std::map<std::pair<ChannelId, MetaDataId>, qint64> sizes;
+    for (const UndeliveredItem &item : work.items) {
+        if (item.isConnectorQueue())
+            sizes[{item.channelId, item.metaDataId}] = item.waiting;
+    }
+    for (const ChannelSnapshot &channel : channels) {
+        for (const ConnectorSnapshot &connector : channel.connectors) {
+            text.add("millrace_queue_messages", "Messages in the queue of the connector.",
+                     connectorLabels(channel, connector),
+                     sizes[{channel.id, connector.metaDataId}]);
+        }
+    }
 }
 
 void addQueueAges(MetricsText &text, const std::vector<ChannelSnapshot> &channels,
@@ -249,8 +264,10 @@ void MetricsCollector::collect(MetricsText &text)
         addTimings(text, channels, *timings);
     if (const auto states = collected(text, u"queue_age"_s, queues, deadline))
         addQueueAges(text, channels, *states);
-    if (const auto work = collected(text, u"undelivered"_s, undelivered, deadline))
+    if (const auto work = collected(text, u"undelivered"_s, undelivered, deadline)) {
+        addQueueSizes(text, channels, *work);
         addUndeliveredMetrics(text, *work);
+    }
     if (const auto status = collected(text, u"broker"_s, brokerStatus, deadline))
         addBrokerMetrics(text, *status);
     if (const auto connections = collected(text, u"publisher"_s, publisherStatus, deadline)) {

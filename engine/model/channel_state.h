@@ -153,6 +153,7 @@ struct ChannelSnapshot
     /// What a start or stop of the channel or of a connector is waiting for, oldest first.
     std::vector<ChannelWork> waitingFor = {};
     Timestamp lastModified = 0; ///< When the saved version was last changed. Zero if unknown.
+    bool hasSourceQueue = false; ///< Whether it is turned on.
 
     /// Returns whether the deployed version differs from the saved one.
     bool isChangedSinceDeployed() const

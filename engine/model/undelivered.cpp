@@ -14,6 +14,7 @@ QString undeliveredStoreName(UndeliveredStore store)
     case UndeliveredStore::DeadMessageQueue: return u"dead_message_queue"_s;
     case UndeliveredStore::OutboundStore: return u"outbound_store"_s;
     case UndeliveredStore::As4: return u"as4"_s;
+    case UndeliveredStore::Unfinished: return u"unfinished"_s;
     }
     Q_UNREACHABLE();
 }

@@ -19,6 +19,7 @@ enum class UndeliveredStore {
     DeadMessageQueue,
     OutboundStore,
     As4,
+    Unfinished, ///< A halt or a crash has interrupted them, and their channel is not running.
 };
 
 /// Returns the name that `millrace status` and the metrics use, such as "outbound_store".
@@ -32,9 +33,14 @@ struct UndeliveredItem
     QString name = {};
     qint64 waiting = 0; ///< These will be delivered once their recipient takes them.
     qint64 failed = 0; ///< These stay until someone resubmits or deletes them.
-    ChannelId channelId = {}; ///< Empty unless this is the queue of a connector.
+    ChannelId channelId = {}; ///< Empty unless a channel holds the messages.
     MetaDataId metaDataId = 0;
 
+    bool isConnectorQueue() const
+    {
+        return store == UndeliveredStore::SourceQueue
+            || store == UndeliveredStore::DestinationQueue;
+    }
     bool operator==(const UndeliveredItem &) const = default;
 };
 

@@ -181,7 +181,8 @@ ENUM(as4::TokenForm, BinaryToken, PkiPath, IssuerSerial, KeyIdentifier);
 ENUM(as4::TransferState, Submitted, Splitting, Sending, WaitingForPull, WaitingForReceipt,
      Acknowledged, Sent, Failed, Receiving, Joining, WaitingForChannel, Delivered, Duplicate,
      Expired, Rejected);
-ENUM(UndeliveredStore, SourceQueue, DestinationQueue, Broker, DeadMessageQueue, OutboundStore, As4);
+ENUM(UndeliveredStore, SourceQueue, DestinationQueue, Broker, DeadMessageQueue, OutboundStore, As4,
+     Unfinished);
 ENUM(AttentionItem::Kind, Storage, NotRunning, Failing, Backlog, Failures, Postprocessor, Silence,
      ChannelProblem, Certificate);
 ENUM(FieldChange::Kind, New, Missing, MoreFrequent, LessFrequent);
@@ -318,7 +319,7 @@ STRUCT(ConnectorSnapshot, metaDataId, name, transportName, endpoint, chainId, or
 STRUCT(ChannelWork, kind, messageId, metaDataId);
 STRUCT(ChannelSnapshot, id, name, description, revision, deployedRevision, changedCode, enabled,
        needsReview, state, storageMode, problem, deployedDate, lastMessageDate, statistics,
-       connectors, storageProblem, waitingFor, lastModified);
+       connectors, storageProblem, waitingFor, lastModified, hasSourceQueue);
 STRUCT(PropertyTree, name, attributes, text, children);
 STRUCT(ScriptElement, className, name, sequenceNumber, enabled, ruleOperator, properties);
 STRUCT(DataTypeConfig, name, properties);

@@ -36,40 +36,37 @@ QString reasonForRetry(const ConnectorMessage &message)
     return response ? errorSummary(response->statusMessage) : QString();
 }
 
-Result<std::vector<QueueState>> readQueues(MessageReader &reader,
-                                           const std::vector<ChannelSnapshot> &channels,
+Result<std::vector<QueueState>> readQueues(MessageReader &reader, const UndeliveredWork &work,
                                            const StatusReporter &status)
 {
     std::vector<QueueState> queues;
-    for (const ChannelSnapshot &channel : channels) {
-        for (const ConnectorSnapshot &connector : channel.connectors) {
-            QueueState queue{channel.id, connector.metaDataId, connector.statistics.current.queued};
-            if (queue.count == 0)
-                continue;
-            ConnectorMessageQuery query;
-            query.channelId = channel.id;
-            query.metaDataId = connector.metaDataId;
-            query.status = connector.metaDataId == sourceMetaDataId ? MessageStatus::Received
-                                                                    : MessageStatus::Queued;
-            query.limit = 1;
-            query.afterPlace = 0;
-            const auto head = reader.connectorMessages(query);
-            // NotFound only means that the channel is being removed.
-            if (!head && head.error().code != ErrorCode::NotFound)
-                return Error{head.error().code,
-                             u"The queues of channel \"%1\" can't be read. %2"_s.arg(
-                                 channel.name, head.error().message)};
-            if (head && !head->empty()) {
-                queue.oldest = head->front().messageId;
-                queue.received = head->front().receivedDate;
-                if (connector.metaDataId != sourceMetaDataId) {
-                    queue.attempts = head->front().sendAttempts;
-                    queue.lastError = reasonForRetry(head->front());
-                }
+    for (const UndeliveredItem &item : work.items) {
+        if (!item.isConnectorQueue())
+            continue;
+        const bool isSource = item.store == UndeliveredStore::SourceQueue;
+        QueueState queue{item.channelId, item.metaDataId, item.waiting};
+        ConnectorMessageQuery query;
+        query.channelId = item.channelId;
+        query.metaDataId = item.metaDataId;
+        query.status = isSource ? MessageStatus::Received : MessageStatus::Queued;
+        query.limit = 1;
+        query.afterPlace = 0;
+        const auto head = reader.connectorMessages(query);
+        // NotFound only means that the channel is being removed.
+        if (!head && head.error().code != ErrorCode::NotFound)
+            return Error{
+                head.error().code,
+                u"The queue \"%1\" can't be read. %2"_s.arg(item.name, head.error().message)};
+        if (head && !head->empty()) {
+            queue.oldest = head->front().messageId;
+            queue.received = head->front().receivedDate;
+            if (!isSource) {
+                queue.attempts = head->front().sendAttempts;
+                queue.lastError = reasonForRetry(head->front());
             }
-            queue.nextAttempt = status.nextAttempt(channel.id, connector.metaDataId);
-            queues.push_back(queue);
         }
+        queue.nextAttempt = status.nextAttempt(item.channelId, item.metaDataId);
+        queues.push_back(queue);
     }
     return queues;
 }
@@ -140,10 +137,12 @@ QFuture<Result<QString>> LocalMonitorService::storageProblem()
 
 QFuture<Result<std::vector<QueueState>>> LocalMonitorService::queues()
 {
-    return m_reader.read(
-        [channels = m_status.snapshots(), &status = m_status](MessageReader &reader) {
-            return readQueues(reader, channels, status);
-        });
+    return m_runner.run([this]() -> Result<std::vector<QueueState>> {
+        ASSIGN_OR_RETURN(const UndeliveredWork work, m_undelivered.read().result());
+        return m_reader
+            .read([&](MessageReader &reader) { return readQueues(reader, work, m_status); })
+            .result();
+    });
 }
 
 QFuture<Result<std::vector<ChannelTiming>>> LocalMonitorService::timings()

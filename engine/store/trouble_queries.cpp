@@ -137,6 +137,13 @@ Result<void> addPostprocessorFailures(SqlConnection &connection, const ChannelId
     return {};
 }
 
+// A queue can be interrupted in its response transformer after the message was marked processed.
+QString unfinishedMessages(LocalChannelId local)
+{
+    return u"SELECT id FROM d_m%1 WHERE processed = FALSE UNION SELECT message_id FROM d_mm%1"
+           " WHERE status IN ('E', 'F', 'P', 'Q') AND status = 'P'"_s.arg(local);
+}
+
 // Selects the time, whether the last attempt failed, and the ID.
 QString queueHeadQuery(const UndeliveredItem &item, LocalChannelId local)
 {
@@ -155,6 +162,9 @@ QString queueHeadQuery(const UndeliveredItem &item, LocalChannelId local)
                " ORDER BY queue_place LIMIT 1) b ORDER BY 4 LIMIT 1"_s.arg(local)
                    .arg(item.metaDataId)
                    .arg(queuePlacesPerId);
+    case UndeliveredStore::Unfinished:
+        return u"SELECT received_date, 0, id FROM d_m%1 WHERE id IN (%2) ORDER BY id LIMIT 1"_s.arg(
+            QString::number(local), unfinishedMessages(local));
     case UndeliveredStore::OutboundStore:
         return u"SELECT published, 0, 0 FROM outbound_document WHERE connection_name = ?"
                " ORDER BY number LIMIT 1"_s;
@@ -194,6 +204,18 @@ Result<StoredTrouble> readStoredTrouble(SqlConnection &connection,
         RETURN_IF_ERROR(addPostprocessorFailures(connection, id, local, newest[0], trouble));
     }
     return trouble;
+}
+
+Result<qint64> countUnfinished(SqlConnection &connection, const ChannelId &id)
+{
+    ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, id));
+    if (!local)
+        return 0;
+    ASSIGN_OR_RETURN(
+        const auto count,
+        firstRowNumbers<1>(connection,
+                           u"SELECT count(*) FROM (%1) u"_s.arg(unfinishedMessages(*local))));
+    return count[0];
 }
 
 Result<std::optional<QueueHead>> readQueueHead(SqlConnection &connection,

@@ -20,4 +20,8 @@ Result<StoredTrouble> readStoredTrouble(SqlConnection &connection,
 Result<std::optional<QueueHead>> readQueueHead(SqlConnection &connection,
                                                const UndeliveredItem &item);
 
+/// Returns the number of a channel's messages that have not been processed to the end, including
+/// those in its source queue.
+Result<qint64> countUnfinished(SqlConnection &connection, const ChannelId &id);
+
 } // namespace millrace

@@ -108,6 +108,7 @@ def queues_of_undeployed_channels(box):
         expect_undelivered(
             box, ("destination_queue", "out / lab", 1, 0), ("source_queue", "slow / Source", 3, 0)
         )
+        expect([each["queued"] for each in json.loads(run(box, "queues"))["queues"]], [1, 3])
 
 
 @check

@@ -4,6 +4,7 @@
 #include "engine/api/monitor_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/search/message_filter.h"
 #include "ui/core/channel_list.h"
 
 #include <QTimer>
@@ -56,6 +57,7 @@ QString UndeliveredFeed::label(UndeliveredStore store)
     case UndeliveredStore::DeadMessageQueue: return tr("Dead messages");
     case UndeliveredStore::OutboundStore: return tr("Outbound store");
     case UndeliveredStore::As4: return tr("AS4 transfers");
+    case UndeliveredStore::Unfinished: return tr("Unfinished messages");
     }
     Q_UNREACHABLE();
 }
@@ -65,6 +67,8 @@ NavigationTarget UndeliveredFeed::target(const UndeliveredItem &item)
     switch (item.store) {
     case UndeliveredStore::SourceQueue:
     case UndeliveredStore::DestinationQueue: return {PageId::Messages, item.channelId};
+    case UndeliveredStore::Unfinished:
+        return {PageId::Messages, item.channelId, MessagesPlace{waitingTerm}};
     case UndeliveredStore::Broker: return {PageId::Broker, {}, TabPlace{AdminTabId::Destinations}};
     case UndeliveredStore::DeadMessageQueue:
         return {PageId::Broker, {}, TabPlace{AdminTabId::DeadMessages}};

@@ -161,17 +161,6 @@ const QueueState *QueuesPanel::selected() const
     return found != m_queues.end() && connectorOf(*found) ? &*found : nullptr;
 }
 
-// Returns whether MonitorService::queues() covers the item, even if it was read at another moment.
-bool QueuesPanel::hasQueueRow(const UndeliveredItem &item) const
-{
-    const ConnectorSnapshot *connector = connectorOf({item.channelId, item.metaDataId});
-    return connector
-        && (item.store == UndeliveredStore::DestinationQueue
-            || connector->statistics.current.queued > 0
-            || (connector->state != ChannelState::Undeployed
-                && connector->state != ChannelState::Stopped));
-}
-
 void QueuesPanel::showQueues()
 {
     const Timestamp now = QDateTime::currentMSecsSinceEpoch();
@@ -194,7 +183,7 @@ void QueuesPanel::showQueues()
                                queue.metaDataId, connector->name)});
     }
     for (const UndeliveredItem &item : m_undelivered.work().items) {
-        if (hasQueueRow(item))
+        if (item.isConnectorQueue() && connectorOf({item.channelId, item.metaDataId}))
             continue;
         if (item.waiting > 0)
             rows.push_back(

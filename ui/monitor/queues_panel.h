@@ -37,7 +37,6 @@ private:
     QAction *addCommand(const QString &id, const QString &text, const QString &iconName,
                         void (QueuesPanel::*run)(const QueueState &));
     QAction *addButton(const QString &id, const QString &text, const QString &iconName);
-    bool hasQueueRow(const UndeliveredItem &item) const;
     void showQueues();
     void updateActions();
     const QueueState *selected() const;

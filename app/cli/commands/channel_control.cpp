@@ -266,7 +266,10 @@ Result<ExitCode> queues(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const auto states, awaitResult(services.monitor.queues()));
-    Listing(line, printJson).print(queuesJson(states, services.channels.snapshots()));
+    ASSIGN_OR_RETURN(const UndeliveredWork work, awaitResult(services.monitor.undelivered()));
+    QJsonObject json = queuesJson(states, services.channels.snapshots());
+    json.insert(u"undelivered"_s, undeliveredJson(work));
+    Listing(line, printJson).print(json);
     return ExitCode::Done;
 }
 

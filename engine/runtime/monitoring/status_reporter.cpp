@@ -110,6 +110,7 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.statistics = statistics.channel;
 
     const ChannelConfig &active = channel ? channel->config() : saved;
+    result.hasSourceQueue = !SourceSettings::from(active.source.properties).respondAfterProcessing;
     const ConnectionLog::States connections = m_connections.states(saved.id);
     std::map<MetaDataId, ChainPosition> positions;
     for (const auto &chain : destinationChains(active)) {

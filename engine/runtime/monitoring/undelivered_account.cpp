@@ -59,8 +59,9 @@ public:
                                  [](const auto &item) { return item.waiting + item.failed > 0; });
         };
         const Result<void> connected = connect();
+        (void)m_store.applyJournal(); // If this fails, the count is only a little behind.
         for (const ChannelSnapshot &channel : channels) {
-            add(u"source "_s + channel.id, sourceQueue(channel, connected));
+            add(u"source "_s + channel.id, unprocessedMessages(channel, connected));
             add(u"destinations "_s + channel.id, destinationQueues(channel));
         }
         add(u"broker"_s, connected ? brokerDestinations() : connected.error());
@@ -94,7 +95,6 @@ private:
     // This takes a query for each channel, which an idle workspace is spared.
     Result<void> updateAttention()
     {
-        (void)m_store.applyJournal(); // If this fails, the count is only a little behind.
         std::optional<qint64> version;
         if (m_connection->isSqlite()) {
             ASSIGN_OR_RETURN(QSqlQuery row, m_connection->query(u"PRAGMA data_version"_s));
@@ -166,24 +166,29 @@ private:
         return {};
     }
 
-    Result<Items> sourceQueue(const ChannelSnapshot &channel, const Result<void> &connected)
+    Result<Items> unprocessedMessages(const ChannelSnapshot &channel, const Result<void> &connected)
     {
-        qint64 waiting = channel.connectors.front().statistics.current.queued;
+        UndeliveredItem queue{UndeliveredStore::SourceQueue,
+                              connectorQueueName(channel, sourceMetaDataId),
+                              channel.connectors.front().statistics.current.queued, 0, channel.id};
         // Only a running channel knows the size of its source queue.
-        if (channel.state == ChannelState::Undeployed || channel.state == ChannelState::Stopped
-            || channel.state == ChannelState::Starting) {
-            if (!connected)
-                return connected.error();
+        if (channel.state != ChannelState::Undeployed && channel.state != ChannelState::Stopped
+            && channel.state != ChannelState::Starting)
+            return Items{queue};
+        RETURN_IF_ERROR(connected);
+        ASSIGN_OR_RETURN(const qint64 unfinished, countUnfinished(*m_connection, channel.id));
+        queue.waiting = 0;
+        if (unfinished > 0 && channel.hasSourceQueue) {
             if (!m_reader)
                 m_reader = m_store.openReader();
-            const auto extent = m_reader->queueExtent(channel.id, sourceMetaDataId,
-                                                      MessageStatus::Received);
-            if (!extent && extent.error().code != ErrorCode::NotFound)
-                return extent.error();
-            waiting = extent ? extent->count : 0;
+            ASSIGN_OR_RETURN(
+                const QueueExtent extent,
+                m_reader->queueExtent(channel.id, sourceMetaDataId, MessageStatus::Received));
+            queue.waiting = std::min<qint64>(extent.count, unfinished);
         }
-        return Items{{UndeliveredStore::SourceQueue, connectorQueueName(channel, sourceMetaDataId),
-                      waiting, 0, channel.id, sourceMetaDataId}};
+        return Items{queue,
+                     {UndeliveredStore::Unfinished, channel.name, unfinished - queue.waiting, 0,
+                      channel.id}};
     }
 
     Items destinationQueues(const ChannelSnapshot &channel)

@@ -196,6 +196,15 @@ private Q_SLOTS:
         }
     }
 
+    void aHaltedMessageIsUnfinishedAndInNoQueue()
+    {
+        haltWithUnfinishedMessage();
+        const std::vector<UndeliveredItem> expected{
+            {UndeliveredStore::Unfinished, u"in"_s, 1, 0, u"in"_s}};
+        QCOMPARE(m_engine->monitor().undelivered().result()->items, expected);
+        QVERIFY(m_engine->monitor().queues().result()->empty());
+    }
+
     void aFailureIsChartedAndFoundWhereItIsCounted()
     {
         deploy({.name = "end", .step = "throw new Error('no');"});
