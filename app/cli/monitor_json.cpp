@@ -167,7 +167,7 @@ QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelS
     for (const ChannelSnapshot &channel : channels) {
         const auto found = std::ranges::find(work.channels, channel.id,
                                              &ChannelAttention::channelId);
-        if (found != work.channels.end()) {
+        if (found != work.channels.end() && found->failed + found->warned > 0) {
             rows.append(QJsonObject{{u"name"_s, channel.name},
                                     {u"channelId"_s, channel.id},
                                     {u"failed"_s, found->failed},

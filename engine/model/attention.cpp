@@ -21,16 +21,23 @@ qint64 Attention::waitingIn(const ChannelId &id, std::optional<MetaDataId> conne
         if (item.channelId == id && connector.value_or(item.metaDataId) == item.metaDataId)
             sum += item.waiting;
     }
+    const auto channel = std::ranges::find(work.channels, id, &ChannelAttention::channelId);
+    if (channel == work.channels.end())
+        return sum;
+    for (const auto &[sender, count] : channel->waitingLater)
+        sum += connector.value_or(sender) == sender ? count : 0;
     return sum;
 }
 
 qint64 Attention::failedIn(const ChannelId &id, std::optional<MetaDataId> connector) const
 {
-    if (!connector) { // A message that has failed at two destinations counts once.
-        const auto found = std::ranges::find(work.channels, id, &ChannelAttention::channelId);
-        return found == work.channels.end() ? 0 : found->failed;
-    }
-    qint64 sum = 0;
+    const auto channel = std::ranges::find(work.channels, id, &ChannelAttention::channelId);
+    const bool isCounted = channel != work.channels.end();
+    if (!connector) // A message that has failed at two destinations counts once.
+        return isCounted ? channel->failed : 0;
+    qint64 sum = isCounted && channel->failedLater.contains(*connector)
+        ? channel->failedLater.at(*connector)
+        : 0;
     for (const AttentionItem &item : items) {
         if (item.channelId == id && item.metaDataId == connector)
             sum += item.failed;

@@ -7,6 +7,7 @@
 
 #include "engine/base/ids.h"
 
+#include <map>
 #include <vector>
 
 namespace millrace {
@@ -48,10 +49,15 @@ struct UndeliveredItem
 struct ChannelAttention
 {
     ChannelId channelId;
-    qint64 failed = 0; ///< Those with the outcome Failed.
+    qint64 failed = 0; ///< Those at which a failure is counted.
     /// Those of `failed` that only an AS4 transfer has failed, which an UndeliveredItem counts too.
     qint64 failedInTransfer = 0;
     qint64 warned = 0; ///< Those that have a warning.
+    /// The documents and AS4 transfers that are waiting, by the connector that has sent them, or -1
+    /// if that is not known. An UndeliveredItem counts them too.
+    std::map<MetaDataId, qint64> waitingLater = {};
+    /// In the same way, the unresolved failures that are in no stored connector message.
+    std::map<MetaDataId, qint64> failedLater = {};
 
     bool operator==(const ChannelAttention &) const = default;
 };

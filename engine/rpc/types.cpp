@@ -466,7 +466,7 @@ STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust);
 STRUCT(PendingChange, name, before, after);
 STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
-STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned);
+STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned, waitingLater, failedLater);
 STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(AttentionItem, kind, channelId, metaDataId, store, name, connectorName, reason, since, until,
        recovered, isUnreachable, waiting, failed, affected, limitMinutes);

@@ -183,6 +183,20 @@ Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection)
     SqlTransaction snapshot(connection);
     RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
     ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
+    std::map<ChannelId, ChannelAttention> later;
+    ASSIGN_OR_RETURN(
+        QSqlQuery entries,
+        connection.query(
+            u"SELECT channel_id, coalesce(metadata_id, -1), outcome, count(*) FROM path_entry"
+            " WHERE outcome = %1 OR (%2 AND resolved_by IS NULL) GROUP BY 1, 2, 3"_s.arg(
+                QString::number(storedOutcome(MessageOutcome::Waiting)), isFailedEntry())));
+    while (entries.next()) {
+        ChannelAttention &channel = later[entries.value(0).toString()];
+        const bool isWaiting = outcomeFromStored(entries.value(2).toInt())
+            == MessageOutcome::Waiting;
+        (isWaiting ? channel.waitingLater
+                   : channel.failedLater)[entries.value(1).toInt()] = entries.value(3).toLongLong();
+    }
     std::vector<ChannelAttention> counts;
     for (const auto &[id, local] : channels) {
         // An entry can outlast its message. If it has a reference, another store counts it too.
@@ -199,9 +213,13 @@ Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection)
                     pathEntryMessages(local, isOpenEntry + u" AND reference IS NOT NULL"_s),
                     QString::number(int(ContentType::Warnings)))));
         row.next();
-        const ChannelAttention channel{id, row.value(0).toLongLong() + row.value(1).toLongLong(),
-                                       row.value(2).toLongLong(), row.value(3).toLongLong()};
-        if (channel.failed + channel.warned > 0)
+        const ChannelAttention channel{id,
+                                       row.value(0).toLongLong() + row.value(1).toLongLong(),
+                                       row.value(2).toLongLong(),
+                                       row.value(3).toLongLong(),
+                                       later[id].waitingLater,
+                                       later[id].failedLater};
+        if (channel.failed + channel.warned > 0 || !channel.waitingLater.empty())
             counts.push_back(channel);
     }
     return counts;

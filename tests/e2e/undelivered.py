@@ -69,6 +69,15 @@ def expect_undelivered(box, *items):
     until(lambda: in_metrics() == series, f"{series} in the metrics")
 
 
+def row_counts(box, name):
+    """Returns Waiting and Failed of a channel's row, after checking the searches behind them."""
+    (row,) = (each for each in json.loads(run(box, "status"))["channels"] if each["id"] == name)
+    for column, term in ("waiting", "has:waiting"), ("failed", "has:failure"):
+        found = run(box, "messages", "--channel", name, "--query", term)
+        expect(len(found.splitlines()), row[column])
+    return row["waiting"], row["failed"]
+
+
 def expect_reported(box, name, count):
     until(lambda: name in run(box, "events", "--level", "WARNING"), "the event")
     until(lambda: name in json.dumps(box.engine.messages("alerts")), "the alert")
@@ -171,6 +180,7 @@ def stored_and_parked_documents(box):
 
     box.send("out", b"a")
     expect(outcomes(), ["waiting"] * 2)
+    expect(row_counts(box, "out"), (2, 0))
     run(box, "broker", "online")
     arrived = "broker", "queue://client.lab", 1, 0
     expect_undelivered(box, ("outbound_store", "local", 0, 1), arrived)
@@ -197,8 +207,10 @@ def waiting_and_failed_transfers(box):
     for content in b"1", b"2":
         box.send("out", content)
     expect_undelivered(box, ("as4", "files", 2, 0))
+    expect(row_counts(box, "out"), (2, 0))
     sender.configure({"retry": {"count": 0}}, unreachable)
     expect_undelivered(box, ("as4", "files", 0, 2))
+    expect(row_counts(box, "out"), (0, 2))
     sender.run("as4", "remove", sender.transfers()[0]["id"])
     expect_undelivered(box, ("as4", "files", 0, 1))
     expect_reported(box, "AS4 transfer failed", 2)
