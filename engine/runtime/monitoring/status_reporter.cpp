@@ -81,7 +81,13 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
         if (isRunning)
             connector->state = destination->isStarted() ? ChannelState::Started
                                                         : ChannelState::Stopped;
-        connector->isRetrying = destination->queue() && destination->queue()->retries().isRetrying;
+        if (!destination->queue())
+            continue;
+        // The last attempt says nothing once its message has been deleted.
+        if (connector->statistics.current.queued > 0)
+            connector->isRetrying = destination->queue()->retries().isRetrying;
+        else if (connector->connection == ConnectionState::Failure)
+            connector->connection = ConnectionState::Idle;
     }
     snapshot.waitingFor = awaitedWork(snapshot, channel, isRunning);
 }

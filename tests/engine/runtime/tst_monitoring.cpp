@@ -205,6 +205,17 @@ private Q_SLOTS:
         QVERIFY(m_engine->monitor().queues().result()->empty());
     }
 
+    void anEmptiedQueueIsNotFailing()
+    {
+        deploy({.name = "in", .targets = {"missing"}, .queues = true});
+        send(u"in"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(snapshot(u"in"_s).connectors[1].isRetrying, pollTimeoutMs);
+        remove(u"in"_s, 1);
+        QVERIFY(!snapshot(u"in"_s).connectors[1].isRetrying);
+        QVERIFY(snapshot(u"in"_s).connectors[1].connection != ConnectionState::Failure);
+        QCOMPARE(attention(), QString());
+    }
+
     void aFailureIsChartedAndFoundWhereItIsCounted()
     {
         deploy({.name = "end", .step = "throw new Error('no');"});
