@@ -11,6 +11,7 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/timings.h"
+#include "engine/channel/unstored_failures.h"
 #include "engine/channel/wait_graph.h"
 #include "engine/channel/work_list.h"
 #include "engine/datatype/data_type.h"
@@ -116,6 +117,7 @@ struct CompiledChannel
     std::unique_ptr<WorkList> work = std::make_unique<WorkList>();
     std::unique_ptr<Timings> timings = std::make_unique<Timings>();
     std::unique_ptr<LoggedWarnings> loggedWarnings = std::make_unique<LoggedWarnings>();
+    std::unique_ptr<UnstoredFailures> unstoredFailures = std::make_unique<UnstoredFailures>();
     EventBus *events = nullptr;
     ScriptServices scriptServices;
     std::shared_ptr<WaitGraph> waits;

@@ -813,6 +813,11 @@ void MessageProcessor::finish()
         m_pending.submit(std::move(position), m_processing.durability);
     }
     m_finished = true;
+    if (!m_processing.storage.enabled) {
+        m_compiled.unstoredFailures->note(m_source);
+        for (const ConnectorMessage *destination : destinationMessages())
+            m_compiled.unstoredFailures->note(*destination);
+    }
 }
 
 // Selects the response. A failure is stored with T1 if that is still to come, otherwise

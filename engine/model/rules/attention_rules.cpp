@@ -40,6 +40,7 @@ public:
         }
         addQueues();
         addConnectorFailures();
+        addUnstoredFailures();
         addStoreFailures();
         addPostprocessors();
         addCertificates();
@@ -242,6 +243,31 @@ private:
         return failures;
     }
 
+    bool isReportedAsFailing(const AttentionItem &item) const
+    {
+        return std::ranges::any_of(m_items, [&item](const AttentionItem &other) {
+            return other.kind == IncidentKind::Failing && other.channelId == item.channelId
+                && other.metaDataId == item.metaDataId;
+        });
+    }
+
+    // What a destination has failed to send is not kept, so a single error is enough there.
+    void addUnstoredFailures()
+    {
+        for (const ObservedChannel &channel : m_seen.channels) {
+            for (const ConnectorFailures &failures : channel.unstoredFailures) {
+                AttentionItem item = *itemAt(IncidentKind::Failing, failures.channelId,
+                                             failures.metaDataId);
+                item.reason = failures.error;
+                item.since = failures.firstInARow;
+                const bool isSource = failures.metaDataId == sourceMetaDataId;
+                if (!isReportedAsFailing(item)
+                    && failures.errorsInARow >= (isSource ? errorsThatMeanFailing : 1))
+                    m_items.push_back(item);
+            }
+        }
+    }
+
     void addConnectorFailures()
     {
         for (const ConnectorFailures &stored : m_seen.stored.failures) {
@@ -255,11 +281,7 @@ private:
             item->reason = failures.error;
             item->failed = failures.count;
             item->isUnreachable = failures.isUnreachable;
-            const bool isReported = std::ranges::any_of(m_items, [&item](const auto &other) {
-                return other.kind == IncidentKind::Failing && other.channelId == item->channelId
-                    && other.metaDataId == item->metaDataId;
-            });
-            if (!isReported && connectorOf(failures.channelId, failures.metaDataId)
+            if (!isReportedAsFailing(*item) && connectorOf(failures.channelId, failures.metaDataId)
                 && failures.errorsInARow >= (failures.isUnreachable ? 1 : errorsThatMeanFailing)) {
                 item->kind = IncidentKind::Failing;
                 item->since = failures.firstInARow;

@@ -64,6 +64,8 @@ struct ObservedChannel
     ChannelState wanted = ChannelState::Undeployed;
     bool isSourceUntried = false; ///< It has not tried to get input since it was started.
     QString sourceError = {};
+    /// If it stores no messages, the connectors whose last message has failed. Their `count` is 0.
+    std::vector<ConnectorFailures> unstoredFailures = {};
 };
 
 /// The state of a workspace at one moment.

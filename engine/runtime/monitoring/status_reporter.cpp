@@ -164,6 +164,13 @@ std::vector<ObservedChannel> StatusReporter::observe(const DeploymentRecord &rec
                 channel->compiled().source.get());
             // The attempt may have failed since the snapshot was taken.
             observed.isSourceUntried = source && (!source->hasTried() || source->isFailing());
+            for (const auto &[connector, series] : channel->compiled().unstoredFailures->all()) {
+                observed.unstoredFailures.push_back({.channelId = id,
+                                                     .metaDataId = connector,
+                                                     .error = series.error,
+                                                     .errorsInARow = series.count,
+                                                     .firstInARow = series.first});
+            }
         }
         observed.sourceError = m_connections.sourceError(id);
         channels.push_back(std::move(observed));

@@ -216,6 +216,16 @@ private Q_SLOTS:
         QCOMPARE(attention(), QString());
     }
 
+    void aDestinationFailsVisiblyWithoutStorage()
+    {
+        deploy({.name = "in", .targets = {"end"}, .storageMode = "DISABLED"});
+        send(u"in"_s);
+        QCOMPARE(attention(), u"failing 0"_s);
+        deploy({.name = "end"});
+        send(u"in"_s);
+        QCOMPARE(attention(), QString());
+    }
+
     void aFailureIsChartedAndFoundWhereItIsCounted()
     {
         deploy({.name = "end", .step = "throw new Error('no');"});
