@@ -11,13 +11,20 @@ namespace millrace {
 
 namespace {
 
-QJsonObject countersJson(const Counters &counters)
+QJsonValue countJson(const UndeliveredWork &work, qint64 count)
 {
-    return {{u"received"_s, counters.received},
-            {u"filtered"_s, counters.filtered},
-            {u"sent"_s, counters.sent},
-            {u"error"_s, counters.error},
-            {u"queued"_s, counters.queued}};
+    return work.isUnknown(count) ? QJsonValue() : QJsonValue(count);
+}
+
+QJsonValue countersJson(const ChannelSnapshot &channel, const Counters &counters)
+{
+    if (!channel.areStatisticsKnown)
+        return {};
+    return QJsonObject{{u"received"_s, counters.received},
+                       {u"filtered"_s, counters.filtered},
+                       {u"sent"_s, counters.sent},
+                       {u"error"_s, counters.error},
+                       {u"queued"_s, counters.queued}};
 }
 
 ConnectorSnapshot connectorIn(const ChannelSnapshot &channel, MetaDataId id)
@@ -174,8 +181,8 @@ QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelS
                                     {u"warned"_s, found->warned}});
         }
     }
-    return {{u"unresolved"_s, work.unresolved()},
-            {u"warned"_s, work.warned()},
+    return {{u"unresolved"_s, countJson(work, work.unresolved())},
+            {u"warned"_s, countJson(work, work.warned())},
             {u"channels"_s, rows},
             {u"items"_s, items}};
 }
@@ -194,8 +201,9 @@ QJsonObject undeliveredJson(const UndeliveredWork &work)
         }
         items.append(row);
     }
-    QJsonObject json{
-        {u"waiting"_s, work.waiting()}, {u"failed"_s, work.failed()}, {u"items"_s, items}};
+    QJsonObject json{{u"waiting"_s, countJson(work, work.waiting())},
+                     {u"failed"_s, countJson(work, work.failed())},
+                     {u"items"_s, items}};
     if (!work.problem.isEmpty())
         json.insert(u"problem"_s, work.problem);
     return json;
@@ -243,20 +251,22 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels, const Atten
     for (const ChannelSnapshot &channel : channels) {
         QJsonArray connectors;
         for (const ConnectorSnapshot &connector : channel.connectors) {
-            connectors.append(
-                QJsonObject{{u"metaDataId"_s, connector.metaDataId},
-                            {u"name"_s, connector.name},
-                            {u"state"_s, channelStateName(connector.state)},
-                            {u"waiting"_s, attention.waitingIn(channel.id, connector.metaDataId)},
-                            {u"failed"_s, attention.failedIn(channel.id, connector.metaDataId)},
-                            {u"statistics"_s, countersJson(connector.statistics.lifetime)}});
+            connectors.append(QJsonObject{
+                {u"metaDataId"_s, connector.metaDataId},
+                {u"name"_s, connector.name},
+                {u"state"_s, channelStateName(connector.state)},
+                {u"waiting"_s,
+                 countJson(attention.work, attention.waitingIn(channel.id, connector.metaDataId))},
+                {u"failed"_s,
+                 countJson(attention.work, attention.failedIn(channel.id, connector.metaDataId))},
+                {u"statistics"_s, countersJson(channel, connector.statistics.lifetime)}});
         }
         QJsonObject row{{u"id"_s, channel.id},
                         {u"name"_s, channel.name},
                         {u"state"_s, channelStateName(channel.state)},
-                        {u"waiting"_s, attention.waitingIn(channel.id)},
-                        {u"failed"_s, attention.failedIn(channel.id)},
-                        {u"statistics"_s, countersJson(channel.statistics.lifetime)},
+                        {u"waiting"_s, countJson(attention.work, attention.waitingIn(channel.id))},
+                        {u"failed"_s, countJson(attention.work, attention.failedIn(channel.id))},
+                        {u"statistics"_s, countersJson(channel, channel.statistics.lifetime)},
                         {u"connectors"_s, connectors}};
         const auto counted = std::ranges::find(attention.work.channels, channel.id,
                                                &ChannelAttention::channelId);

@@ -62,24 +62,30 @@ void addChannelMetrics(MetricsText &text, const ChannelSnapshot &channel)
     text.add("millrace_channel_source_failing",
              "Whether the source's last attempt to get input failed.", labels,
              qint64(!channel.connectors.empty() && channel.connectors.front().isRetrying));
-    addMessageCounts(text, "millrace_channel_messages_total", "Lifetime statistics of the channel.",
-                     labels, channel.statistics.lifetime);
+    if (channel.areStatisticsKnown) {
+        addMessageCounts(text, "millrace_channel_messages_total",
+                         "Lifetime statistics of the channel.", labels,
+                         channel.statistics.lifetime);
+    }
     // Also if it is 0, so that an alert on its age notices a silent sender after a restart.
     text.add("millrace_channel_last_message_timestamp_seconds",
              "When the channel last received a message.", labels,
              double(channel.lastMessageDate) / 1000);
 }
 
-void addConnectorMetrics(MetricsText &text, const MetricLabels &labels,
+void addConnectorMetrics(MetricsText &text, const ChannelSnapshot &channel,
                          const ConnectorSnapshot &connector)
 {
+    const MetricLabels labels = connectorLabels(channel, connector);
     text.add("millrace_connector_started", "Whether the connector is started.", labels,
              qint64(connector.state == ChannelState::Started));
     text.add("millrace_connector_connections", "Open connections of the connector.", labels,
              qint64(connector.connectionCount));
-    addMessageCounts(text, "millrace_connector_messages_total",
-                     "Lifetime statistics of the connector.", labels,
-                     connector.statistics.lifetime);
+    if (channel.areStatisticsKnown) {
+        addMessageCounts(text, "millrace_connector_messages_total",
+                         "Lifetime statistics of the connector.", labels,
+                         connector.statistics.lifetime);
+    }
     text.add("millrace_queue_retrying", "Whether the last attempt of a queued message failed.",
              labels, qint64(connector.isRetrying && connector.metaDataId != sourceMetaDataId));
 }
@@ -94,9 +100,11 @@ void addQueueSizes(MetricsText &text, const std::vector<ChannelSnapshot> &channe
     }
     for (const ChannelSnapshot &channel : channels) {
         for (const ConnectorSnapshot &connector : channel.connectors) {
+            const qint64 size = sizes[{channel.id, connector.metaDataId}];
+            if (work.isUnknown(size))
+                continue;
             text.add("millrace_queue_messages", "Messages in the queue of the connector.",
-                     connectorLabels(channel, connector),
-                     sizes[{channel.id, connector.metaDataId}]);
+                     connectorLabels(channel, connector), size);
         }
     }
 }
@@ -195,10 +203,14 @@ void addUndeliveredMetrics(MetricsText &text, const UndeliveredWork &work)
         text.add("millrace_undelivered_messages", "Messages that were accepted and not passed on.",
                  {{"store", undeliveredStoreName(store)}, {"name", name}, {"state", state}}, count);
     }
-    text.add("millrace_waiting_messages", "All messages that are waiting, as in the status bar.",
-             {}, work.waiting());
-    text.add("millrace_failed_messages", "All unresolved failures, each counted where it happened.",
-             {}, work.unresolved());
+    if (!work.isUnknown(work.waiting())) {
+        text.add("millrace_waiting_messages",
+                 "All messages that are waiting, as in the status bar.", {}, work.waiting());
+    }
+    if (!work.isUnknown(work.unresolved())) {
+        text.add("millrace_failed_messages",
+                 "All unresolved failures, each counted where it happened.", {}, work.unresolved());
+    }
     text.add("millrace_undelivered_outdated",
              "Whether some undelivered messages could not be counted.", {},
              qint64(!work.problem.isEmpty()));
@@ -254,7 +266,7 @@ void MetricsCollector::collect(MetricsText &text)
     for (const ChannelSnapshot &channel : channels) {
         addChannelMetrics(text, channel);
         for (const ConnectorSnapshot &connector : channel.connectors)
-            addConnectorMetrics(text, connectorLabels(channel, connector), connector);
+            addConnectorMetrics(text, channel, connector);
     }
     const QDeadlineTimer deadline(std::chrono::seconds(2));
     if (const auto memory = collected(text, u"in_flight"_s, m_services.monitor.inFlight(),

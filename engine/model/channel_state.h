@@ -154,6 +154,7 @@ struct ChannelSnapshot
     std::vector<ChannelWork> waitingFor = {};
     Timestamp lastModified = 0; ///< When the saved version was last changed. Zero if unknown.
     bool hasSourceQueue = false; ///< Whether it is turned on.
+    bool areStatisticsKnown = true; ///< See ChannelStatistics::isKnown.
 
     /// Returns whether the deployed version differs from the saved one.
     bool isChangedSinceDeployed() const

@@ -39,6 +39,7 @@ struct ChannelStatistics
 {
     ConnectorStatistics channel;
     std::map<MetaDataId, ConnectorStatistics> connectors;
+    bool isKnown = true; ///< False if they could not be read. All are then zero.
 
     bool operator==(const ChannelStatistics &) const = default;
 };

@@ -77,6 +77,9 @@ struct UndeliveredWork
     qint64 unresolved() const;
     /// Returns the number of messages that have a warning.
     qint64 warned() const;
+    /// Returns whether `count`, a figure of this account, must be shown as unknown: zero may only
+    /// mean that the messages could not be counted.
+    bool isUnknown(qint64 count) const { return count == 0 && !problem.isEmpty(); }
     bool operator==(const UndeliveredWork &) const = default;
 };
 

@@ -319,7 +319,7 @@ STRUCT(ConnectorSnapshot, metaDataId, name, transportName, endpoint, chainId, or
 STRUCT(ChannelWork, kind, messageId, metaDataId);
 STRUCT(ChannelSnapshot, id, name, description, revision, deployedRevision, changedCode, enabled,
        needsReview, state, storageMode, problem, deployedDate, lastMessageDate, statistics,
-       connectors, storageProblem, waitingFor, lastModified, hasSourceQueue);
+       connectors, storageProblem, waitingFor, lastModified, hasSourceQueue, areStatisticsKnown);
 STRUCT(PropertyTree, name, attributes, text, children);
 STRUCT(ScriptElement, className, name, sequenceNumber, enabled, ruleOperator, properties);
 STRUCT(DataTypeConfig, name, properties);

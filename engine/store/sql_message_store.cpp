@@ -785,7 +785,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
             return known->second;
         if (const auto failed = m_unreadableStatistics.find(channelId);
             failed != m_unreadableStatistics.end() && !failed->second.hasExpired())
-            return {};
+            return {{}, {}, false};
     }
     ChannelStatistics statistics;
     const Result<void> read = m_writers->read(
@@ -810,7 +810,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
     if (m_unreadableStatistics.insert_or_assign(channelId, nextAttempt).second)
         Log::error("store", u"Counters can't be read"_s,
                    {{"channel", channelId}, {"reason", read.error().message}});
-    return {};
+    return {{}, {}, false};
 }
 
 Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clearing)

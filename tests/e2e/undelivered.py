@@ -42,9 +42,11 @@ def expect_undelivered(box, *items):
 
     def in_status():
         work = json.loads(run(box, "status"))["undelivered"]
+        if "problem" in work:
+            return None
         for state in "waiting", "failed":
             expect(work[state], sum(each[state] for each in work["items"]))
-        return "problem" not in work and {
+        return {
             (each["store"], each["name"], each["waiting"], each["failed"]) for each in work["items"]
         }
 
@@ -133,7 +135,9 @@ def counters_return_after_a_failed_read(box):
     box.engine.stop()
     rename("d_ms", "hidden")
     serve(box)
-    expect(box.engine.statistics("out")["queued"], 0)
+    status = json.loads(run(box, "status"))
+    (row,) = (each for each in status["channels"] if each["id"] == "out")
+    expect((row["statistics"], row["waiting"], status["undelivered"]["waiting"]), (None,) * 3)
     rename("hidden", "d_ms")
     box.wait_for("out", received=1, queued=1)
 

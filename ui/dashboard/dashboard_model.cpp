@@ -458,6 +458,11 @@ QVariant DashboardModel::channelState(const Node &node) const
 QVariant DashboardModel::display(const Node &node, int column) const
 {
     const ConnectorSnapshot *connector = node.connector();
+    if (node.kind != Kind::Group
+        && (countsTrouble(column)
+                ? m_attention.value(node.channel().id).work.isUnknown(count(node, column))
+                : isCounter(column) && !node.channel().areStatisticsKnown))
+        return u"?"_s;
     if (countsTrouble(column))
         return count(node, column) > 0 ? grouped(count(node, column)) : QString();
     if (column == Messages)
@@ -517,6 +522,8 @@ void DashboardModel::setAttention(const Attention &attention)
         parts[channel.channelId].work.channels.push_back(channel);
     for (const AttentionItem &item : attention.items)
         parts[item.channelId].items.push_back(item);
+    for (const ChannelSnapshot &snapshot : m_list.all())
+        parts[snapshot.id].work.problem = attention.work.problem;
     const QHash<ChannelId, Attention> before = std::exchange(m_attention, parts);
     for (const ChannelSnapshot &snapshot : m_list.all()) {
         Node *channel = findChannel(snapshot.id);

@@ -105,12 +105,17 @@ void StatusLine::refresh()
     };
     show(m_count, startedText(), false, Token::Text2);
     const UndeliveredWork &work = m_undelivered.work();
-    const QString queued = work.problem.isEmpty() ? tr("%1 waiting") : tr("%1 waiting (outdated)");
-    show(m_queued, queued.arg(grouped(work.waiting())), work.waiting() > 0, Token::Warning);
+    const auto figure = [&work](qint64 count) {
+        return work.isUnknown(count) ? u"?"_s : grouped(count);
+    };
+    const QString queued = work.problem.isEmpty() || work.isUnknown(work.waiting())
+        ? tr("%1 waiting")
+        : tr("%1 waiting (outdated)");
+    show(m_queued, queued.arg(figure(work.waiting())), work.waiting() > 0, Token::Warning);
     m_queued->setToolTip(work.problem.isEmpty() ? tr("Show the queues") : work.problem);
     show(m_warned, tr("%1 with warnings").arg(grouped(work.warned())), true, Token::Warning);
     m_warned->setVisible(work.warned() > 0);
-    show(m_failed, tr("%1 failed").arg(grouped(work.unresolved())), work.unresolved() > 0,
+    show(m_failed, tr("%1 failed").arg(figure(work.unresolved())), work.unresolved() > 0,
          Token::Error);
     m_failed->setEnabled(work.unresolved() > 0);
     if (m_success.isEmpty())

@@ -114,6 +114,7 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.changedCode = entry.deployment.changedCode;
     ChannelStatistics statistics = m_store.statistics(saved.id);
     result.statistics = statistics.channel;
+    result.areStatisticsKnown = statistics.isKnown;
 
     const ChannelConfig &active = channel ? channel->config() : saved;
     result.hasSourceQueue = !SourceSettings::from(active.source.properties).respondAfterProcessing;

@@ -191,10 +191,13 @@ private:
                       channel.id}};
     }
 
-    Items destinationQueues(const ChannelSnapshot &channel)
+    Result<Items> destinationQueues(const ChannelSnapshot &channel)
     {
         Items items;
         const ChannelStatistics statistics = m_store.statistics(channel.id);
+        if (!statistics.isKnown)
+            return Error{ErrorCode::Io,
+                         u"The counters of channel \"%1\" can't be read."_s.arg(channel.name)};
         for (const auto &[id, connector] : statistics.connectors) {
             if (id != sourceMetaDataId) {
                 items.push_back({UndeliveredStore::DestinationQueue,
