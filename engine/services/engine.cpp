@@ -320,7 +320,7 @@ struct Engine::Components
     ConnectionLog connections{events};
     MessageRouter router{repository,  deployments, deploymentRecord,
                          transitions, *waits,      connections};
-    StoreMonitor storeMonitor{store->writers(), repository, deployments, events};
+    StoreMonitor storeMonitor{*store, repository, deployments, events};
     StatusReporter status{repository, deployments, connections, connectors, *store, storeMonitor};
 
     const RegistryDataTypes scriptDataTypes{dataTypes};

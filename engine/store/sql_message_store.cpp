@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/sql_message_store.h"
 
+#include "engine/base/folder_access.h"
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
@@ -428,6 +429,15 @@ SqlMessageStore::~SqlMessageStore()
 Result<void> SqlMessageStore::applyJournal()
 {
     return m_journal ? m_journal->apply() : Result<void>();
+}
+
+Result<void> SqlMessageStore::checkJournalAndSpool()
+{
+    const QFileInfo spool(spoolFolderOf(m_options));
+    if (spool.exists() && (!spool.isDir() || folderWriteError(spool.filePath()) != 0))
+        return Error{ErrorCode::Io,
+                     u"its spool %1 is not a writable folder"_s.arg(spool.filePath())};
+    return applyJournal();
 }
 
 Result<void> SqlMessageStore::changeChannels(const SqlTask &task)

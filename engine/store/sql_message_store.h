@@ -70,6 +70,8 @@ public:
 
     /// Brings the database up to date, for those who read it without a MessageReader.
     Result<void> applyJournal();
+    /// Fails if the journal cannot be applied, or if the spool's folder exists and takes no files.
+    Result<void> checkJournalAndSpool();
     /// Raises the send result of the first `count` messages in a destination's queue to
     /// MayHaveArrived. Call it before the queue starts.
     Result<void> markPossiblySent(const ChannelId &channelId, MetaDataId destination, qint64 count);

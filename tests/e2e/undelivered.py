@@ -143,6 +143,18 @@ def counters_return_after_a_failed_read(box):
 
 
 @check
+def a_broken_spool_is_a_storage_problem(box):
+    def has_problem():
+        return "storageProblem" in json.loads(run(box, "status"))["channels"][0]
+
+    serve(box)
+    (box.data / "spool").touch()
+    until(has_problem, "the problem")
+    (box.data / "spool").unlink()
+    until(lambda: not has_problem(), "its end")
+
+
+@check
 def waiting_and_dead_broker_messages(box):
     serve(box)
     add_alert(box, "<newChannelDestination>true</newChannelDestination>")

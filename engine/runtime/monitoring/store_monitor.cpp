@@ -9,6 +9,7 @@
 #include "engine/channel/error_events.h"
 #include "engine/db/statement_list.h"
 #include "engine/runtime/deployment_registry.h"
+#include "engine/store/sql_message_store.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"
 
@@ -90,9 +91,12 @@ bool StoreMonitor::probe()
         || (m_disk && !m_disk->isWritable());
     if (writes)
         m_writeDue.setRemainingTime(trialWriteInterval);
-    Result<void> written = writes ? commitTrialWrite(m_writers) : commitEmptyUpdate(m_writers);
+    Result<void> written = writes ? commitTrialWrite(m_store.writers())
+                                  : commitEmptyUpdate(m_store.writers());
     if (written && isRecovering)
-        written = runTrialTask(m_writers);
+        written = runTrialTask(m_store.writers());
+    if (written)
+        written = m_store.checkJournalAndSpool();
     lock.lock();
     if (written) {
         m_failures = 0;

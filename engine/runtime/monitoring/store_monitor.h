@@ -14,7 +14,7 @@ namespace millrace {
 class ChannelRepository;
 class DeploymentRegistry;
 class EventBus;
-class WriterPool;
+class SqlMessageStore;
 
 /// Finds out whether the engine can store, by trying it every two seconds, and
 /// reports the beginning and the end of each outage. See docs/reference/operations.md.
@@ -24,9 +24,9 @@ class StoreMonitor
 {
 public:
     /// The arguments must outlive this object.
-    StoreMonitor(WriterPool &writers, const ChannelRepository &repository,
+    StoreMonitor(SqlMessageStore &store, const ChannelRepository &repository,
                  const DeploymentRegistry &deployments, EventBus &events)
-        : m_writers(writers), m_repository(repository), m_deployments(deployments), m_events(events)
+        : m_store(store), m_repository(repository), m_deployments(deployments), m_events(events)
     {}
 
     /// Begins to watch, on threads of its own. `disk` is that of a SQLite database.
@@ -41,7 +41,7 @@ private:
     void watch(const std::stop_token &token);
     void report(const QString &reason) const;
 
-    WriterPool &m_writers;
+    SqlMessageStore &m_store;
     const ChannelRepository &m_repository;
     const DeploymentRegistry &m_deployments;
     EventBus &m_events;
