@@ -171,6 +171,12 @@ public:
         const auto instance = current();
         return instance ? instance->connector->connectionCount() : -1;
     }
+
+    bool isFailing() const override
+    {
+        const auto instance = current();
+        return instance && instance->connector->isFailing();
+    }
 };
 
 class DeferredDestination final : public DeferredConnector<DestinationConnector>

@@ -142,6 +142,11 @@ int HttpSource::connectionCount() const
     return m_server->connectionCount();
 }
 
+bool HttpSource::isFailing() const
+{
+    return m_server->isFailing();
+}
+
 void HttpSource::authenticateAndHandle(HttpExchange &exchange)
 {
     if (!m_authenticator)

@@ -26,6 +26,7 @@ public:
     void interrupt() final;
     QString endpoint() const final;
     int connectionCount() const final;
+    bool isFailing() const final;
 
 protected:
     explicit HttpSource(ConnectorContext &context);

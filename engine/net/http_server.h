@@ -49,6 +49,7 @@ public:
 
     bool isStopping() const { return m_stop.isRaised(); }
     int connectionCount() const { return m_server.connectionCount(); }
+    bool isFailing() const { return m_server.isFailing(); }
 
 private:
     void serve(TcpConnection &connection);

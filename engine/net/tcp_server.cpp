@@ -30,6 +30,7 @@ Result<void> TcpServer::start(Socket listening, TcpServerOptions options)
 {
     m_options = std::move(options);
     m_isStopping = false;
+    m_isFailing = false;
     try {
         m_acceptor = std::thread(&TcpServer::acceptConnections, this, std::move(listening));
     } catch (const std::system_error &) {
@@ -71,7 +72,6 @@ int TcpServer::connectionCount() const
 void TcpServer::acceptConnections(Socket listening)
 {
     const ThreadName name(m_options.acceptorName);
-    bool isFailing = false;
     for (;;) {
         pollfd ready[] = {{listening.descriptor(), POLLIN, 0}, {m_stop.descriptor(), POLLIN, 0}};
         ::poll(ready, 2, -1);
@@ -79,10 +79,10 @@ void TcpServer::acceptConnections(Socket listening)
             break;
         Result<Socket> accepted = listening.acceptPending();
         if (accepted) {
-            isFailing = false;
+            m_isFailing = false;
             admit(std::move(*accepted));
         } else if (accepted.error().code != ErrorCode::NotFound) {
-            if (!std::exchange(isFailing, true))
+            if (!m_isFailing.exchange(true))
                 m_options.failed(
                     listening.localAddress(),
                     {ErrorCode::Io,

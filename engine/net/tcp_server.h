@@ -3,6 +3,7 @@
 
 #include "engine/net/tcp_connection.h"
 
+#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <functional>
@@ -58,6 +59,8 @@ public:
     /// reports that unless the peer only opened the port, as monitors do.
     bool startTls(TcpConnection &connection, const SharedTls &tls) const;
     int connectionCount() const;
+    /// Returns whether the last attempt to accept a connection failed.
+    bool isFailing() const { return m_isFailing; }
 
 private:
     using Connection = std::list<TcpConnection>::iterator;
@@ -74,6 +77,7 @@ private:
     StopSignal &m_stop;
     TcpServerOptions m_options;
     std::thread m_acceptor;
+    std::atomic<bool> m_isFailing = false;
 
     mutable std::mutex m_mutex; ///< Guards the members below. Precedes that of a connection.
     std::condition_variable m_hasWork;

@@ -6,6 +6,8 @@ import http.client
 import json
 import pathlib
 import re
+import resource
+import socket
 import sqlite3
 import sys
 
@@ -152,6 +154,28 @@ def a_broken_spool_is_a_storage_problem(box):
     until(has_problem, "the problem")
     (box.data / "spool").unlink()
     until(lambda: not has_problem(), "its end")
+
+
+@check
+def a_listener_that_cannot_accept_is_failing(box):
+    port = reserve_port()
+    source = "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": port}
+    process = box.serve(box.channel("in", source)).process.pid
+    session = box.engine.session  # It needs no further descriptor.
+
+    def failing():
+        items = session.call("monitor.attention")["items"]
+        return [each["channelId"] for each in items if each["kind"] == "Failing"]
+
+    expect(failing(), [])
+    limit = resource.prlimit(process, resource.RLIMIT_NOFILE)
+    resource.prlimit(process, resource.RLIMIT_NOFILE, (4, limit[1]))
+    with socket.create_connection(("127.0.0.1", port), 60):
+        try:
+            until(lambda: failing() == ["in"], "the failure")
+        finally:
+            resource.prlimit(process, resource.RLIMIT_NOFILE, limit)
+        until(lambda: not failing(), "its end")
 
 
 @check

@@ -56,6 +56,8 @@ public:
     virtual void interrupt() {}
     /// Returns the number of connected peers, or -1 if that does not apply. Thread-safe.
     virtual int connectionCount() const { return -1; }
+    /// Returns whether its last attempt to get input or accept a connection failed. Thread-safe.
+    virtual bool isFailing() const { return false; }
 };
 
 /// A connector that sends messages. The channel takes care of templates, retries, queueing and

@@ -14,8 +14,7 @@ class RetryingSource : public SourceConnector
 public:
     using SourceConnector::SourceConnector;
 
-    /// Returns whether the last attempt to get input failed. Thread-safe.
-    bool isFailing() const { return m_isFailing; }
+    bool isFailing() const override { return m_isFailing; }
     /// Returns whether it has made an attempt since it was started. Thread-safe.
     bool hasTried() const { return m_hasTried; }
 

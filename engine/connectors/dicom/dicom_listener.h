@@ -29,6 +29,7 @@ public:
     void stop() override;
     QString endpoint() const override { return m_address.text(); }
     int connectionCount() const override { return m_server.connectionCount(); }
+    bool isFailing() const override { return m_server.isFailing(); }
 
 private:
     static Result<std::unique_ptr<SourceConnector>> create(ConnectorContext &context);

@@ -71,6 +71,7 @@ public:
     {
         return m_server.connectionCount() + (m_isClientConnected ? 1 : 0);
     }
+    bool isFailing() const override { return RetryingSource::isFailing() || m_server.isFailing(); }
 
 private:
     static std::vector<PropertySpec> propertySpecs();

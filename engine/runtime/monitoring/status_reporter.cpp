@@ -68,8 +68,8 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
         snapshot.state = source.state = ChannelState::Paused;
 
     // The connection state cannot tell: a listener also reports the failures of single clients.
-    const auto *retrying = dynamic_cast<const RetryingSource *>(channel.compiled().source.get());
-    source.isRetrying = source.state == ChannelState::Started && retrying && retrying->isFailing();
+    source.isRetrying = source.state == ChannelState::Started
+        && channel.compiled().source->isFailing();
 
     const bool isRunning = snapshot.state == ChannelState::Started
         || snapshot.state == ChannelState::Paused;
