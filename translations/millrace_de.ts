@@ -314,6 +314,14 @@
         <source>Status of a connector</source>
         <translation>Status eines Konnektors</translation>
     </message>
+    <message>
+        <source>Waiting here or in a later channel</source>
+        <translation>Wartet hier oder in einem späteren Kanal</translation>
+    </message>
+    <message>
+        <source>Failed here or in a later channel</source>
+        <translation>Hier oder in einem späteren Kanal fehlgeschlagen</translation>
+    </message>
 </context>
 <context>
     <name>FormGroups</name>
