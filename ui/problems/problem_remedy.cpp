@@ -27,7 +27,7 @@ ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
     default: break;
     }
     if (problem.kind == ProblemKind::Response
-        && location.field.endsWith(u"/respondAfterProcessing"))
+        && location.field.endsWith(QLatin1String("/respondAfterProcessing")))
         return {Kind::OpenLocation, tr("Set source queue")};
     if (location.line > 0 && location.field.isEmpty()) // With a field, it is the row of a table.
         return {Kind::OpenLocation, tr("Open line %1").arg(location.line)};

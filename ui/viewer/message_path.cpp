@@ -128,8 +128,9 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
         const auto isWorse = [&connector, own](const Continuation &next) {
             return next.connector == connector.metaDataId && next.outcome > own;
         };
-        if ((own == MessageOutcome::Resolved || own == MessageOutcome::Unconfirmed)
-            && std::ranges::none_of(message->continuations, isWorse))
+        const bool isFinal = std::ranges::none_of(message->continuations, isWorse);
+        const bool isResolved = isFinal && own == MessageOutcome::Resolved;
+        if (isResolved || (isFinal && own == MessageOutcome::Unconfirmed))
             label += u" · "_s + outcomeLabel(own);
         m_connectors.push_back({label,
                                 connector.status,
