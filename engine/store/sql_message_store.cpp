@@ -627,9 +627,11 @@ Result<void> SqlMessageStore::markPossiblySent(const ChannelId &channelId, MetaD
         RETURN_IF_ERROR(connection.query(
             u"UPDATE d_mm%1 SET send_result = %3 WHERE id = %2 AND coalesce(send_result, 0) < %3"
             " AND message_id IN (SELECT message_id FROM d_mm%1 WHERE id = %2"
-            " AND status IN ('P', 'Q') AND status = 'Q' ORDER BY message_id LIMIT %4)"_s.arg(*local)
+            " AND status IN ('P', 'Q') AND status = 'Q'"
+            " ORDER BY coalesce(queue_place, message_id * %4) LIMIT %5)"_s.arg(*local)
                 .arg(destination)
                 .arg(int(SendResult::MayHaveArrived))
+                .arg(queuePlacesPerId)
                 .arg(count)));
         return {};
     });

@@ -26,8 +26,7 @@ ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
     case Subject::Secret: return {Kind::OpenLocation, tr("Enter secret")};
     default: break;
     }
-    if (problem.kind == ProblemKind::Response
-        && location.field.endsWith(QLatin1String("/respondAfterProcessing")))
+    if (problem.kind == ProblemKind::Response && location.field.endsWith("/respondAfterProcessing"))
         return {Kind::OpenLocation, tr("Set source queue")};
     if (location.line > 0 && location.field.isEmpty()) // With a field, it is the row of a table.
         return {Kind::OpenLocation, tr("Open line %1").arg(location.line)};
