@@ -80,12 +80,20 @@ JSValue childIndex(XmlMethodCall &call)
     return JS_NewInt32(call.ctx, call.node->indexInParent());
 }
 
+// In OIE, the value of an attribute is its only child.
+void appendAttributeText(const XmlMethodCall &call, const XmlNode &node, XmlList &out)
+{
+    if (node.isAttribute() && call.state.settings.rules == XmlLayoutRules::Oie)
+        out.append(node.pool().newNode(XmlKind::Text, {}, node.text()));
+}
+
 JSValue children(XmlMethodCall &call)
 {
     return call.collect([&](XmlNode &node, XmlList &out) {
         if (!call.list)
             out.setHoldsChildren();
         appendMatches(node, anyChild, out);
+        appendAttributeText(call, node, out);
     });
 }
 
@@ -105,7 +113,10 @@ JSValue comments(XmlMethodCall &call)
 
 JSValue text(XmlMethodCall &call)
 {
-    return call.collect(appendOfKind<XmlKind::Text>);
+    return call.collect([&](XmlNode &node, XmlList &out) {
+        appendOfKind<XmlKind::Text>(node, out);
+        appendAttributeText(call, node, out);
+    });
 }
 
 JSValue processingInstructions(XmlMethodCall &call)

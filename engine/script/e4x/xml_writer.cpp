@@ -121,6 +121,8 @@ private:
     const OriginalValues m_originalValues;
     std::vector<XmlNamespace> m_scope; // Outermost first.
     std::vector<Open> m_open;
+    std::optional<XmlNamespace>
+        m_undeclared; // That of the element whose start tag is being written.
 };
 
 XmlSymbolRef Writer::uriOf(const XmlSymbolRef &prefix) const
@@ -186,6 +188,8 @@ void Writer::writeAttribute(const XmlNode &attribute)
             writeDeclaration(m_scope.back());
         }
     }
+    if (m_undeclared && !uri.isEmpty() && m_undeclared->prefix == prefix)
+        writeDeclaration(*std::exchange(m_undeclared, std::nullopt));
     m_out.push_back(' ');
     writeName(prefix, attribute.name().local);
     m_out.append("=\"");
@@ -256,9 +260,11 @@ void Writer::openElement(const XmlNode &element)
         const Tag tag = tagOf(element);
         prefix = tag.prefix;
         writeName(prefix, element.name().local);
-        writeAttributes(element, tag.declarations);
         if (tag.isDeclared)
-            writeDeclaration({prefix, element.name().uri});
+            m_undeclared = XmlNamespace{prefix, element.name().uri};
+        writeAttributes(element, tag.declarations);
+        if (m_undeclared)
+            writeDeclaration(*std::exchange(m_undeclared, std::nullopt));
     }
     m_open.push_back({&element, std::move(prefix), m_out.size(), outerScope});
     m_out.push_back('>');
