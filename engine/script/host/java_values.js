@@ -139,6 +139,8 @@ const boxed = (value) => {
     default: return value === undefined ? null : value;
     }
 };
+// Like boxed(), for an argument that a collection stores. Rhino passes undefined as text.
+const boxedItem = (value) => boxed(value === undefined ? 'undefined' : value);
 // Accepts a function in place of a single-method interface.
 const call = (value, ...methods) => {
     if (typeof value === 'function')
@@ -257,14 +259,14 @@ class JavaList extends Array {
     get(index) { return this[this.#at(index, this.length)]; }
     set(index, value) {
         const at = this.#at(index, this.length), old = this[at];
-        this[at] = boxed(value);
+        this[at] = boxedItem(value);
         return old;
     }
     add(first, ...rest) { // Making `arguments` would take longer than all else.
         ++this.#additions;
         if (rest.length > 0)
-            return void this.splice(this.#at(first, this.length + 1), 0, boxed(rest[0]));
-        putItem(this, this.length, boxed(first));
+            return void this.splice(this.#at(first, this.length + 1), 0, boxedItem(rest[0]));
+        putItem(this, this.length, boxedItem(first));
         return true;
     }
     append(value) {
@@ -280,8 +282,8 @@ class JavaList extends Array {
     }
     contains(value) { return this.indexOf(value) >= 0; }
     containsAll(values) { return Array.from(values).every((value) => this.contains(value)); }
-    indexOf(value) { return this.findIndex((item) => same(item, boxed(value))); }
-    lastIndexOf(value) { return this.findLastIndex((item) => same(item, boxed(value))); }
+    indexOf(value) { return this.findIndex((item) => same(item, boxedItem(value))); }
+    lastIndexOf(value) { return this.findLastIndex((item) => same(item, boxedItem(value))); }
     remove(value) {
         if (typeof value === 'number')
             return this.splice(this.#at(value, this.length), 1)[0];
@@ -966,6 +968,7 @@ Object.assign(kit, {
     javaText,
     same,
     boxed,
+    boxedItem,
     call,
     compare,
     compareNumbers,

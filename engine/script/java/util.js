@@ -156,10 +156,10 @@ class HashMap {
         const map = this[unproxied], name = map.slot_(key), found = map.table.get(name);
         if (found) {
             const old = found[1];
-            found[1] = boxed(value);
+            found[1] = kit.boxedItem(value);
             return old;
         }
-        map.table.set(name, [boxed(key), boxed(value)]);
+        map.table.set(name, [boxed(key), kit.boxedItem(value)]);
         ++map.edits_;
         map.grow_();
         return null;
@@ -409,14 +409,14 @@ class HashSet {
         }
     }
     prepare(other) {}
-    slot_(value) { return keyOf(value); }
+    slot_(value) { return keyOf(value === undefined ? 'undefined' : value); }
     items() { return byBucket(Array.from(this.table.values()), this.capacity, (item) => item); }
     [Symbol.iterator]() { return this.items()[Symbol.iterator](); }
     add(value) {
         const key = this.slot_(value);
         if (this.table.has(key))
             return false;
-        this.table.set(key, boxed(value));
+        this.table.set(key, kit.boxedItem(value));
         ++this.edits_;
         while (this.table.size > this.capacity * 0.75)
             this.capacity *= 2;
