@@ -8,6 +8,7 @@
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/datatype/part_order.h"
 #include "engine/model/live_object.h"
+#include "engine/script/trace/script_trace.h"
 #include "engine/xml/original_value.h"
 #include "engine/xml/xml_reader.h"
 
@@ -140,6 +141,7 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
 {
     std::unique_ptr<FilterTransformer> self(new FilterTransformer);
     self->m_scripts = &scripts;
+    self->m_context = origin.context;
     auto inbound = dataTypes.create(transformer.inbound.name, transformer.inbound.properties);
     if (!inbound)
         return CompileError(inbound.error(), origin.name + u", inbound data type"_s);
@@ -222,6 +224,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
     put(u"mirth_type"_s, metaData.type);
     put(u"mirth_version"_s, metaData.version);
 
+    noteReading(message, content);
     if (!m_active) {
         message.encoded = Content{
             m_inbound->adjustWithoutSerializing(content, *m_outbound).value_or(content),
@@ -232,6 +235,8 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
     const Verdict verdict = transform(content, message, context, timings);
     if (storage.storeTransformed)
         setTransformed(message, message.transformedContent());
+    if (verdict == Verdict::Accepted && message.transformed)
+        noteWriting(message, message.transformed->data, message.encoded->data);
     return verdict;
 }
 
@@ -320,6 +325,26 @@ Result<QByteArray> FilterTransformer::encode(const QByteArray &serialized,
     return plain ? plain : strict;
 }
 
+void FilterTransformer::noteReading(const ConnectorMessage &message,
+                                    const QByteArray &content) const
+{
+    if (m_scripts->trace())
+        noteDifference(message, m_inbound->differenceInReading(content));
+}
+
+void FilterTransformer::noteWriting(const ConnectorMessage &message, const QByteArray &serialized,
+                                    const QByteArray &written) const
+{
+    if (m_scripts->trace())
+        noteDifference(message, m_outbound->differenceInWriting(serialized, written));
+}
+
+void FilterTransformer::noteDifference(const ConnectorMessage &message, const QString &text) const
+{
+    if (!text.isEmpty())
+        m_scripts->trace()->addDifference({text, {message.metaDataId, {m_context}}});
+}
+
 void FilterTransformer::addTimes(Timings &timings, MetaDataId connector, Timings::Stage stage,
                                  const FilterTransformerOutput &output) const
 {
@@ -347,6 +372,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         response.error = text;
         return Verdict::Failed;
     };
+    noteReading(message, response.message);
     auto serialized = m_inbound->serialize(response.message);
     if (!serialized)
         return fail(serializerError(*m_inbound, serialized.error()));
@@ -378,6 +404,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
                          m_strictOutbound ? *m_strictOutbound : *m_outbound);
     warnOfRoundedNumbers(message, input, rounded, *encoded);
     warnOfSplitSegment(message, m_splitCheck.get(), response.message, *encoded);
+    noteWriting(message, outcome.value->message, *encoded);
     response.message = std::move(*encoded);
     if (!statusText.isEmpty()) {
         response.status = MessageStatus::Error;

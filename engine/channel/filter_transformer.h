@@ -68,6 +68,10 @@ private:
     Verdict transform(const QByteArray &content, ConnectorMessage &message, ScriptContext &context,
                       Timings &timings) const;
     Result<QByteArray> encode(const QByteArray &serialized, ConnectorMessage &message) const;
+    void noteReading(const ConnectorMessage &message, const QByteArray &content) const;
+    void noteWriting(const ConnectorMessage &message, const QByteArray &serialized,
+                     const QByteArray &written) const;
+    void noteDifference(const ConnectorMessage &message, const QString &text) const;
     void addTimes(Timings &timings, MetaDataId connector, ChannelTiming::Stage stage,
                   const FilterTransformerOutput &output) const;
 
@@ -82,6 +86,7 @@ private:
     std::optional<QByteArray> m_outboundTemplate; ///< Already serialized.
     std::shared_ptr<const XmlView> m_templateView; ///< May be null.
     std::shared_ptr<const SplitSegmentCheck> m_splitCheck; ///< May be null.
+    CodeContext m_context = {};
 };
 
 } // namespace millrace

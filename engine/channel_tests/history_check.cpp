@@ -30,7 +30,7 @@ struct Rerun
     Message stored;
     RawMessage input;
     PreviewOutput output = {};
-    TestObstacle obstacle = {};
+    RunNotes notes = {};
     TimeSpan span = {};
     bool hasTimedOut = false;
 };
@@ -103,14 +103,16 @@ public:
 
     Result<TestObstacle> run(const std::vector<MessageId> &ids, const OpenPreview &open)
     {
-        TestObstacle obstacle;
+        RunNotes deployed;
         const Result<void> opened = start({}, [&](std::vector<Rerun> &) {
             m_preview = open(m_setup, m_stop);
-            obstacle = takeDeployObstacle(*m_preview);
+            deployed = takeDeployNotes(*m_preview);
         });
         if (!opened)
             return opened.error();
         finishOldest();
+        addOieDifferences(deployed, std::nullopt);
+        const TestObstacle &obstacle = deployed.obstacle;
         if (!obstacle.text.isEmpty() && !m_stop.stop_requested())
             return obstacle;
 
@@ -133,6 +135,7 @@ public:
     /// Returns what the scripts of the messages were refused.
     SideEffects blocked() const { return m_blocked; }
     SideEffects unrecorded() const { return m_unrecorded; }
+    const std::vector<RepeatedOieDifference> &oieDifferences() const { return m_oieDifferences; }
     /// Requires that run() has succeeded.
     QByteArray recording() const { return m_preview->calls().recording().text(); }
 
@@ -213,9 +216,21 @@ private:
             rerun.span.from = QDateTime::currentMSecsSinceEpoch();
             rerun.output = m_preview->process(std::move(rerun.input), replayOf(rerun.stored));
             rerun.span.to = QDateTime::currentMSecsSinceEpoch();
-            rerun.obstacle = takeObstacle(*m_preview);
+            rerun.notes = takeRunNotes(*m_preview);
             rerun.hasTimedOut = rerun.span.to - rerun.span.from >= m_setup.timeout.count();
             m_timeoutsInARow = rerun.hasTimedOut ? m_timeoutsInARow + 1 : 0;
+        }
+    }
+
+    void addOieDifferences(const RunNotes &notes, std::optional<MessageId> message)
+    {
+        for (const OieDifference &difference : notes.oieDifferences) {
+            auto same = std::ranges::find(m_oieDifferences, difference,
+                                          &RepeatedOieDifference::difference);
+            if (same == m_oieDifferences.end())
+                same = m_oieDifferences.insert(same, {difference});
+            if (message)
+                same->messages.push_back(*message);
         }
     }
 
@@ -227,10 +242,12 @@ private:
             m_progress(m_done);
         for (Rerun &rerun : batch.reruns) {
             const MessageId id = rerun.stored.messageId;
-            m_blocked |= rerun.obstacle.blocked;
-            m_unrecorded |= rerun.obstacle.unrecorded;
-            if (rerun.obstacle.blocked || !rerun.obstacle.text.isEmpty())
-                m_observer.addUnchecked(id, UncheckedReason::Blocked, rerun.obstacle.text);
+            const TestObstacle &obstacle = rerun.notes.obstacle;
+            m_blocked |= obstacle.blocked;
+            m_unrecorded |= obstacle.unrecorded;
+            addOieDifferences(rerun.notes, id);
+            if (obstacle.blocked || !obstacle.text.isEmpty())
+                m_observer.addUnchecked(id, UncheckedReason::Blocked, obstacle.text);
             else if (rerun.hasTimedOut)
                 m_observer.addUnchecked(id, UncheckedReason::TimedOut, {});
             else if (rerun.output.messages.empty())
@@ -251,6 +268,7 @@ private:
     ReplayObserver &m_observer;
     SideEffects m_blocked;
     SideEffects m_unrecorded;
+    std::vector<RepeatedOieDifference> m_oieDifferences;
     qint64 m_done = 0;
     int m_timeoutsInARow = 0; // Used on m_thread.
     std::unique_ptr<ChannelPreview> m_preview;
@@ -273,6 +291,7 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
     HistoryCheckReport report = tally.report();
     report.obstacle = {obstacle.text, obstacle.blocked | check.blocked(),
                        obstacle.unrecorded | check.unrecorded()};
+    report.oieDifferences = check.oieDifferences();
     if (request.setup.recorded)
         report.recording = check.recording();
     return report;

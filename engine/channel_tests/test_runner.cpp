@@ -153,17 +153,18 @@ bool isRepeatable(const PreviewSetup &setup)
 
 } // namespace
 
-TestObstacle takeObstacle(ChannelPreview &preview)
+RunNotes takeRunNotes(ChannelPreview &preview)
 {
-    return obstacleIn(preview.takeTrace(), preview);
+    const PreviewResult trace = preview.takeTrace();
+    return {obstacleIn(trace, preview), trace.oieDifferences};
 }
 
-TestObstacle takeDeployObstacle(ChannelPreview &preview)
+RunNotes takeDeployNotes(ChannelPreview &preview)
 {
-    TestObstacle obstacle = takeObstacle(preview);
+    RunNotes notes = takeRunNotes(preview);
     if (preview.problems().empty())
-        obstacle.text.clear();
-    return obstacle;
+        notes.obstacle.text.clear();
+    return notes;
 }
 
 Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTest &test,
@@ -186,7 +187,8 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
     setup.maps = PreviewMaps::Empty;
     setup.timeout = testScriptTimeout;
     const std::unique_ptr<ChannelPreview> preview = m_open(setup, stop);
-    Run done{{takeDeployObstacle(*preview)}};
+    const RunNotes deployed = takeDeployNotes(*preview);
+    Run done{{deployed.obstacle}, {}, deployed.oieDifferences};
     TestRecording &recording = done.recording;
     if (recording.obstacle.text.isEmpty()) {
         RawMessage input;
@@ -197,6 +199,7 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
         done.fhirProblems = fhirProblemsOf(output, setup.channel);
         const PreviewResult trace = preview->takeTrace();
         addWrites(recording.results, trace.calls);
+        std::ranges::copy(trace.oieDifferences, std::back_inserter(done.oieDifferences));
         const TestObstacle met = obstacleIn(trace, *preview);
         recording.obstacle = {met.text, met.blocked | recording.obstacle.blocked,
                               met.unrecorded | recording.obstacle.unrecorded};
@@ -279,6 +282,7 @@ Result<TestOutcome> TestRunner::run(const PreviewSetup &setup, const ChannelTest
     alignWrites(recording.results, test.expected, setup.allowed);
     TestOutcome outcome{recording.obstacle};
     outcome.actual = test.expected;
+    outcome.oieDifferences = std::move(done.oieDifferences);
     if (outcome.obstacle.text.isEmpty()) {
         const TestResults &results = recording.results;
         const IgnoreRules rules(test.ignored);

@@ -20,13 +20,21 @@ using OpenPreview =
 /// machine.
 inline constexpr std::chrono::seconds testScriptTimeout(20);
 
-/// Returns what kept a preview from running, or else the first call that it refused. A call
-/// with an assumed answer gives no text. Takes the preview's trace.
-TestObstacle takeObstacle(ChannelPreview &preview);
+/// What the scripts of a preview have met.
+struct RunNotes
+{
+    /// What kept the preview from running, or else the first call that it refused. A call with an
+    /// assumed answer gives no text.
+    TestObstacle obstacle = {};
+    std::vector<OieDifference> oieDifferences = {};
+};
 
-/// Like takeObstacle(), for a preview that was just opened. Deploy scripts often open connections
+/// Takes the preview's trace and returns what matters of it.
+RunNotes takeRunNotes(ChannelPreview &preview);
+
+/// Like takeRunNotes(), for a preview that was just opened. Deploy scripts often open connections
 /// that the messages do not need, so a call that they were refused gives no text.
-TestObstacle takeDeployObstacle(ChannelPreview &preview);
+RunNotes takeDeployNotes(ChannelPreview &preview);
 
 /// Runs tests, each in a preview of its own. Methods block and are thread-safe. They fail only with
 /// Stopped; what goes wrong in the channel is part of the result.
@@ -47,6 +55,7 @@ private:
     {
         TestRecording recording;
         std::vector<TestDifference> fhirProblems = {};
+        std::vector<OieDifference> oieDifferences = {};
     };
     /// Uses the calls of `setup`, and all else of `test`.
     Result<Run> process(PreviewSetup setup, const ChannelTest &test,

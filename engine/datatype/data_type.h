@@ -79,6 +79,16 @@ public:
     /// Like deserialize() of the text of `xml`, which the default implementation calls.
     virtual Result<QByteArray> deserializeLazy(const LazyXml &xml) const;
 
+    /// Returns what OIE does instead if it reads `content` differently, or else an empty string.
+    /// Only previews ask, so it may be slow.
+    virtual QString differenceInReading(const QByteArray & /*content*/) const { return {}; }
+    /// Likewise, for writing `serialized`, which deserialize() has turned into `written`.
+    virtual QString differenceInWriting(const QByteArray & /*serialized*/,
+                                        const QByteArray & /*written*/) const
+    {
+        return {};
+    }
+
     /// Returns the structure of `content` for viewers, with at most `maxNodes` nodes. Malformed
     /// content gives a partial outline. The default implementation returns only a root. Exceeding
     /// `maxNodes` or 500 levels sets Outline::isTruncated. HL7 v2 fills Outline::fields instead,

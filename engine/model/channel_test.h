@@ -86,6 +86,7 @@ struct TestOutcome
     /// unchanged, so that accepting these changes few files.
     TestResults actual = {};
     qint64 milliseconds = 0;
+    std::vector<OieDifference> oieDifferences = {}; ///< They do not fail the test.
 
     bool passed() const
     {
@@ -161,6 +162,13 @@ struct RepeatedFailure
     MessageId example = 0;
 };
 
+/// The replayed messages that have met the same difference from OIE.
+struct RepeatedOieDifference
+{
+    OieDifference difference;
+    std::vector<MessageId> messages = {}; ///< All of them. Empty if only a deploy script has.
+};
+
 /// The result of a check against history.
 struct HistoryCheckReport
 {
@@ -174,6 +182,7 @@ struct HistoryCheckReport
     /// Of those checked and not changed, the imported ones with a deliberate difference from OIE.
     qint64 deliberate = 0;
     std::vector<RepeatedFailure> failures = {};
+    std::vector<RepeatedOieDifference> oieDifferences = {}; ///< They change no count.
 };
 
 } // namespace millrace

@@ -20,4 +20,15 @@ inline QString uncheckedText(UncheckedMessages::Reason reason)
     return {};
 }
 
+/// Returns English text such as "Differs on OIE in 3, such as message 17: Source, …". Thread-safe.
+inline QString oieDifferenceText(const RepeatedOieDifference &repeated,
+                                 const ChannelConfig &channel)
+{
+    const QString count = repeated.messages.empty()
+        ? QString()
+        : u" in %1, such as message %2"_s.arg(repeated.messages.size())
+              .arg(repeated.messages.front());
+    return u"Differs on OIE%1: %2"_s.arg(count, repeated.difference.sentence(channel));
+}
+
 } // namespace millrace

@@ -38,6 +38,21 @@ std::optional<SideEffect> sideEffectFromName(QStringView name)
     return std::nullopt;
 }
 
+QString ScriptPosition::toString(const ChannelConfig &channel) const
+{
+    const ConnectorConfig *owner = channel.connector(connector);
+    QStringList parts{owner && !owner->isSource() ? owner->name : u"Source"_s,
+                      QString::fromLatin1(codeContextName(location.context)).toLower(),
+                      location.toString()};
+    parts.removeAll(QString());
+    return parts.join(u", "_s);
+}
+
+QString OieDifference::sentence(const ChannelConfig &channel) const
+{
+    return position.toString(channel) + u": "_s + text;
+}
+
 QString BlockedCall::sentence() const
 {
     if (reason == Reason::Blocked)

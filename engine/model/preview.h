@@ -101,6 +101,8 @@ struct ScriptPosition
     MetaDataId connector = sourceMetaDataId;
     SourceLocation location = {};
 
+    /// Returns English text such as "Lab, destination_response_transformer, step 2 'edit', line 3".
+    QString toString(const ChannelConfig &channel) const;
     bool operator==(const ScriptPosition &) const = default;
 };
 
@@ -148,6 +150,20 @@ struct PreviewScriptError
 {
     QString text; ///< One line, such as "TypeError: x is undefined".
     ScriptPosition position; ///< The innermost position, which may be in a code template.
+};
+
+/// A place where a run has had a result that it would not have on OIE. See
+/// docs/reference/portability.md.
+struct OieDifference
+{
+    /// What OIE does, in whole sentences. It never quotes a value, so it also identifies the kind.
+    QString text;
+    /// Has only the connector and the context if the message was being read or written.
+    ScriptPosition position;
+
+    /// Returns text such as "Source, preprocessor, line 3: OIE has no…".
+    QString sentence(const ChannelConfig &channel) const;
+    bool operator==(const OieDifference &) const = default;
 };
 
 /// A call that a preview could neither make nor answer.
@@ -212,6 +228,7 @@ struct PreviewResult
     std::vector<ListedCall> calls = {};
     /// The text of a CallRecording with the calls that were recorded or replayed.
     QByteArray recording = {};
+    std::vector<OieDifference> oieDifferences = {}; ///< Each occurs once.
 };
 
 /// Identifies a debugger session of an engine.

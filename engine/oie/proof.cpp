@@ -52,6 +52,10 @@ void useServerIds(HistoryCheckReport &report, const std::vector<ImportedMessage>
     }
     for (RepeatedFailure &failure : report.failures)
         failure.example = serverIds[failure.example];
+    for (RepeatedOieDifference &repeated : report.oieDifferences) {
+        for (MessageId &id : repeated.messages)
+            id = serverIds[id];
+    }
 }
 
 QByteArray codeOf(const ChannelConfig &channel, const Inventory &here)

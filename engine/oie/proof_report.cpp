@@ -125,6 +125,8 @@ ChannelProof judge(const ChannelConfig &channel, HistoryCheckReport report)
                                                                                    : u"Source"_s,
                                 failure.location.toString());
     }
+    for (const RepeatedOieDifference &repeated : report.oieDifferences)
+        proof.notes += oieDifferenceText(repeated, channel);
 
     QStringList counts;
     const auto add = [&counts](qint64 count, const QString &text) {

@@ -494,6 +494,7 @@ STRUCT(PreviewOutput, messages, attachments, response, error);
 STRUCT(ScriptPosition, connector, location);
 STRUCT(Breakpoint, position, condition, kind);
 STRUCT(PreviewScriptError, text, position);
+STRUCT(OieDifference, text, position);
 STRUCT(BlockedCall, kind, target, position, reason, nearest);
 STRUCT(ListedCall, name, content, isWrite, handling, position);
 STRUCT(PreviewLogEntry, level, text, position);
@@ -501,7 +502,7 @@ STRUCT(LineValues, position, name, values, count);
 STRUCT(MapChange, map, key, value);
 STRUCT(ElementOutcome, position, verdict, mapChanges, before, after);
 STRUCT(PreviewResult, problems, outputs, errors, blocked, log, lines, elements, globalChannelMap,
-       globalMap, calls, recording);
+       globalMap, calls, recording, oieDifferences);
 STRUCT(SimulatedReply, kind, text);
 STRUCT(PreviewSetup, channel, libraries, globalScripts, replies, allowed, maps, timeout, recorded,
        calls, savedCalls, clock, globalMap, globalChannelMap);
@@ -516,13 +517,14 @@ STRUCT(Deidentified, draft, replaced, unverified);
 STRUCT(TestObstacle, text, blocked, unrecorded);
 STRUCT(TestRecording, obstacle, results, proposedRules, calls);
 STRUCT(TestDifference, part, field, expected, actual, isIgnored);
-STRUCT(TestOutcome, obstacle, differences, actual, milliseconds);
+STRUCT(TestOutcome, obstacle, differences, actual, milliseconds, oieDifferences);
 STRUCT(HistoryDifference::Example, messageId, difference);
 STRUCT(HistoryDifference, field, isIgnored, count, parts, examples, explanation);
 STRUCT(UncheckedMessages, reason, count, examples, detail);
 STRUCT(RepeatedFailure, connector, location, count, example);
+STRUCT(RepeatedOieDifference, difference, messages);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
-       recording, deliberate, failures);
+       recording, deliberate, failures, oieDifferences);
 STRUCT(HistoryCheckRequest, setup, count, ignored);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,

@@ -167,6 +167,7 @@ set(java_parts
     jvm=jvm/jvm.js
     jdbc=jvm/jdbc.js
     probes=trace/probes.js
+    differences=trace/differences.js
     valueView=trace/value_view.js
     javaClasses=java/classes.js
     oiePackages=host/oie_packages.js

@@ -275,6 +275,11 @@ std::optional<std::optional<QByteArray>> optionalText(ScriptRealm &realm, JSValu
     const js::Owned result(realm.context(), callFunction(realm, functions, 0));
     if (result.isException())
         return std::nullopt;
+    if (JS_IsUndefined(result) && realm.host().run()->stage == ScriptStage::Preprocessor) {
+        e4x::noteDifference(realm.context(),
+                            "OIE replaces the message with \"undefined\" if a preprocessor returns "
+                            "nothing. Write return message.");
+    }
     if (isAbsent(result))
         return std::optional<QByteArray>();
     const std::optional<QByteArray> text = outgoingResult(realm, result);

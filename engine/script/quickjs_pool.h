@@ -54,6 +54,8 @@ public:
     void requestStop() override { *m_stop = true; }
     void reset() override { *m_stop = false; }
 
+    ScriptTrace *trace() const override { return m_options.trace.get(); }
+
 private:
     /// A run and its realm, which returns to the pool on destruction.
     class Lease

@@ -198,6 +198,8 @@ void PreviewList::showLog(const PreviewSession &session, const PreviewMask &mask
                 addAt(LogLevel::Info, tr("The nearest recording: %1").arg(mask.value(call.nearest)),
                       call.position);
         }
+        for (const OieDifference &difference : run->result.oieDifferences)
+            addAt(LogLevel::Warning, difference.text, difference.position);
         for (const ListedCall &call : run->result.calls)
             addAt(LogLevel::Info, listedCallText(call, mask), call.position);
         for (const PreviewLogEntry &entry : run->result.log)
@@ -213,7 +215,7 @@ int PreviewList::logSize(const PreviewSession &session)
         return int(session.problems().size());
     const PreviewRun &run = *session.lastRun();
     size_t rows = run.result.errors.size() + otherErrors(run).size() + run.result.blocked.size()
-        + run.result.calls.size() + run.result.log.size();
+        + run.result.oieDifferences.size() + run.result.calls.size() + run.result.log.size();
     for (const auto &[id, problems] : run.fhirProblems)
         rows += problems.size();
     return int(rows);

@@ -202,6 +202,10 @@ LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
             add(line, ScriptMarks::tr("Log: %1").arg(text.simplified()), text);
         }
     }
+    for (const OieDifference &difference : result.oieDifferences) {
+        if (const int line = script.lineOf(difference.position); line > 0)
+            add(line, difference.text, difference.text);
+    }
     for (const ListedCall &call : result.calls) {
         const int line = script.lineOf(call.position);
         if (line > 0 && call.handling == ListedCall::Handling::Skipped) {

@@ -236,6 +236,8 @@ void HistoryCheckView::showReport()
         addDifference(difference);
     for (const UncheckedMessages &unchecked : m_report->unchecked)
         addUnchecked(unchecked);
+    for (const auto &[difference, messages] : m_report->oieDifferences)
+        addWarning(difference.sentence(m_request.setup.channel), messages);
     if (QTreeWidgetItem *first = m_table->topLevelItem(0); first && m_report->changed > 0) {
         first->setExpanded(true);
         m_table->setCurrentItem(first);
@@ -276,15 +278,20 @@ void HistoryCheckView::addDifference(const HistoryDifference &difference)
 
 void HistoryCheckView::addUnchecked(const UncheckedMessages &unchecked)
 {
-    auto *group = new QTreeWidgetItem(
-        m_table,
-        QStringList(tr("%n message(s) not checked: %1", nullptr, int(unchecked.count))
-                        .arg(reasonText(unchecked.reason))));
+    addWarning(tr("%n message(s) not checked: %1", nullptr, int(unchecked.count))
+                   .arg(reasonText(unchecked.reason)),
+               unchecked.examples);
+}
+
+void HistoryCheckView::addWarning(const QString &text, const std::vector<MessageId> &messages)
+{
+    auto *group = new QTreeWidgetItem(m_table, QStringList(text));
+    group->setToolTip(FieldColumn, text.toHtmlEscaped());
     group->setFirstColumnSpanned(true);
     group->setData(FieldColumn, IconRole, u"warning"_s);
     group->setData(FieldColumn, IconColorTokenRole, int(Token::Warning));
-    for (const MessageId id : unchecked.examples)
-        addMessageItem(group, id);
+    for (size_t at = 0; at < std::min(messages.size(), HistoryDifference::maxExamples); ++at)
+        addMessageItem(group, messages[at]);
 }
 
 const HistoryDifference *HistoryCheckView::currentDifference() const

@@ -46,6 +46,7 @@ private:
     void showReport();
     void addDifference(const HistoryDifference &difference);
     void addUnchecked(const UncheckedMessages &unchecked);
+    void addWarning(const QString &text, const std::vector<MessageId> &messages);
     void showCurrent();
     void ignoreCurrent();
     const HistoryDifference *currentDifference() const;

@@ -291,10 +291,15 @@ void SavedTestsView::showVerdict(const Entry &entry)
         bar->show(MessageBar::Kind::Error, tr("The test could not run."),
                   obstacleText(outcome.obstacle, m_shown), std::move(links));
     } else if (outcome.passed()) {
-        bar->show(MessageBar::Kind::Good, tr("Passed."),
-                  entry.test.ignored.isEmpty()
-                      ? QString()
-                      : tr("Ignored: %1").arg(entry.test.ignored.join(u", "_s)));
+        constexpr size_t maxDifferences = 3; // The preview lists all of them.
+        const std::vector<OieDifference> &differences = outcome.oieDifferences;
+        QStringList details;
+        for (size_t at = 0; at < std::min(maxDifferences, differences.size()); ++at)
+            details += differences[at].sentence(m_lookup(currentKey().first).channel);
+        if (!entry.test.ignored.isEmpty())
+            details += tr("Ignored: %1").arg(entry.test.ignored.join(u", "_s));
+        bar->show(differences.empty() ? MessageBar::Kind::Good : MessageBar::Kind::Warning,
+                  tr("Passed."), details.join(u' '));
     } else {
         for (QAction *action : {m_ignore, m_accept})
             links.push_back({action->text(), [action] { action->trigger(); }});

@@ -70,20 +70,10 @@ Result<void> completeRequest(const CommandLine &line, const OpenedWorkspace &wor
     return {};
 }
 
-QString describePosition(const ChannelConfig &channel, const ScriptPosition &position)
-{
-    const ConnectorConfig *connector = channel.connector(position.connector);
-    QStringList parts{connector && !connector->isSource() ? connector->name : u"Source"_s,
-                      QString::fromLatin1(codeContextName(position.location.context)).toLower(),
-                      position.location.toString()};
-    parts.removeAll(QString());
-    return parts.join(u", "_s);
-}
-
 void printTrace(const ChannelConfig &channel, const PreviewResult &result)
 {
     const auto print = [&channel](const ScriptPosition &position, const QString &text) {
-        printError(describePosition(channel, position) + u": "_s + text);
+        printError(position.toString(channel) + u": "_s + text);
     };
     for (const LineValues &line : result.lines) {
         const QString more = line.count > line.values.size() ? u" (%1 times)"_s.arg(line.count)
@@ -92,6 +82,8 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
     }
     for (const PreviewLogEntry &entry : result.log)
         print(entry.position, u"log: "_s + entry.text);
+    for (const OieDifference &difference : result.oieDifferences)
+        print(difference.position, u"differs on OIE: "_s + difference.text);
     for (const BlockedCall &call : result.blocked) {
         const bool isBlocked = call.reason == BlockedCall::Reason::Blocked;
         print(call.position,

@@ -42,9 +42,10 @@ Result<std::vector<ChannelConfig>> channelsToTest(const CommandLine &line,
     return channels;
 }
 
-void addAndPrint(ChannelOutcomes &outcomes, const QString &name, const TestOutcome &outcome)
+void addAndPrint(ChannelOutcomes &outcomes, const QString &name, const TestOutcome &outcome,
+                 const QStringList &notes = {})
 {
-    QStringList lines = failureLines(outcome);
+    QStringList lines = failureLines(outcome) + notes;
     lines.prepend(
         u"%1 %2: %3"_s.arg(outcome.passed() ? u"PASS"_s : u"FAIL"_s, outcomes.channel, name));
     printOut(lines.join(u"\n  "_s).toUtf8());
@@ -123,7 +124,10 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
         }
         if (outcome.obstacle.text.isEmpty() && hasUnexpectedError(outcome))
             outcome.obstacle.text = ProblemPlaces(workspace).thrownError(setup, test);
-        addAndPrint(outcomes, test.name, outcome);
+        QStringList notes;
+        for (const OieDifference &difference : outcome.oieDifferences)
+            notes += u"Differs on OIE: "_s + printable(difference.sentence(setup.channel));
+        addAndPrint(outcomes, test.name, outcome, notes);
     }
     return outcomes;
 }
@@ -192,7 +196,7 @@ Result<void> writeJunitFile(const QString &path, const std::vector<ChannelOutcom
     return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, file.errorString())};
 }
 
-QString historyText(const HistoryCheckReport &report)
+QString historyText(const HistoryCheckReport &report, const ChannelConfig &channel)
 {
     constexpr size_t shownExamples = 3;
     QStringList lines;
@@ -224,6 +228,8 @@ QString historyText(const HistoryCheckReport &report)
                      .arg(failure.connector)
                      .arg(printable(failure.location.toString()));
     }
+    for (const RepeatedOieDifference &repeated : report.oieDifferences)
+        lines += printable(oieDifferenceText(repeated, channel));
     if (report.statusesOnly > 0)
         lines += u"STATUSES ONLY %1: some or all of their results were not stored"_s.arg(
             report.statusesOnly);
@@ -383,7 +389,7 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
     }
     if (!report->obstacle.text.isEmpty())
         return failed({ErrorCode::Invalid, report->obstacle.text});
-    printOut(historyText(*report).toUtf8());
+    printOut(historyText(*report, *channel).toUtf8());
     if (report->checked == 0)
         return failed({ErrorCode::NotFound, u"there are no stored messages to check"_s});
     return report->changed == 0 ? ExitCode::Done : ExitCode::Failed;

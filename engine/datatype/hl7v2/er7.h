@@ -52,6 +52,9 @@ Result<QByteArray> er7ToXml(const QByteArray &message, const Er7ReadOptions &opt
 /// Converts XML to ER7. Fails with Invalid, giving line and column, for malformed XML or a field
 /// name without a valid number.
 Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter);
+/// Predicts what OIE writes instead of xmlToEr7(), with its defects. Returns nothing unless `xml`
+/// is a whole message that xmlToEr7() accepts.
+std::optional<QByteArray> er7AsInOie(const QByteArray &xml, const QByteArray &segmentDelimiter);
 /// Returns what xmlToEr7() would make of `xml.toText()`, or nothing if the document is unusual.
 std::optional<QByteArray> lazyXmlToEr7(const LazyXml &xml, const QByteArray &segmentDelimiter);
 

@@ -7,6 +7,7 @@
 #include "engine/xml/xml_reader.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 
 namespace millrace {
@@ -49,6 +50,8 @@ public:
     bool copy(const Er7View &view, XmlPart content);
     int depth() const { return m_depth; }
     QByteArray take() { return m_out.take(); }
+    QByteArrayView delimiterOf(int dots) const;
+    QByteArrayView repetitionDelimiter() const { return m_repetitionDelimiter; }
 
 private:
     void startSegment(QByteArrayView name);
@@ -56,7 +59,6 @@ private:
     void separateField();
     void startPart(int &last, const PartName &part);
     void separate(int dots, int skipped);
-    QByteArrayView delimiterOf(int dots) const;
 
     const QByteArrayView m_segmentDelimiter;
     QByteArray m_fieldDelimiter = "|";
@@ -178,6 +180,7 @@ void Er7Writer::separate(int dots, int skipped)
 QByteArrayView Er7Writer::delimiterOf(int dots) const
 {
     switch (dots) {
+    case 0: return m_segmentDelimiter;
     case 1: return m_fieldDelimiter;
     case 2: return m_componentDelimiter;
     case 3: return m_subcomponentDelimiter;
@@ -317,14 +320,93 @@ private:
     int m_headerField = 0; // The number of the MSH field that has just started, or 0.
 };
 
+// OIE ends each element with the separator of its level, and first takes back one character if the
+// element that ended before it was of a lower level. It keeps only text that follows a start tag.
+// For a message that is nested as its names say, the result is that of Er7Writer.
+class OieEr7Writer
+{
+public:
+    explicit OieEr7Writer(const Er7Writer &delimiters) : m_delimiters(delimiters) {}
+
+    void start(QByteArrayView name)
+    {
+        const PartName part(name);
+        m_isAfterStartTag = true;
+        if (part.dots == 0) {
+            m_out.append(name).append(m_delimiters.delimiterOf(1));
+            m_field.clear();
+            m_numbers[1] = 0;
+            return;
+        }
+        if (size_t(part.dots) + 1 >= m_numbers.size())
+            return;
+        int &previous = m_numbers[size_t(part.dots)];
+        if (name == QByteArrayView(m_field)) {
+            takeBack();
+            m_out.append(m_delimiters.repetitionDelimiter());
+        } else if (headerField(name) == 0) {
+            for (int skipped = previous + 1; skipped < part.number; ++skipped)
+                m_out.append(m_delimiters.delimiterOf(part.dots));
+        }
+        previous = part.number;
+        m_numbers[size_t(part.dots) + 1] = 0;
+        if (part.dots == 1)
+            m_field = name.toByteArray();
+    }
+    void end(QByteArrayView name)
+    {
+        const int dots = PartName(name).dots;
+        m_isAfterStartTag = false;
+        if (headerField(name) == 1)
+            return;
+        if (dots < std::exchange(m_endedDots, dots))
+            takeBack();
+        m_out.append(m_delimiters.delimiterOf(dots));
+    }
+    void text(QByteArrayView text)
+    {
+        if (m_isAfterStartTag && text != m_delimiters.delimiterOf(1))
+            m_out.append(text);
+    }
+    QByteArray take() { return std::move(m_out); }
+
+private:
+    // Returns 1 or 2 for the fields that hold the delimiters, and otherwise 0.
+    static int headerField(QByteArrayView name)
+    {
+        const PartName part(name);
+        return part.dots == 1 && part.number <= 2 && isHeaderSegment(name.first(name.indexOf('.')))
+            ? part.number
+            : 0;
+    }
+    void takeBack()
+    {
+        while (!m_out.isEmpty() && (m_out.back() & 0xc0) == 0x80)
+            m_out.chop(1);
+        m_out.chop(1);
+    }
+
+    const Er7Writer &m_delimiters;
+    QByteArray m_out;
+    QByteArray m_field; // The name of the last field in this segment.
+    std::array<int, 5> m_numbers = {}; // The last number that has started, by its dots.
+    int m_endedDots = 0;
+    bool m_isAfterStartTag = true;
+};
+
+void adoptDelimitersOf(const QByteArray &xml, Er7Writer &writer)
+{
+    if (const QByteArray field = firstTextOf(xml, "MSH.1"); !field.isEmpty())
+        writer.setFieldDelimiter(field);
+    writer.adoptDelimiters(firstTextOf(xml, "MSH.2"));
+}
+
 } // namespace
 
 Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter)
 {
     Er7Writer writer(segmentDelimiter, xml.size() / 2);
-    if (const QByteArray field = firstTextOf(xml, "MSH.1"); !field.isEmpty())
-        writer.setFieldDelimiter(field);
-    writer.adoptDelimiters(firstTextOf(xml, "MSH.2"));
+    adoptDelimitersOf(xml, writer);
 
     using Token = XmlReader::Token;
     XmlReader reader(xml);
@@ -345,6 +427,30 @@ Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDeli
         case Token::Bad: return reader.error();
         }
     }
+}
+
+std::optional<QByteArray> er7AsInOie(const QByteArray &xml, const QByteArray &segmentDelimiter)
+{
+    using Token = XmlReader::Token;
+    constexpr QByteArrayView root = "HL7Message";
+    XmlReader reader(xml);
+    reader.dropWhiteSpaceAroundElements();
+    if (reader.next() != Token::Start || reader.name() != root)
+        return std::nullopt;
+    Er7Writer delimiters(segmentDelimiter, 0);
+    adoptDelimitersOf(xml, delimiters);
+    OieEr7Writer writer(delimiters);
+    for (Token token; (token = reader.next()) != Token::EndOfDocument;) {
+        if (token == Token::Bad)
+            return std::nullopt;
+        if (token == Token::Text)
+            writer.text(reader.text());
+        else if (token == Token::Start && reader.name() != root)
+            writer.start(reader.name());
+        else if (reader.name() != root)
+            writer.end(reader.name());
+    }
+    return writer.take();
 }
 
 std::optional<QByteArray> lazyXmlToEr7(const LazyXml &xml, const QByteArray &segmentDelimiter)

@@ -9,6 +9,8 @@
 #include "engine/datatype/xml/xml_outline.h"
 #include "engine/xml/xml_tokenizer.h"
 
+#include <QRegularExpression>
+
 #include <set>
 
 namespace millrace {
@@ -148,6 +150,16 @@ std::optional<QByteArray> XmlDataType::adjustWithoutSerializing(const QByteArray
     if (m_namespaces == Namespaces::Keep)
         return std::nullopt;
     return stripNamespaces(content);
+}
+
+QString XmlDataType::differenceInReading(const QByteArray &content) const
+{
+    static const QRegularExpression declaration(uR"re(xmlns[^=]*+="[^"]*+")re"_s);
+    if (m_namespaces == Namespaces::Keep
+        || !QString::fromLatin1(stripNamespaces(content)).contains(declaration))
+        return {};
+    return u"With Strip namespaces, OIE also removes the declaration of a prefix that is in use, "
+           "and then fails on that prefix."_s;
 }
 
 MessageMetaData XmlDataType::describe(const QByteArray &) const

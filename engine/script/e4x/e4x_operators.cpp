@@ -41,6 +41,7 @@ bool sameMarkup(const XmlNode &a, const XmlNode &b)
     } else {
         appendMarkup(a, textA);
         appendMarkup(b, textB);
+        a.pool().differences.clear(); // Only the comparison matters.
     }
     return textA == textB;
 }
@@ -288,6 +289,7 @@ bool appendHole(JSContext *ctx, JSValueConst value, std::string_view kind, std::
             out += listMarkup(*list, {});
         else
             appendMarkup(*nodeOf(value), out);
+        reportDifferences(ctx);
         return true;
     }
     const std::optional<std::string> text = toText(ctx, value);

@@ -146,9 +146,17 @@ void addFunctionSources(JSContext *ctx, const FunctionSources &functions)
         all.insert(functions);
 }
 
-void setPlacementObserver(JSContext *ctx, std::function<void(const QString &name)> observer)
+void setDifferenceObserver(JSContext *ctx, std::function<void(const QString &text)> observer)
 {
-    E4xState::of(ctx).placementObserver = std::move(observer);
+    E4xState &state = E4xState::of(ctx);
+    state.pool().notesDifferences = bool(observer);
+    state.differenceObserver = std::move(observer);
+}
+
+void noteDifference(JSContext *ctx, std::string_view text)
+{
+    E4xState::of(ctx).pool().noteDifference(text);
+    reportDifferences(ctx);
 }
 
 void useStandardLayoutRules(JSContext *ctx)
@@ -199,6 +207,7 @@ QByteArray xmlToText(JSContext *ctx, JSValueConst value)
         text = listMarkup(*list, E4xState::of(ctx).settings);
     else if (const XmlNode *node = nodeOf(value))
         appendCompleteMarkup(*node, text);
+    reportDifferences(ctx);
     return bytes(text);
 }
 
@@ -213,7 +222,9 @@ std::shared_ptr<const ScriptObject> xmlToScriptObject(JSContext *ctx, JSValueCon
         if (const XmlNode *node = list ? list->at(i) : nodeOf(value); !node->link())
             node->height();
     }
-    return std::make_shared<XmlScriptObject>(targetOf(value), E4xState::of(ctx).settings);
+    auto object = std::make_shared<XmlScriptObject>(targetOf(value), E4xState::of(ctx).settings);
+    reportDifferences(ctx);
+    return object;
 }
 
 bool isXmlObject(const ScriptObject &object)

@@ -58,9 +58,11 @@ void resetE4xFailure(JSContext *ctx);
 /// reset.
 void addFunctionSources(JSContext *ctx, const FunctionSources &functions);
 
-/// Sets a function that is called after an assignment has placed a new HL7 or X12 field or
-/// component by its number, where OIE would have appended it. It gets the name, such as "PID.7".
-void setPlacementObserver(JSContext *ctx, std::function<void(const QString &name)> observer);
+/// Sets a function that is told what OIE would do, after an operation has had another result. The
+/// text quotes no value. Without an observer, nothing is noted.
+void setDifferenceObserver(JSContext *ctx, std::function<void(const QString &text)> observer);
+/// Calls that observer, if there is one. No exception may be pending.
+void noteDifference(JSContext *ctx, std::string_view text);
 
 /// Selects the white space rules of ECMA-357 until the next reset, for conformance suites.
 void useStandardLayoutRules(JSContext *ctx);

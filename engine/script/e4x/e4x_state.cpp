@@ -209,8 +209,17 @@ JSValue throwLimit(JSContext *ctx, const XmlPool &pool)
     return JS_Throw(ctx, error);
 }
 
+void reportDifferences(JSContext *ctx)
+{
+    E4xState &state = E4xState::of(ctx);
+    for (const std::string &text : std::exchange(state.pool().differences, {}))
+        state.differenceObserver(QString::fromStdString(text));
+}
+
 JSValue checkLimits(JSContext *ctx, const XmlPool &pool, JSValue value)
 {
+    if (!pool.differences.empty() && !JS_IsException(value))
+        reportDifferences(ctx);
     if (pool.state() == XmlPool::State::Ok || JS_IsException(value))
         return value;
     JS_FreeValue(ctx, value);

@@ -74,7 +74,7 @@ public:
     std::vector<XmlSymbolRef> outerNamespaces;
     /// The three members above, as pushE4xSettings() has found them.
     std::vector<std::tuple<XmlSettings, XmlSymbolRef, std::vector<XmlSymbolRef>>> pushedSettings;
-    std::function<void(const QString &name)> placementObserver; ///< May be null.
+    std::function<void(const QString &text)> differenceObserver; ///< May be null.
     FunctionSources functions; ///< For the running script and the code it evaluated.
     qsizetype evaluatedBytes = 0; ///< The approximate size of the evaluated part of `functions`.
 
@@ -108,7 +108,10 @@ JSValue throwType(JSContext *ctx, const std::string &message);
 JSValue throwError(JSContext *ctx, const Error &error);
 /// Throws the uncatchable error for exhausted memory or a stop request.
 JSValue throwLimit(JSContext *ctx, const XmlPool &pool);
-/// Returns `value`, or frees it and calls throwLimit() if the pool has hit a limit.
+/// Passes XmlPool::differences to the observer. No exception may be pending.
+void reportDifferences(JSContext *ctx);
+/// Ends an operation. Calls reportDifferences() and returns `value`, or frees it and calls
+/// throwLimit() if the pool has hit a limit.
 JSValue checkLimits(JSContext *ctx, const XmlPool &pool, JSValue value);
 
 } // namespace millrace::e4x

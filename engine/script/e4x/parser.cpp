@@ -107,7 +107,7 @@ void ScriptParser::probeStatement(const Token &first, Placement placement)
         const auto kind = first.is("debugger") ? ProbeSite::Kind::DebuggerStatement
                                                : ProbeSite::Kind::Statement;
         probe = "__probe.statement(" + addSite(kind, first.start) + ",(__code)=>eval(__code))";
-    } else if (m_probeOptions.loops && mayStartLoop()) {
+    } else if (m_probeOptions.basics && mayStartLoop()) {
         probe = "__probe.loop()";
     } else {
         return;
@@ -505,7 +505,8 @@ void ScriptParser::forHead(const Token &each, LoopVariable variable)
         const Expression list = expression();
         if (isEach) {
             m_edits.replace(each.start, each.end, {});
-            m_edits.replace(inToken.start, inToken.end, "of __e4x.values(");
+            m_edits.replace(inToken.start, inToken.end,
+                            m_probeOptions.basics ? "of __probe.each(" : "of __e4x.values(");
             m_edits.close(list.end, ")");
         } else if (m_changes.usesIterator) {
             m_edits.replace(inToken.start, inToken.end, "of __rhino.keys((");
@@ -518,7 +519,11 @@ void ScriptParser::forHead(const Token &each, LoopVariable variable)
     if (isEach) // Rhino ignores the keyword in a loop with three clauses.
         m_edits.replace(each.start, each.end, {});
     if (take("of")) {
-        assignment();
+        const Expression items = assignment();
+        if (m_probeOptions.basics) {
+            m_edits.open(items.start, " __probe.iterable(");
+            m_edits.close(items.end, ")");
+        }
         return;
     }
     expect(";");
@@ -1817,12 +1822,13 @@ void ScriptParser::methodOfScope(const Expression &name)
     static constexpr std::array ofEveryObject{"hasOwnProperty", "propertyIsEnumerable",
                                               "toLocaleString", "toString", "valueOf"};
     const QByteArray own = name.name.toByteArray();
+    const char *item = m_probeOptions.basics ? "__probe.itemOfPredicate(__scope)." : "__scope.";
     if (std::any_of(ofEveryObject.begin(), ofEveryObject.end(),
                     [&](const char *other) { return own == other; }))
         m_edits.replace(name.start, name.end, "__scope." + own);
     else
         m_edits.replace(name.start, name.end,
-                        "(typeof " + own + " === 'function' ? " + own + " : __scope." + own + ")");
+                        "(typeof " + own + " === 'function' ? " + own + " : " + item + own + ")");
     m_usesScope = true;
 }
 

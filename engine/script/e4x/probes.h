@@ -8,6 +8,9 @@
 /// - `__probe.statement(site, evaluate)` precedes a statement. `evaluate` runs code in its scope.
 /// - `__probe.loop()` precedes a loop and does nothing. QuickJS has no position for a loop's jumps,
 ///   and reports an interruption there at the last position before them, which this call provides.
+/// - `__probe.each(value)` replaces `__e4x.values()`, `__probe.iterable(value)` returns the operand
+///   of for…of, and `__probe.itemOfPredicate(scope)` the object of a method call in a predicate.
+///   They note where OIE differs.
 ///
 /// The types are plain values, and positions are byte offsets in the source.
 
@@ -23,7 +26,7 @@ struct ProbeOptions
     bool element = false;
     bool values = false;
     bool statements = false;
-    bool loops = false;
+    bool basics = false; ///< Those for loops and predicates, which every preview has.
     int firstSite = 0; ///< The number of the first probe. The others follow without gaps.
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/xml_constructors.h"
 
+#include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/e4x/xml_object.h"
 #include "engine/script/native_guard.h"
 #include "engine/text/byte_order_mark.h"
@@ -221,6 +222,11 @@ JSValue parseXmlObject(JSContext *ctx, std::string_view text)
     start.remove_prefix(std::min(start.find_first_not_of(" \t\r\n"), start.size()));
     if (!start.starts_with('<'))
         return newText(ctx, std::string(text));
+    if (start.size() != text.size()) {
+        noteDifference(ctx,
+                       "OIE takes XML that follows white space or a byte order mark for text. "
+                       "Remove that first.");
+    }
     const auto nodes = parse(ctx, text, XmlSource::Document);
     if (!nodes)
         return JS_EXCEPTION;
@@ -229,8 +235,10 @@ JSValue parseXmlObject(JSContext *ctx, std::string_view text)
     int others = 0;
     for (const XmlRef &node : *nodes) {
         if (node->isElement()) {
-            if (root)
+            if (root) {
+                noteDifference(ctx, "Of several root elements, OIE keeps the last. Use XMLList.");
                 return JS_ThrowSyntaxError(ctx, "XML: there is more than one root element");
+            }
             root = node.get();
         } else {
             other = node.get();

@@ -76,6 +76,32 @@ bool isAttributeAt(const XmlValue &value, qsizetype index)
     return node && (*node)->isAttribute();
 }
 
+void noteAttributeAsChild(XmlPool &pool, const XmlValue &value)
+{
+    if (!pool.notesDifferences)
+        return;
+    const XmlListRef *list = std::get_if<XmlListRef>(&value);
+    for (qsizetype i = 0; i < (list ? (*list)->size() : 1); ++i) {
+        if (isAttributeAt(value, i))
+            pool.noteDifference("OIE fails on an attribute as a child. Call toString() on it.");
+    }
+}
+
+// `key` names an element that is created in `parent`.
+void noteInventedPrefix(const XmlNode &parent, const XmlKey &key)
+{
+    if (!parent.pool().notesDifferences || key.uri.isEmpty() || key.prefix)
+        return;
+    for (const XmlNode *at = &parent; at; at = at->parent()) {
+        if (at->name().uri == key.uri
+            || std::ranges::count(at->declarations(), key.uri, &XmlNamespace::uri) > 0)
+            return;
+    }
+    parent.pool().noteDifference(
+        "OIE invents the prefix e4x_0 for this element, and does not declare it. Give the "
+        "namespace a prefix.");
+}
+
 Result<void> insertCopy(XmlNode &parent, const XmlNode &node, XmlNode *before)
 {
     const int levels = node.isElement() ? node.height() + 1 : 0;
@@ -130,8 +156,12 @@ XmlNode *placeFor(XmlNode &parent, const XmlSymbolRef &name)
          child && partNumber(parentName, child->name().local.text()) > number;
          child = child->previous())
         before = child;
-    if (before)
-        parent.pool().placedPart = name;
+    if (before && parent.pool().notesDifferences) {
+        parent.pool().noteDifference(
+            std::string(name.text())
+            + " is assigned after a higher number. OIE's default parser would write it in the "
+              "wrong position. Assign in ascending order.");
+    }
     return before;
 }
 
@@ -175,6 +205,7 @@ Result<void> insertXml(XmlNode &parent, XmlNode *before, const XmlValue &value)
 {
     if (!parent.isElement())
         return {};
+    noteAttributeAsChild(parent.pool(), value);
     const auto nodes = nodesOf(parent.pool(), value);
     const XmlRef anchor(before);
     for (const XmlRef &node : nodes)
@@ -186,6 +217,7 @@ Result<void> setXmlChildren(XmlNode &node, const XmlValue &value)
 {
     if (!node.isElement())
         return {};
+    noteAttributeAsChild(node.pool(), value);
     // Take references first, since the nodes may be among the children being removed.
     const auto nodes = nodesOf(node.pool(), value);
     node.removeChildren();
@@ -230,6 +262,7 @@ Result<void> putXml(XmlNode &node, const XmlKey &key, const XmlValue &value)
         return invalid(tooDeep);
     } else if (done = first ? Result<void>() : checkName(key); done) {
         XmlNode *before = first ? first : placeFor(node, key.local);
+        noteInventedPrefix(node, key);
         node.insert(newElement(pool, key, plainText(value)), before);
     }
     if (first)
@@ -363,11 +396,45 @@ XmlNode *XmlList::parentForNewItem()
     if ((*list)->size() > 1)
         return nullptr;
     const Result<XmlNode *> made = (*list)->makeItem();
+    if (made)
+        m_pool->noteDifference("OIE ignores an assignment by index if the parent is missing.");
     return made ? *made : nullptr;
+}
+
+// Notes where putAt() is about to differ from OIE.
+void XmlList::noteDifferencesOfPutAt(qsizetype index, const XmlValue &value)
+{
+    const std::string *text = std::get_if<std::string>(&value);
+    XmlNode *item = index < size() ? at(index) : nullptr;
+    XmlNode *alike = item ? item : size() > 0 ? at(0) : nullptr;
+    if (alike ? alike->isAttribute() : m_key.isAttribute) {
+        if (!item || item->text() != plainText(value))
+            m_pool->noteDifference("OIE cannot assign to an attribute by index. Remove the index.");
+        return;
+    }
+    noteAttributeAsChild(*m_pool, value);
+    if (alike && (item || m_key.local) && isSmallerPart(value, *alike)) {
+        m_pool->noteDifference(
+            "OIE puts this component in the place of the repetition, which moves the values "
+            "after it. Call toString() on it.");
+    }
+    if (!text)
+        return;
+    if (item && item->isElement() && !text->empty() && !keepsEmptiedItems()) {
+        m_pool->noteDifference(
+            "In this list, OIE replaces the element itself with the text. Use setChildren().");
+    } else if (item && !item->isElement() && keepsEmptiedItems() && item->text() != *text) {
+        m_pool->noteDifference("OIE ignores an assignment to a text node. Use setChildren().");
+    } else if (!alike && keepsEmptiedItems() && !m_key.local) {
+        m_pool->noteDifference(
+            "OIE fails on an assignment to a child that does not exist. Use setChildren().");
+    }
 }
 
 Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
 {
+    if (m_pool->notesDifferences)
+        noteDifferencesOfPutAt(index, value);
     const std::string *text = std::get_if<std::string>(&value);
     if (index < size()) {
         const XmlRef item(at(index));

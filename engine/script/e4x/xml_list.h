@@ -152,6 +152,7 @@ private:
     void resolve();
     Result<XmlNode *> makeItem();
     XmlNode *parentForNewItem();
+    void noteDifferencesOfPutAt(qsizetype index, const XmlValue &value);
 
     XmlPoolRef m_pool; ///< Must outlive the members below.
     Items m_items;

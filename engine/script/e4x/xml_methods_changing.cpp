@@ -104,8 +104,12 @@ JSValue replace(XmlMethodCall &call)
         const XmlListRef found = XmlList::find(call.state.pool(), XmlRef(call.node), *key);
         const bool isText = std::holds_alternative<std::string>(*content)
             || (hasSimpleContent(*call.node) && call.node->firstChild());
-        if (isText && found->size() == 0 && !key->isAnything())
+        if (isText && found->size() == 0 && !key->isAnything()) {
+            call.state.pool().noteDifference(
+                "In OIE, replace() of XML adds an element, or fails. To replace text, call "
+                "toString() first.");
             return Result<void>();
+        }
         return putXml(*call.node, *key, *content);
     });
 }

@@ -101,8 +101,11 @@ template<XmlKind kind>
 void appendOfKind(XmlNode &node, XmlList &out)
 {
     for (XmlNode *child = node.firstChild(); child; child = child->next()) {
-        if (child->kind() == kind || (kind == XmlKind::Text && child->kind() == XmlKind::CData))
+        const bool isCData = kind == XmlKind::Text && child->kind() == XmlKind::CData;
+        if (child->kind() == kind || isCData)
             out.append(child);
+        if (isCData)
+            node.pool().noteDifference("In OIE, text() leaves out CDATA. Use toString().");
     }
 }
 
@@ -251,6 +254,8 @@ JSValue parent(XmlMethodCall &call)
         if (call.item(i)->parent() != common)
             return JS_UNDEFINED;
     }
+    if (common && call.item(0)->isAttribute())
+        call.state.pool().noteDifference("In OIE, an attribute has no parent().");
     return wrapNode(call.ctx, common);
 }
 

@@ -495,7 +495,6 @@ XmlPool::XmlPool(E4xLimits &limits) : m_limits(limits)
 
 XmlPool::~XmlPool()
 {
-    placedPart = {};
     m_empty = {};
     m_xmlUri = {};
     for (XmlSymbol *symbol : m_symbols)
@@ -669,6 +668,7 @@ void XmlPool::reset()
 {
     m_state = m_limits.bytes > m_limits.maxBytes ? State::OutOfMemory : State::Ok;
     m_sincePoll = 0;
+    differences.clear();
     trim();
     if (m_symbolCount <= symbolsKept)
         return;

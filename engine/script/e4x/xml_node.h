@@ -12,6 +12,7 @@
 #include "engine/script/e4x/e4x_limits.h"
 #include "engine/xml/lazy_xml.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -357,9 +358,16 @@ public:
     std::unordered_map<const SharedXmlNode *, XmlNode *> sharedNodes;
     std::unordered_map<const SharedXmlList *, XmlList *> sharedLists;
     XmlListCache *listCache = nullptr; ///< Set while one exists for this pool.
-    /// The HL7 or X12 part that an assignment last placed by its number, where OIE would have
-    /// appended it. Null if there is none.
-    XmlSymbolRef placedPart;
+
+    /// Says what OIE would do instead of the operation in progress, if `notesDifferences` is set.
+    void noteDifference(std::string_view text)
+    {
+        if (notesDifferences && std::ranges::count(differences, text) == 0)
+            differences.emplace_back(text);
+    }
+    bool notesDifferences = false;
+    /// Waits for the end of the operation, because finding the script's line can free nodes.
+    std::vector<std::string> differences;
 
 private:
     friend class XmlNode;

@@ -97,7 +97,6 @@ int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst v
     const std::optional<XmlValue> content = toXmlValue(ctx, value);
     if (!content)
         return -1;
-    state.pool().placedPart = {};
     const Result<void> done = [&] {
         const XmlChange change(targetOf(object), property.index);
         if (property.kind == Kind::Index)
@@ -109,8 +108,6 @@ int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst v
         throwError(ctx, done.error());
         return -1;
     }
-    if (const XmlSymbolRef &placed = state.pool().placedPart; placed && state.placementObserver)
-        state.placementObserver(QString::fromUtf8(QByteArrayView(placed.text())));
     return JS_IsException(checkLimits(ctx, state.pool(), JS_TRUE)) ? -1 : 1;
 }
 

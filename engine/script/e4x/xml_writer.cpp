@@ -106,6 +106,7 @@ private:
     bool isIndented(const XmlNode &element) const;
     void startLine(size_t depth);
     void writeLeaf(const XmlNode &node);
+    void writeSpaceAfter(const XmlNode &node);
     void writeName(const XmlSymbolRef &prefix, const XmlSymbolRef &local);
     void writeAttributes(const XmlNode &element, const std::vector<XmlNamespace> &declarations);
     void writeDeclaration(const XmlNamespace &ns);
@@ -283,9 +284,17 @@ void Writer::closeElement()
         writeName(open.prefix, open.element->name().local);
     }
     m_out.push_back('>');
-    if (open.element->isFollowedBySpace() && !m_open.empty())
-        m_out.push_back(' ');
+    writeSpaceAfter(*open.element);
     m_scope.resize(open.outerScope);
+}
+
+void Writer::writeSpaceAfter(const XmlNode &node)
+{
+    if (!node.isFollowedBySpace() || m_open.empty())
+        return;
+    m_out.push_back(' ');
+    m_pool.noteDifference(
+        "OIE drops the space between two inline elements, and joins their words.");
 }
 
 // ECMA-357 10.2.1: an only child that is text is not indented.
@@ -317,8 +326,7 @@ void Writer::write(const XmlNode &top)
             closeElement();
         } else {
             writeLeaf(*node);
-            if (node->isFollowedBySpace() && !m_open.empty())
-                m_out.push_back(' ');
+            writeSpaceAfter(*node);
         }
         while (!m_open.empty() && !node->next()) {
             node = m_open.back().element;
@@ -338,7 +346,11 @@ void Writer::writeLeaf(const XmlNode &node)
         e4xTextEscaper.append(m_out, m_indent ? trimmedXml(node.text()) : node.text());
         break;
     case XmlKind::CData: m_out.append(xmlCDataSection(node.text()).toStdString()); break;
-    case XmlKind::Attribute: attributeEscaper.append(m_out, node.text()); break;
+    case XmlKind::Attribute:
+        attributeEscaper.append(m_out, node.text());
+        if (!node.text().empty())
+            m_pool.noteDifference("In OIE, the markup of an attribute is empty. Use toString().");
+        break;
     case XmlKind::Comment:
         m_out.append("<!--");
         m_out.append(node.text());

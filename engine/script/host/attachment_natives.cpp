@@ -171,7 +171,7 @@ JSValue decodeBase64(JSContext *context, JSValueConst, int argc, JSValueConst *a
     const auto bytes = argc > 0 ? bytesFromScript(context, argv[0]) : std::nullopt;
     if (!bytes)
         return JS_ThrowTypeError(context, "only bytes can be decoded");
-    return bytesToScript(Host::of(context), decodeLenientBase64(*bytes));
+    return bytesToScript(Host::of(context), decodeLenientBase64(context, *bytes));
 }
 
 struct Function

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/rtf_text.h"
 #include "engine/script/js/native_function.h"
@@ -63,18 +64,23 @@ QByteArray decodeUnpadded(const QByteArray &text)
 
 } // namespace
 
-QByteArray decodeLenientBase64(QByteArray text)
+QByteArray decodeLenientBase64(JSContext *context, QByteArray text)
 {
     if (text.contains('-') || text.contains('_')) // Searching is much faster than replacing.
         text.replace('-', '+').replace('_', '/');
     QByteArray bytes;
+    qsizetype firstSize = 0;
     for (qsizetype start = 0; start < text.size();) {
         const qsizetype padding = text.indexOf('=', start);
         const qsizetype end = padding < 0 ? text.size() : padding;
         if (end > start)
             bytes += decodeUnpadded(QByteArray::fromRawData(text.constData() + start, end - start));
+        if (start == 0)
+            firstSize = bytes.size();
         start = end + 1;
     }
+    if (bytes.size() > firstSize)
+        e4x::noteDifference(context, "OIE drops the Base64 that follows the first padding.");
     return bytes;
 }
 

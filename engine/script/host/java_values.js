@@ -704,6 +704,13 @@ define(JavaDate.prototype, {[javaTag]: 'java.util.Date'});
 // The java.lang.String methods of wrapped strings. Other methods come from String.prototype.
 
 const regExp = (value) => value instanceof RegExp;
+// Notes a RegExp that was given to a method that takes a Java pattern. OIE searches for its
+// source with the slashes, and so finds nothing.
+const noteRegExp = (pattern, value) => {
+    if (kit.noteDifference && regExp(pattern) && String(value).search(pattern) >= 0)
+        kit.noteDifference('In OIE, a Java string, such as text from a map, finds no match for ' +
+                           'a JavaScript regular expression. Convert it with String() first.');
+};
 // As in Java, returns the difference of the first unequal characters, or of the lengths.
 const compareTexts = (a, b) => {
     for (let i = 0; i < a.length && i < b.length; ++i) {
@@ -836,11 +843,15 @@ const stringMethods = {
     },
     intern() { return this; },
     replace(target, replacement) {
-        if (regExp(target))
+        if (regExp(target)) {
+            kit.noteDifference?.('In OIE, replace() of a Java string, such as text from a map, ' +
+                                 'fails on a regular expression. Convert it with String() first.');
             return javaString(String(this).replace(target, replacement));
+        }
         return javaString(String(this).replaceAll(target, () => replacement));
     },
     replaceAll(pattern, replacement) {
+        noteRegExp(pattern, this);
         if (regExp(pattern))
             return javaString(String(this).replace(
                 pattern.global ? pattern : new RegExp(pattern.source, pattern.flags + 'g'),
@@ -850,6 +861,7 @@ const stringMethods = {
             replacement, true));
     },
     replaceFirst(pattern, replacement) {
+        noteRegExp(pattern, this);
         if (regExp(pattern))
             return javaString(String(this).replace(
                 pattern.global ? new RegExp(pattern.source, pattern.flags.replace('g', ''))
@@ -859,11 +871,13 @@ const stringMethods = {
             native.regexReplace(String(this), String(pattern), String(replacement), false));
     },
     matches(pattern) {
+        noteRegExp(pattern, this);
         if (regExp(pattern))
             return pattern.test(String(this));
         return native.regexMatches(String(this), String(pattern));
     },
     split(pattern, limit) {
+        noteRegExp(pattern, this);
         const parts = regExp(pattern)
             ? String(this).split(pattern, limit)
             : native.regexSplit(checkPairs(String(this), pattern), pattern, limit);

@@ -32,7 +32,7 @@ std::optional<TextPairs> textPairsFromScript(JSContext *context, JSValueConst fl
 
 /// Decodes Base64 in either alphabet, and skips other characters. A new group starts after padding,
 /// so parts that were encoded separately can be joined.
-QByteArray decodeLenientBase64(QByteArray text);
+QByteArray decodeLenientBase64(JSContext *context, QByteArray text);
 
 /// Encodes `utf8`, and adds a warning to the script's message if characters become '?'.
 QByteArray encodeForScript(JSContext *context, const Charset &charset, const QByteArray &utf8);

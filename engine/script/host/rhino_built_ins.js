@@ -110,6 +110,12 @@ const sortRange = (items, start, end, compare) => {
         items[to] = keepsOrder ? left[from++] : items[right++];
     }
 };
+const notingTies = (compare) => (a, b) => {
+    const order = +compare(a, b);
+    if (order === 0 && a !== b)
+        kit.noteDifference('In OIE, sort() can reorder the equal items of more than 17.');
+    return order;
+};
 const {sort} = Array.prototype;
 define(Array.prototype, {
     sort(compare) {
@@ -120,7 +126,8 @@ define(Array.prototype, {
         }
         if (items?.length !== this.length) // The standard method moves gaps to the end.
             return sort.call(this, compare);
-        sortRange(items, 0, items.length, compare);
+        const isNoted = kit.noteDifference && items.length > 17 && native.isCalledByUser();
+        sortRange(items, 0, items.length, isNoted ? notingTies(compare) : compare);
         for (let i = 0; i < items.length; ++i)
             this[i] = items[i];
         return this;

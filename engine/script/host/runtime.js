@@ -80,6 +80,9 @@ const kit = {
     base,
     builtIns,
     userPatterns: null,
+    // Only a preview has these; see trace/differences.js.
+    noteDifference: null, // Takes what OIE would do instead, without any value of the script.
+    jsonObserver: null,
     isOnJvm: false // Whether the Java classes that scripts name are those of the JVM.
 };
 // Marks `value`, if it is a pattern, as the script's for legacyRegExp(). Returns `value`.
@@ -287,7 +290,7 @@ const kindOf = (value) => {
 // Serializes `msg` or `tmp` after a transformer.
 const outgoing = (value) => {
     if (typeof value === 'object' && value !== null && !isJava(value) && kindOf(value) === '')
-        return JSON.stringify(value);
+        return JSON.stringify(value, kit.jsonObserver);
     return String(value);
 };
 

@@ -64,8 +64,11 @@ const isPartName = (name) => /^[A-Z][A-Z0-9]{1,2}(\.\d+)+$/.test(name);
 function createSegmentAfter(name, segment) {
     let before = segment[0];
     // A field or component stands for its segment. OIE returns an unrelated segment instead.
-    while (!isPartName(name) && isPartName(before.localName()) && before.parent().parent())
+    while (!isPartName(name) && isPartName(before.localName()) && before.parent().parent()) {
+        kit.noteDifference?.('Given a field or component, createSegmentAfter() inserts nothing ' +
+                             'in OIE. Pass its segment.');
         before = before.parent();
+    }
     const parent = before.parent();
     const created = newSegment(name);
     parent.insertChildAfter(before, created);

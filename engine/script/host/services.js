@@ -178,6 +178,10 @@ const expander = (method, scope) => {
     } else if (first !== undefined) {
         variables = variablesOf(first);
     }
+    if (message !== null) {
+        kit.noteDifference?.(
+            "In OIE, replacer fails on a script's message objects. Pass a map instead.");
+    }
     const seesChannel = message !== null || isText(first);
     return (template) => (template === null ? null
                                             : text(native.replaceValues(markup(template), message,

@@ -321,6 +321,8 @@ const NCPDPUtil = Object.freeze({
         const places = Number(decimals);
         if (places > 0 && digits !== '') {
             const whole = digits.slice(0, Math.max(0, digits.length - places));
+            if (whole === '')
+                kit.noteDifference?.('OIE omits the decimal point if no digit precedes it.');
             digits = whole + '.' + digits.slice(whole.length).padStart(places, '0');
         }
         return javaString(sign + digits);

@@ -8,8 +8,34 @@ const {native, isXml, text} = kit;
 const {textArgument, flagArgument} = kit.api;
 const {Object} = kit.builtIns;
 
-const call = (name, source, flags = []) =>
-    text(native.xmlJsonUtil(name, textArgument(source), ...flags.map(flagArgument)));
+// For each method, whether OIE would have another result for the text, and what it does.
+const differences = {
+    'XmlUtil.decode': [
+        (source, result) =>
+            (/^&#?\w+;?$/.test(source) ? result.length !== 1
+                                       : result !== '' || /^[^]?(;?$|#)/.test(source)),
+        'In OIE, XmlUtil.decode() takes one known entity. Other text is lost, or an error.'
+    ],
+    'XmlUtil.encode': [
+        (source) => native.hasHighSurrogate(source),
+        'OIE encodes the halves of a surrogate pair separately, which is not valid XML.'
+    ],
+    'XmlUtil.toJson': [
+        (source, result) => /"\$" ?: ?\[/.test(result),
+        'In OIE, XmlUtil.toJson() fails on text that is mixed with elements.'
+    ],
+    'JsonUtil.prettyPrint': [
+        (source, result) => /(^|\s)-?\d+\.\d{18}/.test(result),
+        'In OIE, JsonUtil.prettyPrint() rounds a number to the digits of a double.'
+    ],
+};
+const call = (name, source, flags = []) => {
+    const given = textArgument(source);
+    const result = native.xmlJsonUtil(name, given, ...flags.map(flagArgument));
+    if (kit.noteDifference && differences[name]?.[0](given, result))
+        kit.noteDifference(differences[name][1]);
+    return text(result);
+};
 const markup = (source) => (isXml(source) ? source.toXMLString() : source);
 const isNull = (source) => source === null || source === undefined;
 

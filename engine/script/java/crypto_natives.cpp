@@ -207,7 +207,8 @@ JSValue base64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 JSValue bytesOfBase64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto text = NativeArguments(context, argc, argv).utf8(0);
-    return text ? bytesToScript(Host::of(context), decodeLenientBase64(*text)) : JS_EXCEPTION;
+    return text ? bytesToScript(Host::of(context), decodeLenientBase64(context, *text))
+                : JS_EXCEPTION;
 }
 
 } // namespace

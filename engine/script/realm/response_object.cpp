@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/realm/response_object.h"
 
+#include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
@@ -34,6 +35,7 @@ struct ResponseObject
     Response response;
     bool errorIsNull = false; // The script set the error to null rather than to a string.
     FetchResponse fetch = {}; // Set while `response` is a stand-in.
+    bool lacksStatus = false; // The script has given it none, so it counts as SENT.
 
     bool settle(JSContext *context, ResponseUse use)
     {
@@ -66,6 +68,11 @@ JSValue getField(JSContext *context, JSValueConst self, int field)
     if (!object || !object->settle(context, ResponseUse::Read))
         return JS_EXCEPTION;
     const Response *response = &object->response;
+    if (field == FieldStatus && object->lacksStatus) {
+        e4x::noteDifference(context,
+                            "In OIE, a Response that is made without a status is not "
+                            "SENT, and its getStatus() fails. Give it a status.");
+    }
     switch (field) {
     case FieldStatus: return JS_DupValue(context, Host::of(context).status(response->status));
     case FieldMessage: return newJavaString(context, response->message);
@@ -130,6 +137,8 @@ JSValue setField(JSContext *context, JSValueConst self, JSValueConst value, int 
         return JS_EXCEPTION;
     if (field == FieldError)
         object->errorIsNull = JS_IsNull(value);
+    if (field == FieldStatus)
+        object->lacksStatus = false;
     return JS_UNDEFINED;
 }
 
@@ -175,8 +184,10 @@ JSValue constructResponse(JSContext *context, JSValueConst, int argc, JSValueCon
             return JS_EXCEPTION;
     }
     const JSValue object = newResponseObject(context, response);
-    if (argc > 3 && JS_IsNull(argv[3]) && !JS_IsException(object))
-        objectOf(context, object)->errorIsNull = true;
+    if (JS_IsException(object))
+        return object;
+    objectOf(context, object)->errorIsNull = argc > 3 && JS_IsNull(argv[3]);
+    objectOf(context, object)->lacksStatus = argc == 0 || (argc == 1 && !statusOf(argv[0]));
     return object;
 }
 

@@ -8,6 +8,7 @@ const {native, base, define, isXml} = kit;
 const {Error, JSON, Map, Object, Set} = kit.builtIns;
 const {globalThis, __e4x} = base;
 const view = native.part('valueView')(kit, trace);
+const differences = native.part('differences')(kit, trace);
 const isFunction = (value) => typeof value === 'function' && !isXml(value);
 
 // See preview_files.h.
@@ -99,16 +100,25 @@ const pause = () => {
     const inspector = new Inspector();
     const stack = inspector.stack();
     isPaused = true;
+    trace.beginInspection();
     trace.pause(inspector, stack); // It throws only to end the run, and with it the realm.
+    trace.endInspection();
     isPaused = false;
 };
 
 const __probe = {
     element: trace.beginElement,
     loop() {},
+    each: differences.each,
+    iterable: differences.iterable,
+    itemOfPredicate: differences.itemOfPredicate,
     value(site, value) {
-        if (!isPaused && !isFunction(value) && trace.countValue(site))
+        differences.rememberSite(value, site);
+        if (!isPaused && !isFunction(value) && trace.countValue(site)) {
+            trace.beginInspection();
             trace.addValue(site, view.textOf(value));
+            trace.endInspection();
+        }
         return value;
     },
     statement(site, evaluate) {

@@ -9,6 +9,7 @@ namespace {
 
 constexpr size_t maxEntries = 2000; // For each list but the lines, which the scripts limit.
 constexpr int maxValuesPerLine = 8;
+constexpr int maxEqualDifferences = 5000; // Each costs a stack trace.
 constexpr qsizetype maxLineLength = 200;
 constexpr qsizetype maxTextLength = 10'000;
 
@@ -48,7 +49,7 @@ e4x::ProbeOptions ScriptTrace::probesFor(const SourceLocation &origin) const
     return {.element = hasValues && (origin.kind == Kind::Rule || origin.kind == Kind::Step),
             .values = hasValues,
             .statements = m_options.debugger != nullptr,
-            .loops = true,
+            .basics = true,
             .firstSite = m_sites.size()};
 }
 
@@ -92,6 +93,19 @@ void ScriptTrace::setHandling(int call, ListedCall::Handling handling)
     const std::lock_guard lock(m_mutex);
     if (size_t(call) < m_result.calls.size())
         m_result.calls[size_t(call)].handling = handling;
+}
+
+bool ScriptTrace::countDifference(const QString &text)
+{
+    const std::lock_guard lock(m_mutex);
+    return !m_isInspecting && ++m_differenceCounts[text] <= maxEqualDifferences;
+}
+
+void ScriptTrace::addDifference(OieDifference difference)
+{
+    const std::lock_guard lock(m_mutex);
+    if (std::ranges::count(m_result.oieDifferences, difference) == 0)
+        appendUpToLimit(m_result.oieDifferences, std::move(difference));
 }
 
 bool ScriptTrace::countValue(int site, MetaDataId connector)
@@ -160,6 +174,7 @@ PreviewResult ScriptTrace::takeResult()
     PreviewResult result = resultLocked();
     m_result = {};
     m_lineIndexes.clear();
+    m_differenceCounts.clear();
     return result;
 }
 

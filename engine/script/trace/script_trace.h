@@ -44,7 +44,11 @@ public:
     SkippedFiles &skippedFiles() { return m_skippedFiles; }
 
     /// Notes that a script has ended.
-    void countRun() { ++m_runCount; }
+    void countRun()
+    {
+        ++m_runCount;
+        endInspection(); // An interruption may have skipped it.
+    }
     qint64 runCount() const { return m_runCount; }
     /// Returns a number for DebugValue::reference that has not been used before.
     int newReference() { return ++m_lastReference; }
@@ -56,6 +60,15 @@ public:
     int addCall(ListedCall call);
     void appendToCall(int call, const QByteArray &content);
     void setHandling(int call, ListedCall::Handling handling);
+
+    /// Counts a difference from OIE. Returns whether it is wanted, and so worth finding its line.
+    bool countDifference(const QString &text);
+    /// Adds a difference unless it is known.
+    void addDifference(OieDifference difference);
+    /// Between these calls it is the preview that reads the script's values, so no difference
+    /// counts.
+    void beginInspection() { m_isInspecting = true; }
+    void endInspection() { m_isInspecting = false; }
 
     /// Counts an evaluation of the expression at `site`. Returns whether its value is wanted.
     bool countValue(int site, MetaDataId connector);
@@ -82,11 +95,13 @@ private:
     SkippedFiles m_skippedFiles;
     std::atomic<qint64> m_runCount = 0;
     std::atomic<int> m_lastReference = 0;
+    std::atomic<bool> m_isInspecting = false;
 
     mutable std::mutex m_mutex; ///< Guards the members below.
     PreviewResult m_result;
     std::map<std::pair<int, MetaDataId>, size_t> m_lineIndexes; ///< By site and connector.
     std::optional<std::pair<ScriptPosition, Snapshot>> m_element;
+    std::map<QString, int> m_differenceCounts; ///< By text.
 };
 
 /// Returns the start of `text` as one line, with visible line breaks.

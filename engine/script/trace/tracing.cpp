@@ -9,10 +9,13 @@
 #include "engine/script/realm/map_object.h"
 #include "engine/script/realm/response_object.h"
 #include "engine/script/realm/script_failure.h"
+#include "engine/script/realm/script_program.h"
 #include "engine/script/realm/values.h"
 #include "engine/script/trace/debugging.h"
 
-#include <QSet>
+#include <QScopeGuard>
+
+#include <limits>
 
 namespace millrace {
 
@@ -36,6 +39,8 @@ QByteArray currentMessage(Host &host)
 ScriptTrace::Snapshot takeSnapshot(Host &host)
 {
     const Budget::Scope scope;
+    traceOf(host)->beginInspection();
+    const auto inspected = qScopeGuard([&host] { traceOf(host)->endInspection(); });
     storeLiveValues(host, LiveValues::Keep);
     const ScriptMaps &maps = host.run()->context->maps;
     const auto of = [](const ValueMap *map) { return map ? *map : ValueMap(); };
@@ -88,6 +93,45 @@ JSValue addValue(JSContext *context, JSValueConst, int, JSValueConst *argv)
     return JS_UNDEFINED;
 }
 
+// `site` is where the script caused the difference, if that is not the running line.
+void traceDifference(Host &host, const QString &text, const SiteTable::Site *site = nullptr)
+{
+    ScriptTrace *trace = traceOf(host);
+    const HostRun *run = host.run();
+    if (!trace || !run || !run->program || !trace->countDifference(text))
+        return;
+    ScriptPosition position = site ? ScriptPosition{runningConnector(host), site->location}
+                                   : currentPosition(host);
+    if (position.location.line == 0) // The script's input or result is being converted.
+        position.location = {run->program->locationOf(std::numeric_limits<int>::max()).context};
+    trace->addDifference({text, position});
+}
+
+// noteDifference(text, site or undefined)
+JSValue noteDifference(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    Host &host = Host::of(context);
+    QString text;
+    if (!js::toQString(context, argv[0], text))
+        return JS_EXCEPTION;
+    traceDifference(host, text, JS_IsUndefined(argv[1]) ? nullptr : siteOf(host, argv[1]));
+    return JS_UNDEFINED;
+}
+
+template<void (ScriptTrace::*method)()>
+JSValue callTrace(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    if (ScriptTrace *trace = traceOf(Host::of(context)))
+        (trace->*method)();
+    return JS_UNDEFINED;
+}
+
+// isCalledByScript(): unlike isCalledByUser(), it is false for a call through a standard function.
+JSValue isCalledByScript(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewBool(context, frameOwner(context, 1) == FrameOwner::User);
+}
+
 JSValue isXmlList(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
     return JS_NewBool(context, e4x::listOf(argv[0]) != nullptr);
@@ -108,27 +152,16 @@ bool installProbes(Host &host, JSValueConst files)
                {{"beginElement", beginElement, 1},
                 {"countValue", countValue, 1},
                 {"addValue", addValue, 2},
+                {"noteDifference", noteDifference, 2},
+                {"beginInspection", callTrace<&ScriptTrace::beginInspection>, 0},
+                {"endInspection", callTrace<&ScriptTrace::endInspection>, 0},
+                {"isCalledByScript", isCalledByScript, 0},
                 {"isXmlList", isXmlList, 1},
                 {"isSkippedResponse", isSkippedResponse, 1}});
     addDebuggerFunctions(context, natives);
     JS_SetPropertyStr(context, natives, "files", JS_DupValue(context, files));
-    e4x::setPlacementObserver(
-        context, [&host, reported = QSet<QString>()](const QString &name) mutable {
-            ScriptTrace *trace = traceOf(host);
-            if (!trace)
-                return;
-            const ScriptPosition position = currentPosition(host);
-            const QString key =
-                u"%1 %2"_s.arg(position.connector).arg(position.location.toString());
-            if (reported.contains(key)) // The assignment is in a loop.
-                return;
-            reported.insert(key);
-            trace->addLogEntry(
-                {LogLevel::Warning,
-                 u"%1 is assigned after a higher number. OIE's default parser would "
-                 "write it in the wrong position. Assign in ascending order."_s.arg(name),
-                 position});
-        });
+    e4x::setDifferenceObserver(context,
+                               [&host](const QString &text) { traceDifference(host, text); });
     JSValueConst arguments[] = {natives};
     const js::Owned result(
         context, JS_Call(context, host.helper(HostHelper::Probes), JS_UNDEFINED, 1, arguments));
@@ -144,12 +177,7 @@ MetaDataId runningConnector(const Host &host)
 ScriptPosition currentPosition(Host &host)
 {
     const HostRun *run = host.run();
-    const js::Owned stack(
-        host.context(),
-        JS_Call(host.context(), host.helper(HostHelper::Stack), JS_UNDEFINED, 0, nullptr));
-    QString text;
-    if (stack.isException() || !js::toQString(host.context(), stack, text))
-        JS_FreeValue(host.context(), JS_GetException(host.context()));
+    const QString text = currentStack(host.context());
     return {runningConnector(host),
             run && run->program ? locationInStack(text, *run->program) : SourceLocation()};
 }

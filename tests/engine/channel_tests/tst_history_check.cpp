@@ -147,6 +147,19 @@ private Q_SLOTS:
         QVERIFY(!m_report.obstacle.text.isEmpty());
     }
 
+    void namesTheMessagesThatDifferOnOie()
+    {
+        const ChannelConfig channel = m_lab->channel(
+            "if (msg.PID['PID.3']['PID.3.1'] != '92')\n [1].at(0);");
+        m_lab->deploy(channel);
+        for (const int number : {1, 2, 3})
+            m_lab->send(LabWorkspace::message(number));
+        QCOMPARE(check(channel), QStringList());
+        QCOMPARE(m_report.oieDifferences.size(), 1u);
+        QCOMPARE(m_report.oieDifferences[0].difference.position.location.line, 2);
+        QCOMPARE(m_report.oieDifferences[0].messages, (std::vector<MessageId>{1, 3}));
+    }
+
     void putsAttachmentsBack()
     {
         const ChannelConfig channel = m_lab->channel(

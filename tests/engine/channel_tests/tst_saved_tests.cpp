@@ -144,6 +144,13 @@ private Q_SLOTS:
             QStringList(u"message2/source/channelMap/mrn 92>-"_s));
     }
 
+    void passesWithANoteIfOieDiffers()
+    {
+        const ChannelTest test = m_lab->saveTest(m_lab->channel(upperCase), m_admission);
+        QCOMPARE(failures(m_lab->channel(upperCase + "[1].at(0);"), test), QStringList());
+        QCOMPARE(m_outcome.oieDifferences.size(), 1u);
+    }
+
     void failsIfTheChannelCannotRun()
     {
         ChannelTest test = m_lab->saveTest(m_lab->channel(upperCase), m_admission);

@@ -2,6 +2,7 @@
 // Tests what a preview reports, and that it leaves no trace. The golden cases compare its messages
 // with those of deployed channels.
 #include "engine/jvm/java_installation.h"
+#include "engine/script/portability/script_portability.h"
 #include "tests/engine/services/preview_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -56,9 +57,69 @@ private Q_SLOTS:
                    "  obx['OBX.8']['OBX.8.1'] = 'H';\n"
                    "}");
         const PreviewResult result = f->run();
-        QCOMPARE(result.log.size(), 1u);
-        QCOMPARE(result.log[0].position.location.line, 3);
-        QVERIFY(result.log[0].text.startsWith(u"OBX.8 is assigned after a higher number"));
+        QCOMPARE(result.oieDifferences.size(), 1u);
+        QCOMPARE(result.oieDifferences[0].position.location.line, 3);
+        QVERIFY(result.oieDifferences[0].text.startsWith(u"OBX.8 is assigned after a higher"));
+    }
+
+    // The lines of this file that tst_Portability leaves to a run.
+    void notesWhereOieDiffers()
+    {
+        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/script/data/portability.txt"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QByteArrayList lines = file.readAll().trimmed().split('\n');
+        lines.removeIf([](const QByteArray &line) { return line.startsWith('#'); });
+        const auto scriptOf = [](const QByteArray &line) {
+            return line.mid(line.indexOf('\t') + 1).replace("⏎", "\n");
+        };
+        // A feature test would silence the notes of later lines.
+        const auto isLeftOut = [&](const QByteArray &line) {
+            portability::Environment environment;
+            return line.contains("Object.values ||")
+                || !portability::checkScript(scriptOf(line), environment).findings.empty();
+        };
+        lines.removeIf(isLeftOut);
+        QVERIFY(lines.size() > 100);
+        for (const QByteArray &line : std::as_const(lines))
+            f->addStep("(function () {" + scriptOf(line) + "\n})();");
+        const PreviewResult result = f->run(PreviewRequest::Detail::Results);
+        QCOMPARE(connectorOf(result).processingError, QString());
+        QByteArrayList wrong;
+        for (qsizetype step = 0; step < lines.size(); ++step) {
+            const bool isNoted = std::ranges::any_of(result.oieDifferences, [&](const auto &each) {
+                return each.position.location.index == step && each.position.location.line > 0;
+            });
+            if (isNoted == lines[step].startsWith("same"))
+                wrong += lines[step];
+        }
+        QVERIFY2(wrong.isEmpty(), wrong.join('\n').constData());
+    }
+
+    void notesTheLineOfACodeTemplate()
+    {
+        f->setTemplate("function digits(text) {\n return text.replaceAll('-', '') }");
+        f->addStep("$c('a', '1-2 3'); digits($c('a'));");
+        QVERIFY(f->run().oieDifferences.empty());
+        f->addStep("digits(String($c('a')).split(' ')[0]);");
+        const SourceLocation location = f->run().oieDifferences.at(0).position.location;
+        QCOMPARE(location.kind, SourceLocation::Kind::CodeTemplate);
+        QCOMPARE(location.line, 2);
+    }
+
+    void notesWhereXmlEnteredAJsonMessage()
+    {
+        f->addStep("msg = {\n a: 1 };\nmsg.b = new XML('<b>1</b>');\nmsg.c = 2;");
+        const PreviewResult result = f->run();
+        QCOMPARE(result.oieDifferences.size(), 1u);
+        QCOMPARE(result.oieDifferences[0].position.location.line, 3);
+    }
+
+    void showingAValueLeavesNoNote()
+    {
+        f->addStep("var p = new XML('<p><b>no</b> <i>table</i></p>');");
+        const PreviewResult result = f->run();
+        QVERIFY(result.lines.at(0).values.at(0).contains(u"</b> <i>"));
+        QVERIFY(result.oieDifferences.empty());
     }
 
     void keepsTheFirstValuesOfALoop()

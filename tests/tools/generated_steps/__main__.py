@@ -3,7 +3,7 @@
 
 OIE_URL and OIE_PASSWORD name an OIE server on this machine, whose channel "generated_steps" is
 replaced. --replay needs none, but shrinks nothing without one. The exit code is 1 if a step
-differs silently.
+differs silently, or more than 1 in 20 equal steps have a note.
 """
 
 import argparse
@@ -14,8 +14,9 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 import recording
-from engines import Millrace, MillraceWithNotes, Oie
+from engines import Millrace, Oie
 from formats import case_of, derive
+from kinds import KINDS
 from oie_admin import OieAdmin
 from shrinking import shrink
 from verdicts import Verdict, differing_keys, judge
@@ -32,6 +33,7 @@ def parse_options():
     source = parser.add_mutually_exclusive_group(required=True)
     source.add_argument("--seeds", type=seed_range, metavar="FIRST-LAST")
     source.add_argument("--replay", metavar="FILE", help="take the cases and OIE's results from it")
+    source.add_argument("--kinds", action="store_true", help="check kinds.py; with OIE, record it")
     parser.add_argument("--record", metavar="FILE", help="write OIE's results")
     parser.add_argument("--record-shrunken", metavar="FILE", help="likewise, for each group")
     parser.add_argument("--rounds", type=int, default=50, help="the limit for shrinking")
@@ -55,14 +57,15 @@ def print_case(seeds, case, ours, theirs):
 
 def compare(options, cases, theirs, oie):
     """Prints the report on `cases`, a list of (seed, case). Returns whether they pass."""
-    millrace = (Millrace if options.ignore_notes else MillraceWithNotes)(options.millrace)
+    millrace = Millrace(options.millrace)
     millrace.run(case for _, case in cases)
     verdicts = {case: judge(millrace.outcomes[case], theirs[case]) for _, case in cases}
     counts = collections.Counter(verdicts[case] for _, case in cases)
     for verdict in Verdict:
         print(f"{counts[verdict]:5} {verdict.value}", flush=True)
 
-    failed = [(seed, case) for seed, case in cases if verdicts[case] is Verdict.SILENT]
+    refused = {Verdict.SILENT, Verdict.NOTED} if options.ignore_notes else {Verdict.SILENT}
+    failed = [(seed, case) for seed, case in cases if verdicts[case] in refused]
     # A recorded case that the grammar no longer derives from its seed cannot be shrunk.
     shrinkable = [seed for seed, case in failed if case == case_of(*derive(seed))]
     shrunken = shrink(shrinkable, millrace, oie, options.rounds) if oie else {}
@@ -77,7 +80,28 @@ def compare(options, cases, theirs, oie):
         print_case([seed for seed, _ in group], case, millrace.outcomes[case], theirs[case])
     if options.record_shrunken:
         recording.write(options.record_shrunken, examples, theirs)
-    return bool(cases) and not failed
+    has_few_false_notes = 19 * counts[Verdict.EQUAL_WITH_NOTE] <= counts[Verdict.EQUAL]
+    return bool(cases) and not failed and has_few_false_notes
+
+
+def check_kinds(options, oie):
+    """Returns whether the case of each kind has its verdict."""
+    path = pathlib.Path(__file__).with_name("kinds.jsonl")
+    if oie:
+        oie.run(case for _, _, case in KINDS)
+        recording.write(path, [(name, case) for _, name, case in KINDS], oie.outcomes)
+    theirs = {case: outcome for _, case, outcome in recording.read(path)}
+    millrace = Millrace(options.millrace)
+    millrace.run(case for _, _, case in KINDS)
+    failures = 0
+    for expected, name, case in KINDS:
+        ours = millrace.outcomes[case]
+        if (verdict := judge(ours, theirs[case])) is not expected:
+            failures += 1
+            print_case([name], case, ours, theirs[case])
+            print(f"  It is {verdict.value}, but should be {expected.value}.", *ours.notes)
+    print(f"{len(KINDS) - failures} of {len(KINDS)} kinds are as expected")
+    return failures == 0
 
 
 def main():
@@ -86,6 +110,8 @@ def main():
     oie = Oie(OieAdmin(url, "admin", os.environ["OIE_PASSWORD"])) if url else None
     theirs = oie.outcomes if oie else {}
     try:
+        if options.kinds:
+            return 0 if check_kinds(options, oie) else 1
         if options.replay:
             recorded = recording.read(options.replay)
             theirs.update((case, outcome) for _, case, outcome in recorded)

@@ -5,7 +5,6 @@ A result is a dictionary of what is compared: "status", "encoded", and a key suc
 for each entry of a map. Its value is text, a number, a boolean, None or the parts of a Response.
 """
 
-import collections
 import json
 import pathlib
 import re
@@ -17,14 +16,13 @@ from typing import NamedTuple
 from batch import CHANNEL_ID, batches, channel_xml, messages
 
 MAPS = "connector", "channel", "response"
-LOG_ENTRY = re.compile(r"^millrace: d(\d+), [^:]*: log: (.*)", re.M)
-CHANNEL_FILE = "--channel-file", "batch.xml"
+DIFFERENCE = re.compile(r"^millrace: d(\d+), [^:]*: differs on OIE: (.*)", re.M)
 NOT_DEPLOYED = {"status": "NOT DEPLOYED"}
 
 
 class Outcome(NamedTuple):
     result: dict
-    notes: list = []  # stored warnings, notes of the preview and portability warnings
+    notes: list = []  # stored warnings, and the preview's notes of differences from OIE
     error: str = ""  # not compared
 
 
@@ -123,9 +121,9 @@ class Oie(Engine):
 
 
 class Millrace(Engine):
-    """Runs each batch as a preview. It finds no notes, which take most of the time."""
+    """Runs each batch as a preview."""
 
-    PREVIEW = "preview", "--timeout", "60"
+    PREVIEW = "preview", "--timeout", "60", "--channel-file", "batch.xml"
 
     def __init__(self, binary):
         super().__init__()
@@ -138,9 +136,11 @@ class Millrace(Engine):
             files = [folder / f"{number}.txt" for number in range(len(batch))]
             for file, message in zip(files, messages(batch)):
                 file.write_bytes(message.encode())
-            output, trace = self._command(folder, *self.PREVIEW, *CHANNEL_FILE, *files)
+            output, trace = self._command(folder, *self.PREVIEW, *files)
             rows = [json.loads(line)["connectorMessages"][1] for line in output.splitlines()]
-            notes = self._notes(folder, rows, trace)
+        notes = {row["metaDataId"]: row.get("warnings", []) for row in rows}
+        for number, text in DIFFERENCE.findall(trace):
+            notes[int(number)].append(text)
         return [
             Outcome(
                 _result(row["status"], (row["content"]["encoded"] or {}).get("text"), row["maps"]),
@@ -150,30 +150,9 @@ class Millrace(Engine):
             for row in rows
         ]
 
-    def _notes(self, folder, rows, trace):
-        """Returns the notes of each destination, by its number."""
-        return collections.defaultdict(list)
-
     def _command(self, folder, *arguments):
         line = [self._binary, *arguments]
         done = subprocess.run(line, cwd=folder, capture_output=True, timeout=300)
         if done.returncode:
             raise Refused((done.stderr + done.stdout).decode())
         return done.stdout, done.stderr.decode()
-
-
-class MillraceWithNotes(Millrace):
-    PREVIEW = *Millrace.PREVIEW, "--values"  # Only then are there probes, which leave the notes.
-
-    def _notes(self, folder, rows, trace):
-        notes = {row["metaDataId"]: row.get("warnings", []) for row in rows}
-        for number, text in LOG_ENTRY.findall(trace):  # The steps log nothing themselves.
-            notes[int(number)].append(text)
-        workspace = "--data-dir", "workspace"  # Validation needs one, which `settings` creates.
-        self._command(folder, "settings", *workspace, "--set", "portabilityWarnings=true")
-        output, _ = self._command(folder, "validate", *workspace, *CHANNEL_FILE)
-        for problem in map(json.loads, output.splitlines()):
-            # The output has no kinds, so a portability warning is told by its text.
-            if "OIE" in problem["text"] and (named := re.search(r'"d(\d+)"', problem["where"])):
-                notes[int(named[1])].append(problem["text"])
-        return notes
