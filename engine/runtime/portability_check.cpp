@@ -5,7 +5,6 @@
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/connectors/connector_portability.h"
-#include "engine/datatype/data_type.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/portability/script_portability.h"
 
@@ -17,7 +16,6 @@ namespace {
 
 using portability::Environment;
 using portability::ScriptRole;
-using portability::ValueType;
 
 // Collects the findings of scripts that may define built-ins for each other.
 class ScriptWarnings
@@ -45,8 +43,6 @@ public:
     void addAlone(const ChannelScript &script, ScriptRole role = ScriptRole::Other)
     {
         Environment environment;
-        if (role == ScriptRole::Preprocessor)
-            environment.variables["message"] = {ValueType::String};
         add(script, environment, role);
     }
 
@@ -77,28 +73,10 @@ private:
     QSet<QByteArray> m_provided;
 };
 
-Environment transformerEnvironment(const TransformerConfig &transformer,
-                                   const DataTypeRegistry &dataTypes)
-{
-    const auto typeOf = [&dataTypes](const DataTypeConfig &config, ValueType ofJson) {
-        const auto type = dataTypes.create(config.name, config.properties);
-        if (!type || (*type)->serializationKind() == SerializationKind::Raw)
-            return ValueType::Unknown;
-        return (*type)->serializationKind() == SerializationKind::Xml ? ValueType::Xml : ofJson;
-    };
-    Environment environment;
-    const bool hasTemplate = !transformer.outboundTemplate.trimmed().isEmpty();
-    environment.variables["msg"] = {
-        typeOf(transformer.inbound, hasTemplate ? ValueType::Object : ValueType::JsonOutput)};
-    if (hasTemplate)
-        environment.variables["tmp"] = {typeOf(transformer.outbound, ValueType::JsonOutput)};
-    return environment;
-}
-
 void addChannelScripts(const ChannelConfig &config, const ChannelServices &services,
                        ScriptWarnings &warnings)
 {
-    std::map<const TransformerConfig *, Environment> environments;
+    std::map<std::pair<MetaDataId, ProblemPart>, Environment> environments;
     for (const ChannelScript &script : scriptsOfChannel(config, services.connectors)) {
         const ProblemLocation &location = script.location;
         if (!script.element) {
@@ -107,17 +85,10 @@ void addChannelScripts(const ChannelConfig &config, const ChannelServices &servi
                                                                  : ScriptRole::Other);
             continue;
         }
-        const ConnectorConfig &connector = *config.connector(*location.connector);
-        const bool isResponse = location.part == ProblemPart::ResponseTransformer
-            && connector.responseTransformer;
-        const TransformerConfig &transformer = isResponse ? *connector.responseTransformer
-                                                          : connector.transformer;
-        if (!environments.contains(&transformer))
-            environments[&transformer] = transformerEnvironment(transformer, services.dataTypes);
-        Environment &environment = environments[&transformer];
-        warnings.add(script, environment);
         if (location.part == ProblemPart::Filter) // Each rule is a function of its own.
-            environment = {environment.variables, {}, {}};
+            warnings.addAlone(script);
+        else
+            warnings.add(script, environments[{*location.connector, location.part}]);
     }
     const PropertyTree &inbound = config.source.transformer.inbound.properties;
     if (SourceSettings::from(config.source.properties).processBatch

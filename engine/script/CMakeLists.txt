@@ -89,7 +89,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         portability/scope_check.cpp
         portability/script_portability.cpp
         portability/syntax_check.cpp
-        portability/value_types.cpp
         quickjs_pool.cpp
         realm/changed_files.cpp
         realm/effects.cpp

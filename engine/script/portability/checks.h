@@ -32,8 +32,8 @@ private:
 void checkSyntax(const ParsedScript &script, Report &report);
 /// Reports the declarations that Rhino rejects or scopes differently.
 void checkScopes(const ParsedScript &script, Environment &environment, Report &report);
-/// Reports the built-ins and API members that OIE lacks, and the values that its built-ins refuse.
-void checkLibrary(const ParsedScript &script, Environment &environment, Report &report);
+/// Reports the built-ins and API members that OIE lacks, as far as their names show it.
+void checkLibrary(const ParsedScript &script, Report &report);
 /// Reports a preprocessor that can end without a result.
 void checkReturnsMessage(const ParsedScript &script, Report &report);
 

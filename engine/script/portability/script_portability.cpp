@@ -31,7 +31,7 @@ ScriptFindings checkScript(const QByteArray &source, Environment &environment, S
     Report report(*script);
     checkSyntax(*script, report);
     checkScopes(*script, environment, report);
-    checkLibrary(*script, environment, report);
+    checkLibrary(*script, report);
     if (role == ScriptRole::Preprocessor)
         checkReturnsMessage(*script, report);
     return report.take();

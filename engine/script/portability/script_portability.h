@@ -2,47 +2,22 @@
 #pragma once
 
 /// \file
-/// Finds what works in a script here, but fails or gives another result in OIE 4.5.2, whose
-/// JavaScript engine is Rhino 1.7.13. The functions are reentrant and run nothing.
+/// Finds the syntax and names of a script that OIE 4.5.2 lacks, whose JavaScript engine is Rhino
+/// 1.7.13. What depends on a value is noted by a preview instead; see trace/differences.js. The
+/// functions are reentrant and run nothing.
 
-#include <QHash>
+#include <QByteArray>
 #include <QSet>
+#include <QString>
 
 #include <vector>
 
 namespace millrace::portability {
 
-/// The type of an expression, as far as the source shows it.
-enum class ValueType {
-    Unknown,
-    String, ///< A JavaScript string, as opposed to a Java string.
-    Array,
-    TypedArray,
-    Object,
-    RegExp,
-    Xml,
-    JsonOutput, ///< An object that the engine turns into JSON after the script.
-    JavaCollection,
-    JavaMap,
-    MessageMap, ///< A variable map other than the two global ones.
-    GlobalMap,
-    MapValue, ///< A value from a variable map. Text is a Java string there.
-    ConnectorMessage,
-};
-
-/// What is known about a variable.
-struct Variable
-{
-    ValueType type = ValueType::Unknown;
-    bool holdsJsonGap = false; ///< It contains a value that Rhino's JSON.stringify() leaves out.
-};
-using Variables = QHash<QByteArray, Variable>;
-
-/// What a script inherits from the engine and from earlier scripts in the same function, such as
+/// What a script inherits from earlier scripts in the same function, such as
 /// the steps of a transformer.
 struct Environment
 {
-    Variables variables; ///< Besides those that all scripts have.
     QSet<QByteArray> declared; ///< The names that are still in scope.
     QSet<QByteArray> constants; ///< Including those in blocks.
 };

@@ -64,13 +64,7 @@ public:
     /// Returns what the steps use that OIE lacks.
     static QStringList portabilityWarnings(const PropertyTree &transformer)
     {
-        using portability::ValueType;
-        const auto typeOf = [&](const char *property) {
-            return transformer.value(property) == "JSON" ? ValueType::JsonOutput : ValueType::Xml;
-        };
         portability::Environment environment;
-        environment.variables["msg"] = {typeOf("inboundDataType")};
-        environment.variables["tmp"] = {typeOf("outboundDataType")};
         QStringList warnings;
         for (const ScriptElement &step : readScriptElements(*transformer.child("elements"))) {
             for (const auto &finding :

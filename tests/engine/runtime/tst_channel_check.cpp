@@ -873,9 +873,6 @@ void TestChannelCheck::warnsAboutWhatOieLacks_data()
         "0 Transformer 0:0", "step 1 'map': OIE does not support optional chaining");
     row("an empty preprocessor", setting("preprocessingScript", ""), "- Scripts Preprocessor:0",
         "Preprocessor: OIE replaces the message");
-    row("the message is a JavaScript string",
-        setting("preprocessingScript", "return message.replaceAll('a', 'b')"),
-        "- Scripts Preprocessor:1", "replaceAll()");
     row(
         "a batch script",
         [](PropertyTree &document) {

@@ -27,7 +27,6 @@ QStringList warningsIn(const QByteArray &script, Environment &environment,
 QStringList warningsIn(const QByteArray &script, ScriptRole role = ScriptRole::Other)
 {
     Environment environment;
-    environment.variables["msg"] = {ValueType::Xml};
     return warningsIn(script, environment, role);
 }
 
@@ -55,7 +54,10 @@ private Q_SLOTS:
         QFETCH(QByteArray, script);
         QFETCH(bool, isPortable);
         const QStringList warnings = warningsIn(script);
-        QVERIFY2(warnings.isEmpty() == isPortable, qPrintable(warnings.join(u'\n')));
+        // Where there is no warning, TestPreview::notesWhereOieDiffers() requires a note.
+        QVERIFY2(warnings.isEmpty() || !isPortable, qPrintable(warnings.join(u'\n')));
+        QVERIFY2(!warnings.isEmpty() || !QByteArray(QTest::currentDataTag()).startsWith("rejected"),
+                 "Syntax needs a warning");
         if (isPortable) // The script was read to its end.
             QCOMPARE(warningsIn(script + "\n;a?.b").size(), 1);
     }
@@ -77,8 +79,6 @@ private Q_SLOTS:
         };
         row("Object.values = f;", "Object.values(a)");
         row("Object.defineProperty(Object, 'entries', d);", "Object.entries(a)");
-        row("String.prototype.replaceAll = f;", "'a'.replaceAll('a', 'b')");
-        row("Object.defineProperty(Array.prototype, 'flat', d);", "a.flat()");
         row("function Promise() {}", "new Promise(f)");
         row("if (typeof globalThis != 'object') return;", "globalThis.a");
         row("importPackage(java.net);", "new Proxy(a, b)");
@@ -99,7 +99,6 @@ private Q_SLOTS:
         QCOMPARE(warningsIn("if (a) { const b = 1; let c } var s = a + ''", steps), QStringList());
         QCOMPARE(warningsIn("if (a) { const c = 1 }", steps), QStringList());
         QCOMPARE(warningsIn("if (a) { const b = 2 }", steps).size(), 1);
-        QCOMPARE(warningsIn("s.replaceAll('a', 'b')", steps).size(), 1);
         QCOMPARE(warningsIn("if (a) { const s = 1 }", steps).size(), 1);
     }
 
