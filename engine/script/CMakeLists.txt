@@ -85,7 +85,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         member_path.cpp
         near_miss.cpp
         portability/library_check.cpp
-        portability/parsed_script.cpp
         portability/scope_check.cpp
         portability/script_portability.cpp
         portability/syntax_check.cpp

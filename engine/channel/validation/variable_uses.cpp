@@ -12,19 +12,7 @@ namespace {
 class VariableFinder
 {
 public:
-    explicit VariableFinder(const QByteArray &script) : m_script(script), m_tokens(script)
-    {
-        std::vector<size_t> open;
-        m_closing.assign(m_tokens.size(), m_tokens.size());
-        for (size_t i = 0; i < m_tokens.size(); ++i) {
-            if (isOneOf(i, {"(", "[", "{"})) {
-                open.push_back(i);
-            } else if (isOneOf(i, {")", "]", "}"}) && !open.empty()) {
-                m_closing[open.back()] = i;
-                open.pop_back();
-            }
-        }
-    }
+    explicit VariableFinder(const QByteArray &script) : m_script(script), m_tokens(script) {}
 
     VariableUses find()
     {
@@ -41,7 +29,7 @@ public:
             else if (token.kind == e4x::TokenKind::Name)
                 name(i);
         }
-        if (m_tokens.hasErrors())
+        if (m_tokens.hasGaps())
             m_uses.reads.clear();
         return std::move(m_uses);
     }
@@ -68,7 +56,7 @@ private:
 
     void open(size_t i)
     {
-        const size_t next = m_closing[i] + 1;
+        const size_t next = m_tokens.closing(i) + 1;
         Bracket bracket{m_brackets.back().bindsNames, m_brackets.back().isXmlFilter};
         if (m_tokens.is(i, "(")) {
             bracket.isXmlFilter |= m_tokens.is(i - 1, ".");
@@ -130,7 +118,6 @@ private:
 
     const QByteArrayView m_script;
     const ScriptTokens m_tokens;
-    std::vector<size_t> m_closing; // For each opening bracket.
     std::vector<Bracket> m_brackets = std::vector<Bracket>(1);
     VariableUses m_uses;
     int m_line = 1;

@@ -95,13 +95,6 @@ bool isStylesheetText(const QString &text)
     return text.contains(u"http://www.w3.org/1999/XSL/Transform") && text.contains(root);
 }
 
-// Returns whether an E4X literal has a brace outside its quoted attribute values.
-bool hasE4xExpression(QString xml)
-{
-    static const QRegularExpression value(uR"(=\s*(?:"[^"<]*"|'[^'<]*'))"_s);
-    return xml.remove(value).contains(u'{');
-}
-
 // Returns the pattern that the call `use` passes to Java.
 std::optional<JavaLiteral> patternOf(const JavaUse &use)
 {
@@ -203,8 +196,6 @@ private:
             scope().uses.push_back({.literal = JavaLiteral{kind, *text}, .line = m_line});
         };
         const bool isXml = m_tokens[start].text.front() == '<';
-        if (isXml && hasE4xExpression(*text))
-            return;
         const bool isArgument = isOneOf(start - 1, {"(", "[", ","}) && isOneOf(end, {",", ")"});
         const bool isWhole = isArgument && !isXml;
         if (isWhole && m_tokens.is(start - 1, "(") && m_groups.back().call)

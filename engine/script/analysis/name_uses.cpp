@@ -304,7 +304,7 @@ void addDeclaredFunction(QByteArrayView script, const ScriptTokens &tokens, size
     };
     ScriptSymbols::Function function;
     function.name = QString::fromUtf8(tokens[i + 1].text);
-    const QString gap = textBetween(i == 0 ? 0 : tokens[i - 1].end, i).trimmed();
+    const QString gap = textBetween(tokens[i - 1].end, i).trimmed();
     if (gap.endsWith(u"*/"))
         function.comment = gap.mid(gap.lastIndexOf(u"/*"));
     size_t separator = i + 2;
@@ -334,7 +334,7 @@ void NameUses::add(const NameUses &other)
 NameUses namesIn(const QByteArray &script)
 {
     const ScriptTokens tokens(script);
-    if (!tokens.hasErrors())
+    if (!tokens.hasGaps())
         return NameFinder(script, tokens).find();
     NameUses unknown;
     unknown.mayPutAnything = unknown.mayDefineAnything = true;

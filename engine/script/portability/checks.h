@@ -4,7 +4,7 @@
 /// \file
 /// The parts of portability::checkScript().
 
-#include "engine/script/portability/parsed_script.h"
+#include "engine/script/analysis/script_tokens.h"
 #include "engine/script/portability/script_portability.h"
 
 namespace millrace::portability {
@@ -13,7 +13,7 @@ namespace millrace::portability {
 class Report
 {
 public:
-    explicit Report(const ParsedScript &script) : m_script(script) {}
+    explicit Report(const ScriptTokens &script) : m_script(script) {}
 
     /// Adds a finding at a token, or for the whole script if `token` is 0. Ignores a repeated text.
     void add(size_t token, const QString &text, const QByteArray &missingName = {});
@@ -23,18 +23,18 @@ public:
     ScriptFindings take();
 
 private:
-    const ParsedScript &m_script;
+    const ScriptTokens &m_script;
     QSet<QString> m_texts;
     ScriptFindings m_result;
 };
 
 /// Reports the syntax that Rhino rejects or reads differently.
-void checkSyntax(const ParsedScript &script, Report &report);
+void checkSyntax(const ScriptTokens &script, Report &report);
 /// Reports the declarations that Rhino rejects or scopes differently.
-void checkScopes(const ParsedScript &script, Environment &environment, Report &report);
+void checkScopes(const ScriptTokens &script, Environment &environment, Report &report);
 /// Reports the built-ins and API members that OIE lacks, as far as their names show it.
-void checkLibrary(const ParsedScript &script, Report &report);
+void checkLibrary(const ScriptTokens &script, Report &report);
 /// Reports a preprocessor that can end without a result.
-void checkReturnsMessage(const ParsedScript &script, Report &report);
+void checkReturnsMessage(const ScriptTokens &script, Report &report);
 
 } // namespace millrace::portability

@@ -39,19 +39,19 @@ constexpr MissingGlobal missingGlobals[] = {
 class LibraryCheck
 {
 public:
-    LibraryCheck(const ParsedScript &script, Report &report) : m_script(script), m_report(report) {}
+    LibraryCheck(const ScriptTokens &script, Report &report) : m_script(script), m_report(report) {}
 
     void check()
     {
-        for (size_t i = 1; i < m_script.end(); ++i) {
+        for (size_t i = 1; i < m_script.size(); ++i) {
             const ScriptToken &token = m_script[i];
-            if (token.isName() || token.isString())
+            if (token.isName() || token.isQuoted())
                 noteDefinition(i);
             if (token.isName() && token.isPrimary)
                 name(i);
             else if (token.is("dynamiclookup") && m_script.isMember(i)) // Its Java package.
                 lacks(i, "LookupHelper", lookupAdvice, {});
-            else if (token.isString() && token.content().startsWith("jdbc:odbc:"))
+            else if (token.isQuoted() && token.content().startsWith("jdbc:odbc:"))
                 m_report.add(i, u"OIE has no ODBC driver. Use the database's JDBC URL."_s);
         }
     }
@@ -74,7 +74,7 @@ private:
             m_report.provide("Proxy"); // Java has classes of this name.
         if (token.isName() && (isGlobalUse(i) || (isMember && m_script[i + 1].is("("))))
             return;
-        const QByteArray name = (token.isString() ? token.content() : token.text).toByteArray();
+        const QByteArray name = (token.isQuoted() ? token.content() : token.text).toByteArray();
         if (name.size() > maxNameSize)
             return;
         m_report.provide(name);
@@ -130,13 +130,13 @@ private:
     }
 
     static constexpr qsizetype maxNameSize = 32;
-    const ParsedScript &m_script;
+    const ScriptTokens &m_script;
     Report &m_report;
 };
 
 } // namespace
 
-void checkLibrary(const ParsedScript &script, Report &report)
+void checkLibrary(const ScriptTokens &script, Report &report)
 {
     LibraryCheck(script, report).check();
 }

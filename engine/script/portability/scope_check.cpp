@@ -10,7 +10,7 @@ namespace millrace::portability {
 namespace {
 
 // Returns whether the statement at `i` is an `if` that can skip all of its branches.
-bool isIfWithoutElse(const ParsedScript &script, size_t i)
+bool isIfWithoutElse(const ScriptTokens &script, size_t i)
 {
     if (!script[i].is("if"))
         return false;
@@ -25,21 +25,21 @@ bool isIfWithoutElse(const ParsedScript &script, size_t i)
 class ScopeCheck
 {
 public:
-    ScopeCheck(const ParsedScript &script, Environment &environment, Report &report)
+    ScopeCheck(const ScriptTokens &script, Environment &environment, Report &report)
         : m_script(script), m_environment(environment), m_report(report)
     {
-        for (size_t i = 1; i < script.end(); ++i) {
+        for (size_t i = 1; i < script.size(); ++i) {
             if (script[i].isName() && script[i].isPrimary)
                 m_uses[script[i].text].push_back(i);
         }
         for (const QByteArray &name : std::as_const(environment.declared))
-            m_functions[0].scopeEnds[name] = script.end();
+            m_functions[0].scopeEnds[name] = script.size();
         m_functions[0].constants = environment.constants;
     }
 
     void check()
     {
-        for (size_t i = 1; i < m_script.end(); ++i) {
+        for (size_t i = 1; i < m_script.size(); ++i) {
             const ScriptToken &token = m_script[i];
             while (!m_loops.empty() && m_script[m_loops.back()].statementEnd <= i)
                 m_loops.pop_back();
@@ -57,7 +57,7 @@ public:
         const Names &outermost = m_functions[0];
         m_environment.constants = outermost.constants;
         for (auto name = outermost.scopeEnds.begin(); name != outermost.scopeEnds.end(); ++name) {
-            if (name.value() == m_script.end())
+            if (name.value() == m_script.size())
                 m_environment.declared.insert(name.key());
         }
     }
@@ -101,7 +101,7 @@ private:
         const size_t open = m_script[i].parent;
         if (m_script.opensForHead(open))
             return m_script[open - (m_script[open - 1].is("each") ? 2 : 1)].statementEnd;
-        return open == 0 ? m_script.end() : m_script[open].partner;
+        return open == 0 ? m_script.size() : m_script[open].partner;
     }
 
     // In Rhino, a constant belongs to its whole function.
@@ -130,7 +130,7 @@ private:
     {
         const size_t body = m_script.skip(open) + (m_script[open].opensParameters ? 0 : 1);
         for (const size_t name : boundNames(open))
-            declare(name, body, m_script.end());
+            declare(name, body, m_script.size());
     }
 
     // Rhino defines a function in a block only when it reaches the declaration.
@@ -140,7 +140,7 @@ private:
         const size_t name = i + (m_script[i + 1].is("*") ? 2 : 1);
         const bool isKnown = m_functions[keyword.function].scopeEnds.contains(
             m_script[name].text.toByteArray());
-        declare(name, keyword.function, m_script.end());
+        declare(name, keyword.function, m_script.size());
         if (keyword.parent == keyword.function || isKnown)
             return;
         for (size_t use = firstUse(name, keyword.parent, i); use != 0;
@@ -161,7 +161,7 @@ private:
         const bool isInHead = m_script.opensForHead(token.parent);
         const bool isConstant = keyword.is("const") && !isInHead; // checkSyntax() reports that.
         for (const size_t name : boundNames(target)) {
-            declare(name, token.function, keyword.is("var") ? m_script.end() : blockEnd(target),
+            declare(name, token.function, keyword.is("var") ? m_script.size() : blockEnd(target),
                     isConstant ? Binding::Constant : Binding::Variable);
             if (isInHead && keyword.is("let"))
                 m_loopVariables[token.parent].push_back(name);
@@ -223,7 +223,7 @@ private:
         }
     }
 
-    const ParsedScript &m_script;
+    const ScriptTokens &m_script;
     Environment &m_environment;
     Report &m_report;
     QHash<QByteArrayView, std::vector<size_t>> m_uses;
@@ -234,17 +234,17 @@ private:
 
 } // namespace
 
-void checkScopes(const ParsedScript &script, Environment &environment, Report &report)
+void checkScopes(const ScriptTokens &script, Environment &environment, Report &report)
 {
     ScopeCheck(script, environment, report).check();
 }
 
-void checkReturnsMessage(const ParsedScript &script, Report &report)
+void checkReturnsMessage(const ScriptTokens &script, Report &report)
 {
     const QString text = u"OIE replaces the message with \"undefined\" if a preprocessor returns "
                          "nothing. Write return message."_s;
     size_t lastExit = 0;
-    for (size_t i = 1; i < script.end(); ++i) {
+    for (size_t i = 1; i < script.size(); ++i) {
         const ScriptToken &token = script[i];
         if (token.function != 0 || token.statementEnd == 0 || !token.isOneOf("return throw"))
             continue;

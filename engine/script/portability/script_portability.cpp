@@ -25,15 +25,15 @@ ScriptFindings Report::take()
 
 ScriptFindings checkScript(const QByteArray &source, Environment &environment, ScriptRole role)
 {
-    const std::optional<ParsedScript> script = ParsedScript::parse(source);
-    if (!script)
+    const ScriptTokens script(source);
+    if (script.hasSyntaxError())
         return {};
-    Report report(*script);
-    checkSyntax(*script, report);
-    checkScopes(*script, environment, report);
-    checkLibrary(*script, report);
+    Report report(script);
+    checkSyntax(script, report);
+    checkScopes(script, environment, report);
+    checkLibrary(script, report);
     if (role == ScriptRole::Preprocessor)
-        checkReturnsMessage(*script, report);
+        checkReturnsMessage(script, report);
     return report.take();
 }
 

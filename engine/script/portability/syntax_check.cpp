@@ -32,7 +32,7 @@ QByteArray withoutEscapes(QByteArrayView text)
 class SyntaxCheck
 {
 public:
-    SyntaxCheck(const ParsedScript &script, Report &report) : m_script(script), m_report(report) {}
+    SyntaxCheck(const ScriptTokens &script, Report &report) : m_script(script), m_report(report) {}
 
     void check(size_t i)
     {
@@ -41,6 +41,8 @@ public:
             property(i);
         if (token.kind == e4x::TokenKind::Punctuator)
             punctuator(i);
+        else if (token.kind == e4x::TokenKind::String && !token.isQuoted())
+            literal(i);
         else if (token.kind == e4x::TokenKind::Number)
             number(i);
         else if (hasCodePointEscape(token.text))
@@ -63,10 +65,9 @@ private:
             lacks(i, "BigInt literals", "Use java.math.BigInteger");
     }
 
-    void punctuator(size_t i)
+    void literal(size_t i)
     {
         const ScriptToken &token = m_script[i];
-        const ScriptToken &parent = m_script[token.parent];
         if (token.initial == '`') {
             templateLiteral(i);
         } else if (token.initial == '/' && token.isPrimary) {
@@ -75,7 +76,14 @@ private:
             flags(i, token.text.sliced(end + 1));
         } else if (token.initial == '<' && token.text.size() == 4 && token.text.endsWith("/>")) {
             m_report.add(i, u"OIE fails on an XML literal as short as <a/>. Write <a></a>."_s);
-        } else if (token.is("...")) {
+        }
+    }
+
+    void punctuator(size_t i)
+    {
+        const ScriptToken &token = m_script[i];
+        const ScriptToken &parent = m_script[token.parent];
+        if (token.is("...")) {
             lacks(i, "spread and rest syntax (...)",
                   "Use concat(), apply(), Object.assign() or arguments");
         } else if (token.is("?.")) {
@@ -141,9 +149,9 @@ private:
     void regExpCall(size_t open)
     {
         const std::vector<size_t> arguments = m_script.items(open);
-        if (!arguments.empty() && m_script[arguments[0]].isString())
+        if (!arguments.empty() && m_script[arguments[0]].isQuoted())
             pattern(open, withoutEscapes(m_script[arguments[0]].content()));
-        if (arguments.size() > 1 && m_script[arguments[1]].isString())
+        if (arguments.size() > 1 && m_script[arguments[1]].isQuoted())
             flags(open, m_script[arguments[1]].content());
     }
 
@@ -194,16 +202,16 @@ private:
             lacks(i, "shorthand properties", "Write {name: name}");
     }
 
-    const ParsedScript &m_script;
+    const ScriptTokens &m_script;
     Report &m_report;
 };
 
 } // namespace
 
-void checkSyntax(const ParsedScript &script, Report &report)
+void checkSyntax(const ScriptTokens &script, Report &report)
 {
     SyntaxCheck syntax(script, report);
-    for (size_t i = 1; i < script.end(); ++i)
+    for (size_t i = 1; i < script.size(); ++i)
         syntax.check(i);
 }
 
