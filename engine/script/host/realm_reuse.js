@@ -23,6 +23,7 @@ for (const example of [[], '', new Set(), new kit.builtIns.Map()]) {
     const prototype = getPrototypeOf(example[Symbol.iterator]());
     builtIns.add(prototype).add(getPrototypeOf(prototype));
 }
+kit.addBuiltIn = Set.prototype.add.bind(builtIns);
 const isBuiltIn = kit.isBuiltIn = Set.prototype.has.bind(builtIns);
 // Whether `value` is a constructor that turns text into code.
 kit.isCompiler = Set.prototype.has.bind(new Set([base.Function, ...unnamed]));

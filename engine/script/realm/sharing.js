@@ -157,6 +157,7 @@ const prepare = (prototype) => {
             return Reflect.construct(type, args, target);
         }
     });
+    kit.addBuiltIn(base.Date);
     names.set(base.Date, 'Date');
     named.set('Date', base.Date);
 };

@@ -598,6 +598,7 @@ private Q_SLOTS:
              {"String.prototype.pad = function () {}", "Object.prototype.extra = function () {}",
               "eval('1 + 1')", "[].constructor === Array", "/(x)/.test(msg); RegExp.$1",
               "Object.defineProperty(Array.prototype, 'last', {get() {}})",
+              "$g('d', new Date(0)); Object.defineProperty(Date, 'helper', {value() {}})",
               "Object.defineProperties(Math, {half: {value() {}}})",
               "Object.defineProperty(this, 'a', {value: 1})", "Object.freeze({}); throw 1"})
             QTest::newRow(script) << QByteArray(script);
