@@ -225,22 +225,22 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         }
         return {};
     };
+    const QStringList ofInput = envelope.warnings;
     std::deque<RawMessage> held;
     qint64 heldBytes = 0;
     unstored.warnings.clear(); // The skipped messages have theirs.
     auto content = splitter.next();
     const QByteArray firstMessage = content ? content->value_or(QByteArray()) : QByteArray();
     while (content && *content) {
-        addInputWarnings(envelope, std::exchange(unstored.warnings, {}));
+        envelope.warnings = ofInput + std::exchange(unstored.warnings, {});
         auto following = splitter.next();
         if (!following || !*following) // That run has no message of its own.
-            addInputWarnings(envelope, unstored.warnings);
+            envelope.warnings += unstored.warnings;
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
         envelope.content = std::move(**content);
         place.bytes += envelope.content.size();
         heldBytes += heldBytesOf(held.emplace_back(envelope));
-        envelope.sourceMap.remove(inputWarningsKey);
         if (options.onSplit)
             options.onSplit(heldBytes + (following && *following ? (*following)->size() : 0));
         const bool isReplyWaiting = reply ? reply->response.has_value() : answer.messageId != 0;

@@ -92,8 +92,8 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
     auto outcome = channel().compiled().scripts->runReader(script, scope);
     if (outcome.failure)
         return sourceScriptError(*outcome.failure);
-    if (!outcome.value->empty())
-        addInputWarnings(outcome.value->front(), unstored.warnings);
+    for (RawMessage &message : *outcome.value) // Any of them may be the one that is affected.
+        message.warnings = unstored.warnings;
     return std::move(*outcome.value);
 }
 

@@ -227,7 +227,6 @@ Result<void> MessageProcessor::create(RawMessage raw)
     if (std::ranges::any_of(m_source.warnings, isRoutingWarning))
         m_source.addDoubt(Doubt::FailedRouting);
     m_source.sourceMap = std::move(raw.sourceMap);
-    m_source.sourceMap.remove(inputWarningsKey);
     recordRepairs(raw);
     if (raw.batch) {
         m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(*id));

@@ -14,12 +14,6 @@ bool isRequestWithoutBody(const RawMessage &raw)
     return method == u"GET" || method == u"HEAD" || method == u"DELETE" || method == u"OPTIONS";
 }
 
-QStringList carriedWarnings(const RawMessage &raw)
-{
-    const Value lines = raw.sourceMap.value(inputWarningsKey);
-    return lines.isNull() ? QStringList() : lines.toText().split(u'\n');
-}
-
 } // namespace
 
 bool hasUndecodableBytes(const QByteArray &text)
@@ -29,18 +23,10 @@ bool hasUndecodableBytes(const QByteArray &text)
         || (text.startsWith('<') && text.contains("&#65533;"));
 }
 
-void addInputWarnings(RawMessage &raw, const QStringList &warnings)
-{
-    if (warnings.isEmpty())
-        return;
-    QStringList all = carriedWarnings(raw) + warnings;
-    all.removeDuplicates();
-    raw.sourceMap.insert(inputWarningsKey, all.join(u'\n'));
-}
-
 QStringList inputWarnings(const RawMessage &raw)
 {
-    QStringList warnings = carriedWarnings(raw);
+    QStringList warnings = raw.warnings;
+    warnings.removeDuplicates();
     if (raw.content.isEmpty() && raw.attachments.empty() && !isRequestWithoutBody(raw))
         warnings += u"The message is empty."_s;
     else if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))

@@ -16,10 +16,6 @@ namespace millrace {
 /// Returns whether decoded `text` has U+FFFD, or malformed UTF-8, which becomes that once a script
 /// reads it.
 bool hasUndecodableBytes(const QByteArray &text);
-/// The key under which the source map of a RawMessage carries warnings until it is stored.
-inline constexpr QLatin1StringView inputWarningsKey("millrace_inputWarnings");
-/// Adds the warnings of the script that produced `raw` to its inputWarnings().
-void addInputWarnings(RawMessage &raw, const QStringList &warnings);
 /// Returns the warnings about what a source received.
 QStringList inputWarnings(const RawMessage &raw);
 /// Returns `text` as a warning that arose while a script ran.

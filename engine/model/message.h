@@ -123,6 +123,7 @@ struct RawMessage
     QString error = {};
     /// If set, the channel reports here what it has made of the message.
     std::shared_ptr<std::atomic<Routing>> routing = {};
+    QStringList warnings = {}; ///< Those of the script that has made the message.
 };
 
 /// Orders a queue. A message has the place of its ID, and the numbers up to that of the next ID are

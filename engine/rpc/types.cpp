@@ -362,7 +362,7 @@ STRUCT(Reprocessing, messageId, target, copies, repaired, earlierAttempts);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
 STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
-       outputDurability, duringOutage, origin, attachments, inputId, error, routing);
+       outputDurability, duringOutage, origin, attachments, inputId, error, routing, warnings);
 STRUCT(Continuation::Place, kind, channelId, channelName, messageId, connector, connectorName,
        sendResult, error, doubt);
 STRUCT(Continuation, kind, outcome, connector, id, resolvedBy, place);
