@@ -41,6 +41,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         java/java_plan.cpp
         java/literal_needs.cpp
         java/resource_files.cpp
+        late_warnings.cpp
         message_processor.cpp
         message_warnings.cpp
         metadata_columns.cpp

@@ -411,6 +411,7 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     if (m_compiled.config.attachmentHandler.type != u"None")
         timed.emplace(*m_compiled.timings, Timings::Stage::AttachmentHandler);
     ScriptContext context = scriptContext(m_compiled, m_processing.trail, &m_source);
+    allowLateWarnings(context, m_compiled, m_processing, sourceMetaDataId);
     context.maps.source = &m_source.sourceMap;
     Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
     auto done = withinBudget(m_compiled.budget, raw.content.size(), m_processing.stop, [&] {
@@ -773,6 +774,7 @@ void MessageProcessor::finish()
         const Timings::Scope timed(*m_compiled.timings, Timings::Stage::Postprocessor);
         const Message whole = wholeMessage();
         ScriptContext context = scriptContext(m_compiled, merged, m_processing, m_pending);
+        allowLateWarnings(context, m_compiled, m_processing, sourceMetaDataId);
         context.maps.connector = nullptr;
         context.maps.channelIsReadOnly = true;
         context.message = &whole;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/channel/late_warnings.h"
 #include "engine/channel/message_trail.h"
 #include "engine/channel/pending_commits.h"
 #include "engine/model/message.h"
@@ -25,6 +26,7 @@ struct ProcessingContext
     /// Set if the postprocessor does not follow, so a destination's result can complete the
     /// message.
     bool mayBeProcessed = false;
+    std::shared_ptr<LateWarnings> lateWarnings = std::make_shared<LateWarnings>();
 };
 
 } // namespace millrace

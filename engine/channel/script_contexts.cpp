@@ -172,6 +172,20 @@ ScriptMaps sharedMaps(const CompiledChannel &compiled)
     return maps;
 }
 
+void allowLateWarnings(ScriptContext &context, const CompiledChannel &compiled,
+                       const ProcessingContext &processing, MetaDataId connector)
+{
+    if (compiled.execution == Execution::Preview || !processing.storage.enabled)
+        return;
+    context.warnLater = [&compiled, &processing, connector] {
+        const MessageOrigin message{compiled.config.id, processing.messageId, connector};
+        return [warnings = processing.lateWarnings, store = compiled.store,
+                storage = processing.storage, message](const QString &text) {
+            warnings->add({store, storage, message, scriptWarning(text)});
+        };
+    };
+}
+
 ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &message,
                             const ProcessingContext &processing, PendingCommits &pending)
 {
@@ -186,6 +200,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                                                                &message, &pending, processing.stop);
     context.replacer = std::bind_front(replaceValuesAndWarn, std::ref(message));
     context.warn = [&message](const QString &text) { message.addWarning(scriptWarning(text)); };
+    allowLateWarnings(context, compiled, processing, message.metaDataId);
     context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(message));
     context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
         publishError(compiled, message, type, error);

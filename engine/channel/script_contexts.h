@@ -15,6 +15,9 @@ namespace millrace {
 /// first, because routing is an external effect.
 ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &message,
                             const ProcessingContext &processing, PendingCommits &pending);
+/// Sets ScriptContext::warnLater for a script of `connector`, if its message is stored for good.
+void allowLateWarnings(ScriptContext &context, const CompiledChannel &compiled,
+                       const ProcessingContext &processing, MetaDataId connector);
 /// Returns the context for a source connector's script, which has no message yet. Its warnings are
 /// logged, and added to `unstored`.
 ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted,

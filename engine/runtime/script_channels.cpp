@@ -50,7 +50,8 @@ bool WorkspaceScriptChannels::isInitialDeploy() const
 
 std::future<Result<void>> WorkspaceScriptChannels::operate(const ChannelId &channel,
                                                            Operation operation,
-                                                           MetaDataId connector)
+                                                           MetaDataId connector,
+                                                           OnFailure onFailure)
 {
     const auto promise = std::make_shared<std::promise<Result<void>>>();
     std::future<Result<void>> outcome = promise->get_future();
@@ -62,11 +63,13 @@ std::future<Result<void>> WorkspaceScriptChannels::operate(const ChannelId &chan
         promise->set_value(Error{ErrorCode::Invalid, refusal});
         return outcome;
     }
-    const auto done = [promise](const Result<void> &result) {
-        if (!result)
+    const auto done = [promise, onFailure](const Result<void> &result) {
+        if (!result) {
             Log::warning("engine",
                          u"A channel operation requested by a script failed: %1"_s.arg(
                              result.error().message));
+            onFailure(result.error());
+        }
         promise->set_value(result);
     };
     m_deployer.post(channel, taskOf(operation), ChannelDeployer::Scope::Alone, done, connector);

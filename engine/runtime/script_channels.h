@@ -28,7 +28,7 @@ public:
     bool isInitialDeploy() const override;
     /// Also logs a failure, since scripts rarely read the outcome.
     std::future<Result<void>> operate(const ChannelId &channel, Operation operation,
-                                      MetaDataId connector) override;
+                                      MetaDataId connector, OnFailure onFailure) override;
     Result<void> resetStatistics(const ClearStatisticsRequest &request) override;
 
 private:

@@ -187,6 +187,8 @@ struct ScriptContext
     QString *abandonment = nullptr;
     /// Receives each text that the script has read with `JSON.parse()`. May be null.
     std::function<void(const QByteArray &)> parsedJson = {};
+    /// Returns a function like `warn` that any thread may call after the run. May be null.
+    std::function<std::function<void(const QString &)>()> warnLater = {};
 
     void reportError(ErrorEventType type, const QString &error) const
     {

@@ -102,10 +102,12 @@ public:
         StartConnector,
         StopConnector
     };
+    /// Called on any thread if a queued operation fails.
+    using OnFailure = std::function<void(const Error &)>;
     /// Queues the operation and returns at once. `connector` applies to StartConnector and
     /// StopConnector. The outcome is NotFound for an unknown channel.
     virtual std::future<Result<void>> operate(const ChannelId &channel, Operation operation,
-                                              MetaDataId connector) = 0;
+                                              MetaDataId connector, OnFailure onFailure) = 0;
     /// Resets counters and waits for the commit. Fails with NotFound or Io.
     virtual Result<void> resetStatistics(const ClearStatisticsRequest &request) = 0;
 };

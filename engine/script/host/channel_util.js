@@ -73,10 +73,11 @@ const skipped = (method, idOrName) => {
     native.warn(`ChannelUtil.${method} did nothing: its channel is unknown or not deployed.`);
     return new Future(() => null);
 };
-// Few scripts call get(). The engine logs a failure that comes after the call has returned.
+const failureText = (method) => `ChannelUtil.${method} failed: `;
+// Few scripts call get(). The engine adds the warning if it comes after the call has returned.
 const futureOf = (method, outcome) => {
     if (typeof outcome() === 'string')
-        native.warn(`ChannelUtil.${method} failed: ${outcome()}`);
+        native.warn(failureText(method) + outcome());
     return new Future(outcome);
 };
 const operation = (name, candidates = deployedChannels) => (idOrName, metaDataId = 0) => {
@@ -84,7 +85,7 @@ const operation = (name, candidates = deployedChannels) => (idOrName, metaDataId
     const method = name.endsWith('Connector') ? name : name + 'Channel';
     if (channel === null)
         return skipped(method, idOrName);
-    const handle = native.operateChannel(channel.id, name, Number(metaDataId));
+    const handle = native.operateChannel(channel.id, name, Number(metaDataId), failureText(method));
     return futureOf(method, () => native.operationOutcome(handle));
 };
 const count = (key) => (idOrName, metaDataId) => {

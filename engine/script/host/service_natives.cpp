@@ -305,7 +305,7 @@ void finalizeOperation(JSRuntime *, JSValue value)
     delete static_cast<OperationOutcome *>(JS_GetOpaque(value, operationClass()));
 }
 
-// operateChannel(id, operation, metadata ID): a handle for operationOutcome().
+// operateChannel(id, operation, metadata ID, start of a warning): a handle for operationOutcome().
 JSValue operateChannel(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
     using Operation = ScriptChannels::Operation;
@@ -323,8 +323,10 @@ JSValue operateChannel(JSContext *context, JSValueConst, int, JSValueConst *argv
     QString id;
     QByteArray name;
     int32_t connector = 0;
+    QString warning;
     if (!all || !js::toQString(context, argv[0], id) || !js::toUtf8(context, argv[1], name)
-        || JS_ToInt32(context, &connector, argv[2]) < 0)
+        || JS_ToInt32(context, &connector, argv[2]) < 0
+        || !js::toQString(context, argv[3], warning))
         return JS_EXCEPTION;
     const auto found = std::find_if(operations.begin(), operations.end(),
                                     [&](const auto &row) { return name == row.first; });
@@ -336,11 +338,18 @@ JSValue operateChannel(JSContext *context, JSValueConst, int, JSValueConst *argv
     const bool isSkipped = skipWrite(
         context, SideEffect::Channels,
         {OutsideCall::Kind::Control, QString::fromUtf8(name) + u' ' + id});
+    const ScriptContext &script = *Host::of(context).run()->context;
+    const auto onFailure =
+        [warning, warn = script.warnLater ? script.warnLater() : nullptr](const Error &error) {
+            if (warn)
+                warn(warning + error.message);
+        };
     std::promise<Result<void>> skipped;
     skipped.set_value({});
     JS_SetOpaque(handle,
-                 new OperationOutcome(isSkipped ? skipped.get_future()
-                                                : all->operate(id, found->second, connector)));
+                 new OperationOutcome(isSkipped
+                                          ? skipped.get_future()
+                                          : all->operate(id, found->second, connector, onFailure)));
     return handle.release();
 }
 
@@ -574,7 +583,7 @@ void addServiceFunctions(JSContext *context, JSValueConst native)
                 {"acknowledgement", acknowledgement, 6},
                 {"channelList", channelList, 0},
                 {"requiresConversion", requiresConversion, 3},
-                {"operateChannel", operateChannel, 3},
+                {"operateChannel", operateChannel, 4},
                 {"operationOutcome", operationOutcome, 1},
                 {"resetStatistics", resetStatistics, 3},
                 {"replaceValues", replaceScriptValues, 4},

@@ -135,6 +135,7 @@ private Q_SLOTS:
     void userApi_data();
     void userApi();
     void scriptsControlOtherChannels();
+    void anOperationThatFailsLaterWarns();
     void globalScriptsHaveTheUserApi();
     void scriptsHaveTheGlobalsOfTheirContext();
     void aSavedNameAppliesOnceItIsDeployed();
@@ -677,6 +678,21 @@ void tst_Operations::scriptsControlOtherChannels()
     // A channel cannot stop before its script ends.
     QVERIFY(evaluated("try { U.stopChannel('a').get(1); } catch (e) { e }")
                 .contains(u"TimeoutException"_s));
+}
+
+void tst_Operations::anOperationThatFailsLaterWarns()
+{
+    // The second operation waits for the first, and that for the message.
+    make({.name = u"a"_s,
+          .step = "ChannelUtil.stopChannel('a'); ChannelUtil.stopConnector('a', 9);"});
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    QVERIFY(send(u"a"_s));
+    const auto warnings = [this] {
+        const auto message = m_engine->messages().loadMessage(u"a"_s, 1).result();
+        return message ? message->connectorMessages[0].warnings.join(u'\n') : QString();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(warnings().contains(u"ChannelUtil.stopConnector failed: "),
+                             pollTimeoutMs);
 }
 
 void tst_Operations::globalScriptsHaveTheUserApi()

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/late_warnings.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+Result<void> storeLateWarning(const LateWarnings::Entry &entry)
+{
+    const MessageOrigin &id = entry.message;
+    ASSIGN_OR_RETURN(Message message, entry.store->openReader()->load(id.channelId, id.messageId));
+    const auto owner = std::ranges::find(message.connectorMessages, id.metaDataId,
+                                         &ConnectorMessage::metaDataId);
+    if (owner == message.connectorMessages.end())
+        return Error{ErrorCode::NotFound, u"The connector message is not stored"_s};
+    owner->addWarning(entry.text);
+    WriteBatch batch(id.channelId, entry.storage);
+    batch.storeWarnings(*owner);
+    return entry.store->commit(std::move(batch), Durability::Relaxed);
+}
+
+} // namespace
+
+LateWarnings::~LateWarnings()
+{
+    for (const Entry &entry : m_entries) {
+        Result<void> stored;
+        try {
+            stored = storeLateWarning(entry);
+        } catch (const std::bad_alloc &) {
+            stored = Error{ErrorCode::Exhausted, u"The message is too large to load"_s};
+        }
+        if (!stored) {
+            Log::warning("channel", u"A warning could not be stored"_s,
+                         {{"channelId", entry.message.channelId},
+                          {"message", QString::number(entry.message.messageId)},
+                          Log::reason(stored.error())});
+        }
+    }
+}
+
+void LateWarnings::add(Entry entry)
+{
+    const std::lock_guard lock(m_mutex);
+    m_entries.push_back(std::move(entry));
+}
+
+} // namespace millrace
