@@ -94,6 +94,24 @@ const ACKGenerator = Object.freeze({
 
 // Databases
 
+// Quoted text, comments, and placeholders with the slash of a division on either side.
+const sqlTokens = /'[^']*'|"[^"]*"|--[^\n]*|\/\*[^]*?\*\/|(\/[\s(]*)?\?(\s*::|[\s)]*\/(?!\*))?/g;
+// In an array, Rhino keeps the result of getInt() or `length` as an Integer and other numbers as
+// Doubles. Here a number has no such type, and only a division can show that.
+const warnOfDivision = (url, statement, parameters) => {
+    if (!statement.includes('/') || !Array.isArray(parameters)
+        || /^jdbc:(mysql|mariadb|oracle):/.test(url)) // These never divide as integers.
+        return;
+    const placeholders =
+        Array.from(statement.matchAll(sqlTokens)).filter(([token]) => !/^(['"-]|\/\*)/.test(token));
+    const isDoubtful = ([, before, after = ''], i) => Number.isInteger(parameters[i])
+        && !after.endsWith('::') && (before !== undefined || after !== '');
+    if (placeholders.some(isDoubtful)) {
+        native.warn('A whole number in a division was bound as a double. OIE binds the result of ' +
+                    'getInt() or length as an integer. Pass a java.lang.Integer or Double.');
+    }
+};
+
 class DatabaseConnection {
     #connection;
     #address;
@@ -106,6 +124,10 @@ class DatabaseConnection {
             (mayUseJdbc && kit.jdbc().connect(...settings)) || native.connectDatabase(...settings);
     }
     #rowSet(result) { return this.#connection.isReal ? result : new (kit.rowSet().RowSet)(result); }
+    #run(method, statement, parameters) {
+        warnOfDivision(this.#address, String(statement), parameters);
+        return this.#connection[method](String(statement), parameters);
+    }
     getAddress() { return javaString(this.#address); }
     // Returns the java.sql.Connection, which also keeps track of the commit mode.
     getConnection() {
@@ -114,13 +136,11 @@ class DatabaseConnection {
             : new (kit.java().part('javaSql').Connection)(this.#connection);
     }
     executeCachedQuery(statement, parameters) {
-        return this.#rowSet(this.#connection.query(String(statement), parameters));
+        return this.#rowSet(this.#run('query', statement, parameters));
     }
-    executeUpdate(statement, parameters) {
-        return this.#connection.update(String(statement), parameters);
-    }
+    executeUpdate(statement, parameters) { return this.#run('update', statement, parameters); }
     executeUpdateAndGetGeneratedKeys(statement, parameters) {
-        return this.#rowSet(this.#connection.insertedKeys(String(statement), parameters));
+        return this.#rowSet(this.#run('insertedKeys', statement, parameters));
     }
     setAutoCommit(isOn) {
         (this.#connection.isReal ? this.#connection : this.getConnection()).setAutoCommit(isOn);

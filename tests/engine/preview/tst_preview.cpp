@@ -122,6 +122,18 @@ private Q_SLOTS:
         QVERIFY(result.oieDifferences.empty());
     }
 
+    void warnsOfAWholeNumberInAnSqlDivision()
+    {
+        f->setup.allowed = SideEffect::Files;
+        f->addStep("var db = DatabaseConnectionFactory.createDatabaseConnection("
+                   "'org.sqlite.JDBC', 'jdbc:sqlite::memory:');"
+                   "db.executeCachedQuery(\"select ?, '/ ?', 7 / ?, ? / 2, 7 / ? /* / ? */\","
+                   "[2, 2.5, new java.lang.Integer(7), new java.lang.Double(2)]);");
+        QCOMPARE(connectorOf(f->run()).warnings, QStringList());
+        f->addStep("db.executeCachedQuery('select ?, 7 / ?', ['a', 'ab'.length]);");
+        QVERIFY(connectorOf(f->run()).warnings.value(0).contains(u"in a division"));
+    }
+
     void keepsTheFirstValuesOfALoop()
     {
         f->addStep("for (var i = 0; i < 1000; i++) x = i;");
