@@ -59,7 +59,11 @@ Timestamp startOfRun(const MessageSummary &message, MetaDataId connector)
 {
     const auto row = std::ranges::find(message.connectors, connector,
                                        &ConnectorSummary::metaDataId);
-    return row == message.connectors.end() ? message.receivedDate : row->receivedDate;
+    if (row == message.connectors.end())
+        return message.receivedDate;
+    // A repair that only repeats the send renews that row alone, and keeps what its scripts routed.
+    return row->routes > 0 ? std::min(row->receivedDate, message.connectors.front().receivedDate)
+                           : row->receivedDate;
 }
 
 bool hasCountedFailure(const MessageSummary &message)
