@@ -438,7 +438,8 @@ def a_file_reader_in_raw_mode_is_offered_the_source_queue(box):
         settings = {"host": box.folder, "fileFilter": "*.none", "respondAfterProcessing": is_off}
         reader = "File Reader", "FileReceiver", settings
         file = box.channel("in", reader, settings={"messageStorageMode": "RAW"})
-        expect("Turn on the source queue" in box.output("validate", file), is_off)
+        box.serve(file)
+        expect("Turn on the source queue" in box.output("validate", "--channel", "in"), is_off)
 
 
 @check
