@@ -249,6 +249,12 @@ private Q_SLOTS:
         QVERIFY(m_person->clickItem(changes, changes->model()->index(0, 0)) && waitForIdle());
         QCOMPARE(browser()->filterText(), u"outcome:failed PV1-3="_s);
         QCOMPARE(list()->rowCount(), 12);
+
+        // The Dashboard's links search for this. The button names it, and the comparison works.
+        browser()->setFilterText(u"has:failure"_s);
+        QCOMPARE(m_person->see<QPushButton>("outcomePicker")->text(), u"Failed"_s);
+        QVERIFY(m_person->clickTab("messageViews", u"Fields"_s) && waitForIdle());
+        QCOMPARE(rows(), u"PV1-3"_s);
     }
 
     void cleanupTestCase()

@@ -352,8 +352,9 @@ void FieldsView::openChange(const QTreeWidgetItem *item)
     const bool isBaseline = isShownByBaseline(change);
     const QString side = comparison() == Comparison::Periods
         ? timeTerm(isBaseline ? u"before"_s : u"after"_s, m_split->dateTime().toMSecsSinceEpoch())
-        : outcomeTerm(isBaseline ? MessageOutcome::Delivered : MessageOutcome::Failed,
-                      Wanted::Present);
+        // The empty terms take out those that no delivered message matches, as request() does.
+        : isBaseline ? u"has: cause: "_s + outcomeTerm(MessageOutcome::Delivered, Wanted::Present)
+                     : outcomeTerm(MessageOutcome::Failed, Wanted::Present);
     Q_EMIT filterRequested((side + u' ' + fieldChangeTerms(change)).trimmed());
 }
 
