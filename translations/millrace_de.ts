@@ -923,20 +923,12 @@
         <translation>Von einem Benutzer erledigt</translation>
     </message>
     <message>
-        <source>Reprocessed as %1</source>
-        <translation>Neu verarbeitet als %1</translation>
-    </message>
-    <message>
         <source>AS4 transfer %1 failed</source>
         <translation>AS4-Übertragung %1 fehlgeschlagen</translation>
     </message>
     <message>
         <source>failed, and was resolved</source>
         <translation>fehlgeschlagen und erledigt</translation>
-    </message>
-    <message>
-        <source>failed, and was reprocessed</source>
-        <translation>fehlgeschlagen und neu verarbeitet</translation>
     </message>
     <message>
         <source>Not sent</source>
@@ -1005,6 +997,18 @@
     <message>
         <source>Routed</source>
         <translation>Weitergeleitet</translation>
+    </message>
+    <message>
+        <source>Routed again by an earlier channel</source>
+        <translation>Von einem früheren Kanal erneut weitergeleitet</translation>
+    </message>
+    <message>
+        <source>Resent as %1</source>
+        <translation>Erneut gesendet als %1</translation>
+    </message>
+    <message>
+        <source>failed, and was resent</source>
+        <translation>fehlgeschlagen und erneut gesendet</translation>
     </message>
 </context>
 <context>
@@ -4627,10 +4631,6 @@
         <translation>und an %1 weitere Ziele</translation>
     </message>
     <message>
-        <source>%1 already sent or queued</source>
-        <translation>%1 bereits gesendet oder in der Warteschlange</translation>
-    </message>
-    <message>
         <source>%1 resolved</source>
         <translation>%1 erledigt</translation>
     </message>
@@ -4663,10 +4663,6 @@
         <translation>Spätere Ziele einer Kette sehen die Antworten und Maps übersprungener Ziele nicht, da diese nicht gespeichert sind. Betroffene Nachrichten: %1.</translation>
     </message>
     <message>
-        <source>A destination that is not selected has never had these messages. It will not get them, and they will no longer count as failed. Messages affected: %1.</source>
-        <translation>Ein nicht ausgewähltes Ziel hat diese Nachrichten nie erhalten. Es wird sie nicht erhalten, und sie zählen nicht mehr als fehlgeschlagen. Betroffene Nachrichten: %1.</translation>
-    </message>
-    <message>
         <source>%1 not chosen above</source>
         <translation>%1 oben nicht gewählt</translation>
     </message>
@@ -4697,6 +4693,22 @@
     <message>
         <source>%1 imported</source>
         <translation>%1 importiert</translation>
+    </message>
+    <message>
+        <source>%1 without a failure</source>
+        <translation>%1 ohne Fehler</translation>
+    </message>
+    <message>
+        <source>The stored content is sent again.</source>
+        <translation>Der gespeicherte Inhalt wird erneut gesendet.</translation>
+    </message>
+    <message>
+        <source>The scripts run again, including those of the source.</source>
+        <translation>Die Skripte laufen erneut, auch die der Quelle.</translation>
+    </message>
+    <message>
+        <source>The scripts run again for %1 of them, including those of the source.</source>
+        <translation>Für %1 davon laufen die Skripte erneut, auch die der Quelle.</translation>
     </message>
 </context>
 <context>
@@ -10610,10 +10622,6 @@
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>No messages have been reprocessed yet.</source>
-        <translation>Bisher wurden keine Nachrichten neu verarbeitet.</translation>
-    </message>
-    <message>
         <source>Job %1</source>
         <translation>Auftrag %1</translation>
     </message>
@@ -10624,6 +10632,10 @@
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>No messages have been repaired or resent yet.</source>
+        <translation>Bisher wurden keine Nachrichten repariert oder erneut gesendet.</translation>
     </message>
 </context>
 <context>
@@ -12124,10 +12136,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>%1 Nachrichten</translation>
     </message>
     <message>
-        <source>Reprocess</source>
-        <translation>Neu verarbeiten</translation>
-    </message>
-    <message>
         <source>Delete messages</source>
         <translation>Nachrichten löschen</translation>
     </message>
@@ -12152,16 +12160,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Die %1 ausgewählten Nachrichten</translation>
     </message>
     <message>
-        <source>more than %1</source>
-        <translation>mehr als %1</translation>
-    </message>
-    <message>
         <source>All messages of the channel</source>
         <translation>Alle Nachrichten des Kanals</translation>
-    </message>
-    <message>
-        <source>All that match %1 (%2)</source>
-        <translation>Alle, auf die %1 passt (%2)</translation>
     </message>
     <message>
         <source>Scope</source>
@@ -12236,16 +12236,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Reprocess %1</source>
-        <translation>%1 neu verarbeiten</translation>
-    </message>
-    <message>
         <source>Select at least one destination.</source>
         <translation>Es ist kein Ziel ausgewählt: Mindestens eines ankreuzen.</translation>
-    </message>
-    <message>
-        <source>Each message is reprocessed under its existing ID. Its previous results are permanently replaced.</source>
-        <translation>Die Rohdaten laufen unter derselben Nummer erneut durch den Kanal; was bisher daraus wurde, wird unwiederbringlich ersetzt.</translation>
     </message>
     <message>
         <source>Delete %1</source>
@@ -12344,10 +12336,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Für eine verschlüsselte zip-Datei</translation>
     </message>
     <message>
-        <source>Deploy and reprocess %1</source>
-        <translation>Bereitstellen und %1 neu verarbeiten</translation>
-    </message>
-    <message>
         <source>The channel has changed since it was deployed. It is deployed and started again, so new messages get the changes too.</source>
         <translation>Der Kanal wurde seit der Bereitstellung geändert. Er wird neu bereitgestellt und gestartet; die Änderungen gelten dann auch für neue Nachrichten.</translation>
     </message>
@@ -12428,10 +12416,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Alle mit diesem Fehler</translation>
     </message>
     <message>
-        <source>Also send to destinations that have already sent or queued it</source>
-        <translation>Auch an Ziele senden, die sie schon gesendet oder eingereiht haben</translation>
-    </message>
-    <message>
         <source>Mark as</source>
         <translation>Markieren als</translation>
     </message>
@@ -12460,10 +12444,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Zuerst die Änderungen speichern und bereitstellen</translation>
     </message>
     <message>
-        <source>Save, deploy and reprocess %1</source>
-        <translation>Speichern, bereitstellen und %1 neu verarbeiten</translation>
-    </message>
-    <message>
         <source>Finding out what would go where…</source>
         <translation>Es wird ermittelt, was wohin gesendet würde…</translation>
     </message>
@@ -12482,10 +12462,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Reopen %1</source>
         <translation>%1 wieder öffnen</translation>
-    </message>
-    <message>
-        <source>Nothing is sent. These failures are no longer counted, and reprocessing leaves them out. Statuses and statistics stay as they are.</source>
-        <translation>Es wird nichts gesendet. Diese Fehlschläge werden nicht mehr gezählt und beim Neuverarbeiten ausgelassen. Status und Statistiken bleiben unverändert.</translation>
     </message>
     <message>
         <source>Failures that a user has resolved count as failed again.</source>
@@ -12518,6 +12494,62 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Each message is imported once, with a new ID beside its original one, and nothing is sent. Unfinished messages are imported as errors.</source>
         <translation>Jede Nachricht wird einmal importiert, mit einer neuen ID neben der ursprünglichen, und nichts wird gesendet. Unfertige Nachrichten werden als Fehler importiert.</translation>
+    </message>
+    <message>
+        <source>Repair</source>
+        <translation>Reparatur</translation>
+    </message>
+    <message>
+        <source>Resend</source>
+        <translation>Erneut senden</translation>
+    </message>
+    <message>
+        <source>These %1</source>
+        <translation>Diese %1</translation>
+    </message>
+    <message>
+        <source>All that match</source>
+        <translation>Alle Treffer</translation>
+    </message>
+    <message>
+        <source>Run the scripts again</source>
+        <translation>Skripte erneut ausführen</translation>
+    </message>
+    <message>
+        <source>Makes the content anew, even where the stored one could be sent. Use it after a change to data that scripts read.</source>
+        <translation>Erzeugt den Inhalt neu, auch wenn der gespeicherte gesendet werden könnte. Sinnvoll nach einer Änderung an Daten, die Skripte lesen.</translation>
+    </message>
+    <message>
+        <source>Repair %1</source>
+        <translation>%1 reparieren</translation>
+    </message>
+    <message>
+        <source>Resend %1</source>
+        <translation>%1 erneut senden</translation>
+    </message>
+    <message>
+        <source>Save, deploy and repair %1</source>
+        <translation>Speichern, bereitstellen und %1 reparieren</translation>
+    </message>
+    <message>
+        <source>Save, deploy and resend %1</source>
+        <translation>Speichern, bereitstellen und %1 erneut senden</translation>
+    </message>
+    <message>
+        <source>Deploy and repair %1</source>
+        <translation>Bereitstellen und %1 reparieren</translation>
+    </message>
+    <message>
+        <source>Deploy and resend %1</source>
+        <translation>Bereitstellen und %1 erneut senden</translation>
+    </message>
+    <message>
+        <source>Each message is resent under its existing ID. Its previous results are permanently replaced.</source>
+        <translation>Jede Nachricht wird unter ihrer bisherigen ID erneut gesendet. Ihre früheren Ergebnisse werden endgültig ersetzt.</translation>
+    </message>
+    <message>
+        <source>Nothing is sent. These failures are no longer counted, and a repair leaves them out. Statuses and statistics stay as they are.</source>
+        <translation>Es wird nichts gesendet. Diese Fehler werden nicht mehr gezählt, und eine Reparatur lässt sie aus. Status und Statistik bleiben unverändert.</translation>
     </message>
 </context>
 <context>
@@ -13641,14 +13673,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 Nachrichten</translation>
     </message>
     <message>
-        <source>&amp;Reprocess…</source>
-        <translation>Neu &amp;verarbeiten…</translation>
-    </message>
-    <message>
-        <source>Run messages through the channel again</source>
-        <translation>Nachrichten erneut durch den Kanal schicken</translation>
-    </message>
-    <message>
         <source>Edit and re&amp;send…</source>
         <translation>Bearbeiten und &amp;senden…</translation>
     </message>
@@ -13709,10 +13733,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Kanal ist bereitgestellt.</translation>
     </message>
     <message>
-        <source>Reprocess…</source>
-        <translation>Neu verarbeiten…</translation>
-    </message>
-    <message>
         <source>The channel was not deployed.</source>
         <translation>Der Kanal wurde nicht bereitgestellt.</translation>
     </message>
@@ -13739,14 +13759,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 %2 failed.</source>
         <translation>%1 %2 fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>Reprocessing…</source>
-        <translation>Wird neu verarbeitet…</translation>
-    </message>
-    <message>
-        <source>%1 reprocessed.</source>
-        <translation>%1 neu verarbeitet.</translation>
     </message>
     <message>
         <source>Deleting…</source>
@@ -13903,6 +13915,58 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Imported before: %1.</source>
         <translation>Schon früher importiert: %1.</translation>
+    </message>
+    <message>
+        <source>&amp;Repair…</source>
+        <translation>&amp;Reparieren…</translation>
+    </message>
+    <message>
+        <source>Send failed messages to the destinations that lack them</source>
+        <translation>Fehlgeschlagene Nachrichten an die Ziele senden, denen sie fehlen</translation>
+    </message>
+    <message>
+        <source>Rese&amp;nd…</source>
+        <translation>Er&amp;neut senden…</translation>
+    </message>
+    <message>
+        <source>Run copies of messages through the channel, whether or not they have failed</source>
+        <translation>Kopien von Nachrichten durch den Kanal senden, auch wenn sie nicht fehlgeschlagen sind</translation>
+    </message>
+    <message>
+        <source>Repair…</source>
+        <translation>Reparieren…</translation>
+    </message>
+    <message>
+        <source>Resend…</source>
+        <translation>Erneut senden…</translation>
+    </message>
+    <message>
+        <source>Repairing…</source>
+        <translation>Reparatur läuft…</translation>
+    </message>
+    <message>
+        <source>Resending…</source>
+        <translation>Wird erneut gesendet…</translation>
+    </message>
+    <message>
+        <source>Resuming…</source>
+        <translation>Wird fortgesetzt…</translation>
+    </message>
+    <message>
+        <source>%1 repaired.</source>
+        <translation>%1 repariert.</translation>
+    </message>
+    <message>
+        <source>%1 resent.</source>
+        <translation>%1 erneut gesendet.</translation>
+    </message>
+    <message>
+        <source>%1 tried again.</source>
+        <translation>%1 erneut versucht.</translation>
+    </message>
+    <message>
+        <source>The scripts ran again for %1.</source>
+        <translation>Die Skripte liefen für %1 erneut.</translation>
     </message>
 </context>
 <context>
@@ -14285,13 +14349,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Revision</source>
         <translation>Revision</translation>
     </message>
+    <message>
+        <source>Earlier attempt</source>
+        <translation>Früherer Versuch</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
-    <message>
-        <source>Reprocessed from %1</source>
-        <translation>Neu verarbeitet aus %1</translation>
-    </message>
     <message>
         <source>Source</source>
         <translation>Quelle</translation>
@@ -14351,6 +14415,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Imported, originally %1</source>
         <translation>Importiert, ursprünglich %1</translation>
+    </message>
+    <message>
+        <source>Resent from %1</source>
+        <translation>Erneut gesendet aus %1</translation>
     </message>
 </context>
 <context>
@@ -16431,10 +16499,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Empfänger hat sie. Sie schlugen danach fehl, etwa im Antwort-Transformer.</translation>
     </message>
     <message>
-        <source>Look for newer messages with the same</source>
-        <translation>Neuere Nachrichten suchen mit gleichem Wert in</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
@@ -16457,10 +16521,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Leave out</source>
         <translation>Auslassen</translation>
-    </message>
-    <message>
-        <source>(no column)</source>
-        <translation>(keine Spalte)</translation>
     </message>
     <message>
         <source>Differences that count</source>
@@ -16489,6 +16549,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Left out because their sender has sent them again: %1.</source>
+        <translation>Ausgelassen, weil ihr Absender sie erneut gesendet hat: %1.</translation>
     </message>
 </context>
 <context>
