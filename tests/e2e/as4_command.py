@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests `millrace as4`, and split, signed and encrypted transfers from file to file between two processes."""
+import copy
 import hashlib
 import json
 import os
@@ -14,7 +15,7 @@ from unittest import mock
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from as4_partner import FRAGMENT, REMOVES_ATTACHMENTS, SPLIT, Partner, connect, sha256
-from harness import check, expect, main, until
+from harness import apply_settings, check, expect, main, until
 
 
 def serve(sender, receiver, *others):
@@ -170,6 +171,15 @@ def a_failed_transfer_is_the_outcome_of_its_message(box):
 
     expect(([each["outcome"] for each in failed()], unresolved()), (["failed"] * 3, 3))
     connect(sender, receiver, SPLIT, "push")
+    # A transfer is resolved by its own destination, whatever the others do.
+    file = sender.box.folder / "out.xml"
+    channel = ET.parse(file).getroot()
+    destinations = channel.find("destinationConnectors")
+    destinations.append(copy.deepcopy(destinations[0]))
+    apply_settings(destinations[1], {"metaDataId": 2, "name": "off", "enabled": False})
+    apply_settings(channel, {"nextMetaDataId": 3})
+    file.write_bytes(ET.tostring(channel))
+    sender.box.serve(file)
     sender.run("reprocess", "--channel", failed()[0]["channel"], "--id", "1", "--resend")
     expect((len(failed()), unresolved()), (2, 2))
     expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 2}])

@@ -79,7 +79,7 @@ def repair(box, *arguments):
 def outcomes(box, failed_again=0):
     """Returns the outcome of each message, after checking that searches and counts agree.
 
-    `failed_again` messages are Failed because their repair is, and are counted only there.
+    `failed_again` messages are Failed because their copy is, and are counted only there.
     """
     found = {each["messageId"]: each["outcome"] for each in box.engine.messages("lab")}
     for outcome in "failed", "waiting", "unconfirmed", "resolved", "delivered", "filtered":
@@ -101,7 +101,7 @@ def a_repair_sends_each_message_once_and_in_order(box):
     set_faults(box, "two")
     send(box, "a", "b", "c")
     expect(job(box, "reprocess", "--id", 1)["endedInError"], 1)
-    expect(outcomes(box, failed_again=1), ["failed"] * 4)
+    expect(outcomes(box), ["failed"] * 3)
     set_faults(box)
     box.serve(write_channel(box, ward="B"))
     plan = repair(box, "--dry-run")
@@ -110,14 +110,11 @@ def a_repair_sends_each_message_once_and_in_order(box):
     expect(received(box, "one"), ["a", "b", "c"])
     # The ward comes from the corrected source, and the rest from the destination that was skipped.
     expect(lines(box, "two"), [f"{each} B,T{each},ok {each}" for each in "abc"])
-    expect(outcomes(box), ["resolved"] * 4 + ["delivered"] * 3)
+    expect(outcomes(box), ["delivered"] * 3)
     for _ in range(2):
         expect((repair(box)["done"], job(box, "reprocess", "--all")["done"]), (0, 0))
         box.serve()
-    job(box, "delete-messages", "--query", "id:5..6")
-    expect(outcomes(box), ["resolved"] * 4 + ["delivered"])
-    expect(repair(box)["done"], 0)
-    expect(job(box, "reprocess", "--id", 7, "--resend")["done"], 1)
+    expect(job(box, "reprocess", "--id", 3, "--resend")["done"], 1)
     expect([received(box, each) for each in ("one", "two")], [["a", "b", "c", "c"]] * 2)
 
 
@@ -127,8 +124,7 @@ def a_repair_that_fails_at_the_source_keeps_its_destinations(box):
     set_faults(box, "two")
     send(box, "a")
     set_faults(box, "source")
-    expect(repair(box)["endedInError"], 1)
-    job(box, "delete-messages", "--id", 1)
+    expect(repair(box, "--overwrite")["endedInError"], 1)
     set_faults(box)
     expect(repair(box)["done"], 1)
     expect((received(box, "one"), lines(box, "two")), (["a"], ["a A,Ta,ok a"]))
@@ -141,9 +137,9 @@ def a_failed_source_stays_failed_until_every_destination_has_it(box):
     send(box, "a")
     set_faults(box)
     repair(box, "--destination", 1)
-    expect(outcomes(box), ["failed", "delivered"])
-    repair(box, "--overwrite")
-    expect(outcomes(box), ["delivered", "delivered"])
+    expect(outcomes(box), ["failed"])
+    repair(box)
+    expect(outcomes(box), ["delivered"])
     expect((received(box, "one"), lines(box, "two")), (["a"], ["a A,Ta,ok a"]))
 
 
@@ -203,7 +199,7 @@ def an_edited_message_resolves_the_failed_copies_of_its_original(box):
     box.serve(write_channel(box))
     set_faults(box, "one", "two")
     send(box, "a")
-    repair(box)
+    repair(box, "--resend")
     set_faults(box)
     box.send_all("lab", ["edited"], reprocessing={"messageId": 1})
     expect(outcomes(box), ["resolved", "resolved", "delivered"])
@@ -211,12 +207,12 @@ def an_edited_message_resolves_the_failed_copies_of_its_original(box):
 
 
 @check
-def resolving_an_original_resolves_its_failed_repairs(box):
+def resolving_an_original_resolves_its_failed_copies(box):
     box.serve(write_channel(box))
     set_faults(box, "two")
     send(box, "a")
-    repair(box)
-    repair(box)
+    repair(box, "--resend")
+    repair(box, "--resend")
     expect(outcomes(box, failed_again=2), ["failed"] * 3)
     job(box, "resolve", "--id", 1, "--note", "Faxed")
     expect(outcomes(box), ["resolved"] * 3)
@@ -225,14 +221,38 @@ def resolving_an_original_resolves_its_failed_repairs(box):
 
 
 @check
-def a_repair_says_what_will_not_be_delivered(box):
+def a_destination_that_a_copy_leaves_out_keeps_its_failure(box):
     box.serve(write_channel(box))
     set_faults(box, "source")
+    send(box, "a", "b")
+    set_faults(box)
+    job(box, "reprocess", "--id", 1, "--resend", "--destination", 1)
+    box.send_all("lab", ["edited"], reprocessing={"messageId": 2}, destinationIds=[1])
+    expect(outcomes(box, failed_again=2), ["failed"] * 4)
+    repair(box)
+    expect([received(box, each) for each in ("one", "two")], [["a", "edited"]] * 2)
+
+
+@check
+def an_edited_message_goes_only_where_its_original_is_missing(box):
+    box.serve(write_channel(box))
+    set_faults(box, "two")
     send(box, "a")
     set_faults(box)
-    expect(repair(box, "--destination", 1, "--overwrite", "--dry-run")["droppingDestinations"], 1)
-    box.serve(write_channel(box, ward="'); destinationSet.removeAll(); ('"))
-    expect(repair(box)["filtered"], 1)
+    box.send_all("lab", ["edited"], reprocessing={"messageId": 1})
+    expect((received(box, "one"), received(box, "two")), (["a"], ["edited"]))
+    expect(outcomes(box), ["resolved", "delivered"])
+
+
+@check
+def a_failure_at_the_source_keeps_the_choice_of_destinations(box):
+    box.serve(write_channel(box))
+    set_faults(box, "source")
+    box.send_all("lab", "ab", destinationIds=[2])
+    set_faults(box)
+    job(box, "reprocess", "--id", 1)
+    job(box, "reprocess", "--id", 2, "--resend")
+    expect((received(box, "one"), received(box, "two")), ([], ["a", "b"]))
 
 
 @check
@@ -247,10 +267,10 @@ def after_a_kill_a_repair_sends_only_the_rest(box):
     box.kill()
     set_faults(box)
     box.serve()
-    box.wait_for("lab", sent=150 + 71)
     expect(repair(box)["done"], 79)
-    expect(received(box, "one"), texts)
-    expect(received(box, "two"), texts[:71] + texts[70:])  # m70 was in flight.
+    expect([received(box, each) for each in ("one", "two")], [texts] * 2)
+    # m70 was in flight.
+    expect(repair(box, "--dry-run")["groups"]["may-have-arrived"], 1)
 
 
 @check
@@ -289,7 +309,7 @@ def a_user_resolves_a_failure_with_a_note(box):
     expect(job(box, "resolve", "--all", "--reopen"), {"done": 1})
     repair(box)
     expect(received(box, "two"), ["b", "a"])
-    expect(box.engine.statistics("lab")["error"], 2)
+    expect(box.engine.statistics("lab")["error"], 0)
 
 
 @check

@@ -140,12 +140,12 @@ def a_queue_keeps_the_result_across_a_restart(box):
 
 
 @check
-def an_original_waits_for_its_queued_repair(box):
+def an_original_waits_for_its_queued_copy(box):
     peer = Peer(box, Http, reply(503))
     box.serve(box.channel("out", destination=http_sender(peer)))
     box.send("out", b"a")
     box.serve(box.channel("out", destination=http_sender(peer, **QUEUE)))
-    repair(box)
+    repair(box, "--resend")
     expect(outcomes(box), ["waiting", "waiting"])
     expect(len(box.json("messages", "--channel", "out", "--query", "outcome:waiting")), 2)
     peer.answer = reply(200)
@@ -175,7 +175,8 @@ def a_routed_failure_is_repaired_where_it_happened(box):
     plan = repair(box, "--dry-run", name="in")[0]
     expect((plan["messages"], plan["laterChannels"][0]["messages"]), (1, 3))
     result, warnings = repair(box, name="in")
-    expect((result["done"], result["skipped"], warnings), (4, 0, ""))
+    expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 1))
+    assert "the scripts run again for 3 messages" in warnings  # "out" has changed.
     for name in "in", "out":
         repair(box, "--include", "may-have-arrived", name=name)
     expect(peer.received, [b"a", b"b", b"c", b"d"])
@@ -194,7 +195,7 @@ def a_failure_that_was_routed_twice_is_repaired_once(box):
     peer.answer, peer.received = b"MSA|AA|1", []
     expect(repair(box, "--dry-run")[0]["messages"], 2)
     repair(box, name="in")
-    expect(peer.received, [b"a", b"b"])
+    expect(peer.received, [b"b", b"a"])  # The resend has put "a" behind "b".
     expect(json.loads(box.run("status").stdout)["attention"]["unresolved"], 0)
 
 
@@ -296,7 +297,7 @@ def a_repair_warns_of_newer_messages_for_the_same_patient(box):
         peer.answer = reply(status)
         box.send_all("out", texts)
     # The copy of c2 is stored after d2, but is not newer.
-    box.run("reprocess", "--channel", "out", "--id", 3)
+    box.run("reprocess", "--channel", "out", "--id", 3, "--resend")
     plan = repair(box, "--dry-run")[0]
     expect((plan["keyColumn"], plan["outdated"], plan["messages"]), ("MRN", 1, 4))
     expect(repair(box, "--dry-run", "--key-column", "")[0]["outdated"], 0)

@@ -219,8 +219,9 @@ def results_follow_the_queue(box):
     expect(progress(box), [(2, "finished", {"waiting": 4}), (1, "finished", {"refused": 4})])
     peer.answer = reply(200)
     until(lambda: jobs(box)[0]["results"] == {"accepted": 4}, "the deliveries")
-    box.run("delete-messages", "--channel", "out", "--id", 12)
+    box.run("delete-messages", "--channel", "out", "--id", 4)
     expect(jobs(box)[0]["results"], {"accepted": 3, "no-longer-stored": 1})
+    expect(jobs(box)[1]["results"], {"refused": 4})  # Although the second job has replaced them.
 
 
 @check

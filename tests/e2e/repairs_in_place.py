@@ -1,0 +1,255 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests that a repair adds no message, when it runs the scripts again, and which failures it closes."""
+
+import json
+import pathlib
+import sys
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from harness import DESTINATION, SOURCE, check, expect, main
+from scripted_peers import Http, Peer, http_sender, reply
+from session import Session
+
+ROUTE = "router.routeMessage('audit', msg);"
+ANSWERS = {
+    SOURCE
+    + "properties/sourceConnectorProperties/responseVariable": (
+        "Auto-generate (Destinations completed)"
+    )
+}
+
+
+def reprocess(box, *options, name="out"):
+    options = options if "--id" in options else ("--all", *options)
+    return json.loads(box.output("reprocess", "--channel", name, *options))
+
+
+def outcomes(box, name="out"):
+    return [each["outcome"] for each in box.engine.messages(name)]
+
+
+def unresolved(box):
+    return json.loads(box.output("status"))["attention"]["unresolved"]
+
+
+def refusing(box, *others, texts="a", step="1;", settings=None, **sender):
+    """Returns a receiver that has refused `texts`, has forgotten them, and now accepts."""
+    peer = Peer(box, Http, reply(500))
+    destination = http_sender(peer, **sender)
+    box.serve(box.channel("out", destination=destination, step=step, settings=settings), *others)
+    box.send_all("out", texts)
+    peer.answer, peer.received = reply(200), []
+    return peer
+
+
+def with_filter(file, connector, script):
+    channel = ET.parse(file)
+    rule = "com.mirth.connect.plugins.javascriptrule.JavaScriptRule"
+    channel.find(connector + "filter/elements").append(
+        ET.XML(
+            f"<{rule}><sequenceNumber>0</sequenceNumber><enabled>true</enabled>"
+            f"<script>{script}</script></{rule}>"
+        )
+    )
+    channel.write(file)
+    return file
+
+
+@check
+def stored_content_is_sent_again_without_the_scripts(box):
+    peer = refusing(box, box.channel("audit"), step=ROUTE, content="${UUID}")
+    box.serve()
+    expect(reprocess(box, "--dry-run")["scriptsRunAgain"]["count"], 0)
+    peer.answer = reply(400)
+    expect(reprocess(box)["endedInError"], 1)
+    peer.answer = reply(200)
+    expect(reprocess(box)["scriptsRanAgain"], 0)
+    expect((len(peer.received), len(set(peer.received))), (2, 1))
+    expect((outcomes(box), len(outcomes(box, "audit"))), (["delivered"], 1))
+    counts = box.engine.statistics("out")
+    expect((counts["received"], counts["sent"], counts["error"]), (1, 1, 0))
+    attempts = box.engine.messages("out")[0]["earlierAttempts"]
+    expect([(each["metaDataId"], each["sendResult"]) for each in attempts], [(1, "refused")] * 2)
+    assert attempts[0]["time"] < attempts[1]["time"] and attempts[0]["reason"], attempts
+
+
+@check
+def the_scripts_run_again_after_a_change_and_the_plan_says_so(box):
+    peer = refusing(box, step="$c('ward', $cfg('ward'));", content="${ward}")
+
+    def script_runs(*options):
+        return reprocess(box, "--dry-run", *options)["scriptsRunAgain"]["messageIds"]
+
+    def save(method, value):
+        with Session(box.data) as session:
+            session.call("configuration." + method, value, None)
+
+    expect((script_runs(), script_runs("--overwrite")), ([], [1]))
+    save("saveLookupTables", [{"name": "Wards", "values": {"a": "b"}}])
+    expect(script_runs(), [1])
+    save("saveLookupTables", [])
+    expect(script_runs(), [])
+    save("saveConfigurationMap", [{"key": "ward", "value": "3A"}])
+    assert (
+        b"the scripts run again for 1" in box.run("reprocess", "--channel", "out", "--all").stderr
+    )
+    expect((peer.received, outcomes(box)), ([b"3A"], ["delivered"]))
+    expect(len(box.engine.messages("out")[0]["earlierAttempts"]), 1)
+
+
+@check
+def a_script_that_sends_gets_its_objects_back(box):
+    script = (
+        f"if (!$g('ready')) throw 'down'; FileUtil.write('{box.folder}/sent', true, $('doc').b);"
+    )
+    step = "$c('doc', new XML('<a><b>text</b></a>'));"
+    box.serve(
+        box.channel(
+            "out", None, ("JavaScript Writer", "JavaScriptDispatcher", {"script": script}), step
+        ),
+        box.channel("ready", step="$g('ready', true);"),
+    )
+    box.send_all("out", "a")
+    box.send_all("ready", "a")
+    expect(reprocess(box)["scriptsRanAgain"], 1)
+    expect((box.folder / "sent").read_text(), "text")
+
+
+@check
+def a_failure_whose_repair_is_filtered_stays_open(box):
+    peer = refusing(box)
+    for connector in SOURCE, DESTINATION:
+        file = box.channel("out", destination=http_sender(peer))
+        box.serve(with_filter(file, connector, "return false;"))
+        expect(reprocess(box)["filtered"], 1)
+        expect((outcomes(box), unresolved(box)), (["failed"], 1))
+    box.serve(box.channel("out", destination=http_sender(peer)))
+    reprocess(box)
+    expect((peer.received, outcomes(box)), ([b"a"], ["delivered"]))
+
+
+@check
+def a_repaired_message_joins_the_end_of_its_queue(box):
+    # A response transformer is the simplest way to fail a message of a queue for good.
+    peer = Peer(box, Http, reply(400, b"final"))
+    queue = {"queueEnabled": True, "retryIntervalMillis": 20}
+    step = "if (typeof responseStatus != 'undefined' && msg == 'final') responseStatus = ERROR;"
+    file = box.channel("out", destination=http_sender(peer, **queue), step=step)
+    channel = ET.parse(file)
+    channel.find(DESTINATION + "responseTransformer/elements").extend(
+        channel.find(SOURCE + "transformer/elements")
+    )
+    channel.write(file)
+    box.serve(file)
+    box.send_all("out", "ab")
+    box.wait_for("out", error=2)
+
+    peer.answer = reply(503)
+    box.send_all("out", "cd")
+    expect(reprocess(box, "--id", 2)["scriptsRanAgain"], 0)
+    box.send_all("out", "e")
+    box.serve()
+    expect(reprocess(box, "--id", 1, "--overwrite")["waiting"], 1)
+    box.send_all("out", "f")
+    box.engine.stop()
+    peer.answer, peer.received = reply(200), []
+    box.serve()
+    box.wait_for("out", sent=6, queued=0)
+    # An attempt that the stop has interrupted may reach the receiver late.
+    expect(peer.received[-6:], [b"c", b"d", b"b", b"e", b"a", b"f"])
+
+
+@check
+def content_is_removed_when_the_repair_completes_the_message(box):
+    refusing(box, settings={"removeContentOnCompletion": True})
+    reprocess(box)
+    [message] = box.engine.messages("out")
+    expect(
+        (message["outcome"], message["connectorMessages"][0]["content"]["raw"]), ("delivered", None)
+    )
+    assert "earlierAttempts" not in message
+
+
+@check
+def routing_again_closes_the_failures_below_the_earlier_run(box):
+    peer = Peer(box, Http)
+
+    def writer(name, target, text):
+        settings = {"channelId": target, "channelTemplate": text}
+        return box.channel(name, destination=("Channel Writer", "VmDispatcher", settings))
+
+    box.serve(
+        writer("middle", "out", "${message.rawData}"),
+        box.channel("out", destination=http_sender(peer)),
+    )
+    for options in ["--only-changed"], ["--resend", "--overwrite"]:
+        box.serve(writer("in", "middle", "wrong"))
+        peer.answer = reply(400)
+        box.send_all("in", "a")
+        box.serve(writer("in", "middle", "right"))
+        peer.answer, peer.received = reply(200), []
+        reprocess(box, "--id", len(outcomes(box, "in")), *options, name="in")
+        expect((unresolved(box), reprocess(box)["done"], peer.received), (0, 0, [b"right"]))
+
+
+@check
+def a_duplicate_filter_does_not_swallow_a_failure_that_is_routed_again(box):
+    peer = Peer(box, Http, reply(400))
+    first_only = "return $gc('seen') ? false : ($gc('seen', true), true);"
+    box.serve(
+        box.channel("in", step="router.routeMessage('out', msg);"),
+        with_filter(box.channel("out", destination=http_sender(peer)), SOURCE, first_only),
+    )
+    box.send_all("in", "a")
+    reprocess(box, "--resend", name="in")
+    expect((outcomes(box), unresolved(box)), (["failed"] * 2, 1))
+
+
+@check
+def the_retries_of_a_sender_count_as_one_message(box):
+    peer = refusing(box, texts="aaabb", settings=ANSWERS)
+    box.send_all("out", "b")
+    plan = reprocess(box, "--dry-run")
+    expect((plan["messages"], plan["retransmitted"]["messageIds"]), (1, [1, 2, 4, 5]))
+    for _ in range(2):
+        reprocess(box)
+    expect(peer.received, [b"b", b"a"])
+    expect(outcomes(box), ["resolved"] * 2 + ["delivered"] + ["failed"] * 2 + ["delivered"])
+
+
+@check
+def equal_messages_that_were_not_answered_are_all_repaired(box):
+    peer = refusing(box, texts="aa")
+    reprocess(box)
+    expect(peer.received, [b"a"] * 2)
+
+
+@check
+def an_imported_failure_is_repaired_as_a_copy_if_it_is_named(box):
+    peer = refusing(box)
+    box.run("export-messages", "--channel", "out", "--all", box.folder / "exported")
+    box.run("delete-messages", "--channel", "out", "--id", 1)
+    box.run("import-messages", "--channel", "out", box.folder / "exported")
+    expect(
+        [reprocess(box, *options)["done"] for options in ([], ["--id", 2], ["--id", 2])], [0, 1, 0]
+    )
+    expect((peer.received, box.engine.messages("out")[1]["originalId"]), ([b"a"], 2))
+
+
+@check
+def a_resend_uses_the_copy_of_an_original_that_has_lost_its_content(box):
+    peer = Peer(box, Http, reply(200))
+    box.serve(box.channel("out", destination=http_sender(peer)))
+    box.send_all("out", "a")
+    reprocess(box, "--resend")
+    removing = {"removeContentOnCompletion": True}
+    box.serve(box.channel("out", destination=http_sender(peer), settings=removing))
+    reprocess(box, "--id", 1, "--resend", "--overwrite")
+    expect(box.engine.messages("out")[0]["connectorMessages"][0]["content"]["raw"], None)
+    expect((reprocess(box, "--resend")["done"], len(peer.received)), (1, 4))
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
