@@ -497,7 +497,7 @@ private:
             return; // This says nothing about the receiver.
         case ReprocessResult::Accepted: break;
         case ReprocessResult::Waiting: ++m_outcome.waiting; break;
-        default: ++m_outcome.endedInError;
+        default: m_outcome.endedInError += message.outcome() != MessageOutcome::Unconfirmed;
         }
         const QStringList names = unreachedDestinations(message,
                                                         m_planners[item.request].channel());
