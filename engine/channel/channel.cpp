@@ -771,7 +771,9 @@ Result<void> Channel::queueRest(std::deque<RawMessage> messages)
     // the batch is active.
     ASSIGN_OR_RETURN(const auto permit, waitForPermit(*m_permits, nullptr, haltToken()));
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
-    std::vector<PendingCommits> submitted;
+    // As one sequence, so that no message overtakes one whose commit has to be repeated.
+    PendingCommits commits(m_compiled, haltToken());
+    commits.bypassJournal();
     Result<void> outcome;
     for (; outcome && !messages.empty(); messages.pop_front()) {
         outcome = unlessOutOfMemory([&]() -> Result<void> {
@@ -782,15 +784,11 @@ Result<void> Channel::queueRest(std::deque<RawMessage> messages)
             RETURN_IF_ERROR(processor.create(std::move(raw)));
             if (processor.hasFailed())
                 return processor.run();
-            submitted.push_back(
-                processor.submitToQueue(std::bind_front(&SourceQueue::add, &m_sourceQueue)));
+            processor.submitToQueue(std::bind_front(&SourceQueue::add, &m_sourceQueue), commits);
             return {};
         });
     }
-    for (PendingCommits &commits : submitted) {
-        if (const Result<void> committed = commits.waitUntilWritten(); !committed)
-            outcome = committed;
-    }
+    RETURN_IF_ERROR(commits.waitUntilWritten());
     return outcome;
 }
 

@@ -20,6 +20,7 @@
 #include "engine/model/skipped_destination.h"
 
 #include <QDateTime>
+#include <QScopeGuard>
 
 #include <algorithm>
 #include <iterator>
@@ -124,11 +125,11 @@ Result<void> MessageProcessor::enqueue(const WhenStored &whenStored, QueueBuffer
     return m_pending.waitUntilWritten();
 }
 
-PendingCommits MessageProcessor::submitToQueue(const WhenStored &whenStored)
+void MessageProcessor::submitToQueue(const WhenStored &whenStored, PendingCommits &commits)
 {
-    m_pending.bypassJournal();
+    std::swap(m_pending, commits);
+    const auto swapBack = qScopeGuard([&] { std::swap(m_pending, commits); });
     storeReceived(PendingCommits::Sync::WithCommit, whenStored);
-    return m_pending;
 }
 
 Result<void> MessageProcessor::process(ConnectorMessage received)

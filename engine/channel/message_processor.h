@@ -51,9 +51,9 @@ public:
     /// Stores the new message for the source queue and selects its response. A queue thread
     /// continues with process(). A repaired message goes to the end of `queue`, if that is given.
     Result<void> enqueue(const WhenStored &whenStored, QueueBuffer *queue = nullptr);
-    /// Like enqueue(), but selects no response. The caller must wait for the returned commits, so
-    /// many messages can share a sync.
-    PendingCommits submitToQueue(const WhenStored &whenStored);
+    /// Like enqueue(), but selects no response. The message is added to `commits`, for which the
+    /// caller must wait, so that many messages can share a sync and keep their order.
+    void submitToQueue(const WhenStored &whenStored, PendingCommits &commits);
 
     /// Processes a stored RECEIVED message from the preprocessor on. No response is returned,
     /// and the results may not be on disk yet.
