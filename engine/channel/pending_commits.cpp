@@ -14,7 +14,8 @@ struct PendingCommits::Commit
     bool isWorthRepeating(const Error &error) const
     {
         // After a Timeout the batch may be stored. Giving up would leave its message unfinished.
-        return error.code == ErrorCode::Timeout
+        // Busy means that a table is locked, which is no reason to refuse a message.
+        return error.code == ErrorCode::Timeout || error.code == ErrorCode::Busy
             || (isOutage(error) && duringOutage == DuringOutage::Wait);
     }
 

@@ -38,7 +38,7 @@ public:
     /// Whether waitUntilWritten() may return before a Durable batch is on disk.
     enum class Sync { Deferred, WithCommit };
     /// Submits `batch` without waiting. With Refuse, a batch that certainly was not stored is not
-    /// retried.
+    /// retried, unless it has only met a lock.
     void submit(WriteBatch batch, Durability durability,
                 DuringOutage duringOutage = DuringOutage::Wait, Sync sync = Sync::Deferred);
     /// Blocks until all tracked batches are committed, so that only a power failure could lose
@@ -52,8 +52,8 @@ public:
     /// Makes the next sync() include what other messages and threads have written so far, because
     /// this message follows from that.
     void followOthers() { m_needsSync = true; }
-    /// Keeps the batches out of the store's journal, which could commit them before those that this
-    /// thread has submitted for earlier messages and not waited for. Call it before submit().
+    /// Keeps the batches out of the store's journal, which a large number of them would only fill.
+    /// Call it before submit().
     void bypassJournal();
     /// Waits for all tracked batches, then commits `batch` in the same way. Its failure does not
     /// affect the message's other commits.

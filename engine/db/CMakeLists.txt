@@ -10,6 +10,7 @@ millrace_add_module(millrace_db
         group_writer.cpp
         jdbc_url.cpp
         postgres_connection.cpp
+        reader_pool.cpp
         sql_connection.cpp
         sql_dialect.cpp
         sqlite_connection.cpp

@@ -37,6 +37,7 @@ namespace {
 constexpr std::chrono::seconds flushInterval{1};
 // How long a write that nobody waits for stays queued, so that others can share its transaction.
 constexpr std::chrono::milliseconds lingerTime{2};
+constexpr std::chrono::seconds blockedOwnerLifetime{30};
 // These bound the latency and memory of a group.
 constexpr size_t maxGroupWrites = 1000;
 constexpr qsizetype maxGroupBytes = 32 << 20;
@@ -152,7 +153,8 @@ void GroupWriter::useConnection(Lock &lock, const Group &group, const std::funct
     lock.unlock();
     work();
     if (!m_nextFlush
-        && (m_handler->needsFlush() || (m_connection && m_connection->needsLogPurge())))
+        && (m_isIdleWorkBlocked || m_handler->needsFlush()
+            || (m_connection && m_connection->needsLogPurge())))
         m_nextFlush = std::chrono::steady_clock::now() + flushInterval;
     lock.lock();
     m_isWriting = false;
@@ -284,6 +286,7 @@ Result<void> GroupWriter::connect(const SqlTask &setUp)
         return connection.error();
     if (setUp)
         RETURN_IF_ERROR(setUp(**connection));
+    RETURN_IF_ERROR((*connection)->setLockTimeout(LockTimeout::shared));
     m_connection = std::move(connection).value();
     return {};
 }
@@ -318,18 +321,70 @@ void GroupWriter::passBarrier(Work &job)
 
 void GroupWriter::commitGroup(const Group &group)
 {
-    if (std::any_of(group.begin(), group.end(),
-                    [](const Job &job) { return job->changesDatabase(); })) {
-        Isolation isolation = Isolation::None;
-        int retries = SqlConnection::dialectOf(m_options.database).conflictRetries;
-        for (Outcome outcome = Outcome::Retry; outcome != Outcome::Finished;) {
-            outcome = tryGroup(group, isolation, retries > 0 ? Retry::Allowed : Retry::Exhausted);
-            if (outcome == Outcome::RetryWithSavepoints)
-                isolation = Isolation::Savepoints;
-            else
-                --retries;
+    if (!m_blockedOwners.empty() && std::chrono::steady_clock::now() >= m_blockedUntil)
+        m_blockedOwners.clear();
+    if (std::ranges::any_of(group, [this](const Job &job) { return isBlocked(job); })
+        || commitTogether(group, LockTimeout::shared) == Outcome::Blocked)
+        commitByOwner(group);
+    else
+        complete(group);
+}
+
+// Keeps the order, so an owner may get several transactions.
+void GroupWriter::commitByOwner(const Group &group)
+{
+    for (auto first = group.begin(); first != group.end();) {
+        const QString owner = (*first)->write->description();
+        const auto end = std::find_if(first + 1, group.end(), [&owner](const Job &job) {
+            return job->write->description() != owner;
+        });
+        const Group part(first, end);
+        first = end;
+        const auto timeout = isBlocked(part.front()) ? LockTimeout::brief : LockTimeout::shared;
+        if (commitTogether(part, timeout) == Outcome::Blocked) {
+            m_blockedOwners.insert(owner);
+            m_blockedUntil = std::chrono::steady_clock::now() + blockedOwnerLifetime;
+            for (const Job &job : part) {
+                if (job->changesDatabase()) {
+                    failSeries(*job->write);
+                    job->result = describedError(*job->write, LockTimeout::error());
+                }
+            }
+        } else if (std::ranges::any_of(part, [](const Job &job) {
+                       return job->changesDatabase() && job->result;
+                   })) {
+            m_blockedOwners.erase(owner);
         }
+        complete(part);
     }
+}
+
+// Returns Finished, or Blocked, after which the results of the jobs mean nothing.
+GroupWriter::Outcome GroupWriter::commitTogether(const Group &group,
+                                                 std::chrono::milliseconds lockTimeout)
+{
+    if (std::ranges::none_of(group, [](const Job &job) { return job->changesDatabase(); }))
+        return Outcome::Finished;
+    Isolation isolation = Isolation::None;
+    for (int retries = SqlConnection::dialectOf(m_options.database).conflictRetries;;) {
+        const Outcome outcome = tryGroup(
+            group, isolation, retries > 0 ? Retry::Allowed : Retry::Exhausted, lockTimeout);
+        if (outcome == Outcome::RetryWithSavepoints)
+            isolation = Isolation::Savepoints;
+        else if (outcome == Outcome::Retry)
+            --retries;
+        else
+            return outcome;
+    }
+}
+
+bool GroupWriter::isBlocked(const Job &job) const
+{
+    return !m_blockedOwners.empty() && m_blockedOwners.contains(job->write->description());
+}
+
+void GroupWriter::complete(const Group &group)
+{
     for (const Job &job : group) {
         if (job->result)
             m_handler->completed(*job->write);
@@ -337,7 +392,8 @@ void GroupWriter::commitGroup(const Group &group)
 }
 
 // Makes one attempt at the transaction, and sets the result of each job.
-GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolation, Retry retry)
+GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolation, Retry retry,
+                                           std::chrono::milliseconds lockTimeout)
 {
     Result<void> state = connect(m_options.attach);
     if (!state) {
@@ -348,6 +404,7 @@ GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolati
         return job->changesDatabase() && job->write->durability == Durability::Durable;
     });
     state = m_connection->setDurability(isDurable ? Durability::Durable : Durability::Relaxed);
+    const LockTimeout limited(*m_connection, lockTimeout);
     SqlTransaction transaction(*m_connection);
     if (state)
         state = transaction.begin();
@@ -384,6 +441,8 @@ GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolati
     }
     // A COMMIT whose response was lost may have succeeded, so it must not be repeated.
     const bool isOutcomeUnknown = isApplied && m_connection->isLost();
+    if (LockTimeout::isCauseOf(state.error()))
+        return Outcome::Blocked;
     if (retry == Retry::Allowed && isTransient(state.error()) && !isOutcomeUnknown)
         return Outcome::Retry;
     if (isolation == Isolation::None && hasBegun && !isApplied && group.size() > 1)
@@ -450,6 +509,7 @@ bool GroupWriter::isTransient(const Error &error) const
 void GroupWriter::flushDeferredWork()
 {
     m_nextFlush.reset();
+    m_hasIdleWork |= std::exchange(m_isIdleWorkBlocked, false);
     if (m_connection)
         m_connection->purgeLog();
     if (!m_handler->needsFlush())
@@ -466,11 +526,15 @@ void GroupWriter::flushDeferredWork()
 void GroupWriter::doIdleWork()
 {
     const Result<void> ready = prepareConnection(Durability::Relaxed);
+    std::optional<LockTimeout> limited;
+    if (ready)
+        limited.emplace(*m_connection, LockTimeout::brief);
     const Result<bool> hasMore = ready ? m_options.idleWork(*m_connection) : ready.error();
+    m_isIdleWorkBlocked = !hasMore && hasMore.error().code == ErrorCode::Busy;
     m_hasIdleWork = hasMore && *hasMore;
     if (hasMore && !*hasMore)
         m_connection->purgeLog();
-    if (!hasMore) {
+    if (!hasMore && !m_isIdleWorkBlocked) {
         Log::error("store", u"Database maintenance failed and will be retried at the next start"_s,
                    {{"reason", hasMore.error().message}});
     }

@@ -10,6 +10,7 @@
 #include <future>
 #include <latch>
 #include <mutex>
+#include <set>
 #include <thread>
 #include <vector>
 
@@ -32,7 +33,8 @@ struct WriterOptions
     SqlTask attach;
     /// If set, does a short piece of background work with relaxed durability, and returns whether
     /// more remains. Runs while the first writer is idle, at startup and after requestIdleWork().
-    /// An error is logged and suspends the work until the next request.
+    /// After Busy, it is tried again each second. Any other error is logged and suspends the work
+    /// until the next request.
     std::function<Result<bool>(SqlConnection &)> idleWork;
 };
 
@@ -58,6 +60,10 @@ struct WriterBarrier
 ///
 /// Savepoints are slow and failures are rare, so a group is first tried without them. If a write
 /// fails, the group is rolled back and repeated with a savepoint around each write.
+///
+/// If a group waits too long for a lock, it is divided among its *owners*, which
+/// SqlWrite::description() names. An owner that still cannot get its locks fails and is *blocked*:
+/// until one of its writes succeeds, they get transactions of their own and hardly wait.
 class GroupWriter
 {
 public:
@@ -81,7 +87,7 @@ private:
     using Lock = std::unique_lock<std::mutex>;
     using Isolation = WriteHandler::Isolation;
     enum class Retry { Allowed, Exhausted };
-    enum class Outcome { Finished, RetryWithSavepoints, Retry };
+    enum class Outcome { Finished, RetryWithSavepoints, Retry, Blocked };
     enum class On { AnyThread, OwnThread };
 
     explicit GroupWriter(WriterOptions options);
@@ -106,7 +112,12 @@ private:
     Result<void> prepareConnection(Durability durability);
     void passBarrier(Work &job);
     void commitGroup(const Group &group);
-    Outcome tryGroup(const Group &group, Isolation isolation, Retry retry);
+    void commitByOwner(const Group &group);
+    Outcome commitTogether(const Group &group, std::chrono::milliseconds lockTimeout);
+    Outcome tryGroup(const Group &group, Isolation isolation, Retry retry,
+                     std::chrono::milliseconds lockTimeout);
+    bool isBlocked(const Job &job) const;
+    void complete(const Group &group);
     Result<void> apply(SqlWrite &write, Isolation isolation);
     void failGroup(const Group &group, const Error &error);
     static void failSeries(const SqlWrite &write);
@@ -135,6 +146,9 @@ private:
     const std::unique_ptr<WriteHandler> m_handler;
     std::optional<std::chrono::steady_clock::time_point> m_nextFlush;
     bool m_hasIdleWork = false;
+    bool m_isIdleWorkBlocked = false; // Until the next flush.
+    std::set<QString> m_blockedOwners;
+    std::chrono::steady_clock::time_point m_blockedUntil; // Then they are forgotten.
 };
 
 } // namespace millrace

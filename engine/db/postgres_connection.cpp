@@ -46,9 +46,10 @@ bool endsConnection(const QByteArray &state)
 
 Error databaseError(const QByteArray &state, const QString &text)
 {
+    if (state == "55P03")
+        return LockTimeout::error();
     ErrorCode code = ErrorCode::Io;
-    if (state == "40001" || state == "40P01"
-        || state == "55P03") // serialization failure, deadlock, lock not available
+    if (state == "40001" || state == "40P01") // serialization failure, deadlock
         code = ErrorCode::Busy;
     else if (state.startsWith("XX00")) // data or index corrupted
         code = ErrorCode::Corrupt;
@@ -228,12 +229,12 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
     db.setDatabaseName(take("dbname"));
     db.setUserName(take("user"));
     db.setPassword(take("password"));
-    // Detect a dead peer within 30 seconds.
-    const std::pair<const char *, const char *> defaults[] = {{"application_name", "millrace"},
-                                                              {"connect_timeout", "10"},
-                                                              {"keepalives_idle", "10"},
-                                                              {"keepalives_interval", "5"},
-                                                              {"keepalives_count", "3"}};
+    // Detect a dead peer within 30 seconds. Keepalives do that only for an idle connection. A dead
+    // host that is listed first delays each new connection by the timeout for connecting.
+    const std::pair<const char *, const char *> defaults[] = {
+        {"application_name", "millrace"}, {"connect_timeout", "5"},
+        {"tcp_user_timeout", "10000"},    {"keepalives_idle", "10"},
+        {"keepalives_interval", "5"},     {"keepalives_count", "3"}};
     for (const auto &[key, value] : defaults)
         parts->try_emplace(key, value);
     QStringList options;
@@ -273,12 +274,22 @@ Result<void> PostgresConnection::configure(DatabaseAccess access)
     QByteArray sql = "SET client_min_messages = warning; SET tcp_keepalives_idle = 10; SET "
                      "tcp_keepalives_interval = 5;"
                      "SET tcp_keepalives_count = 3; SET idle_in_transaction_session_timeout = 0; "
-                     "SET statement_timeout = 0;"
+                     "SET statement_timeout = 0; SET tcp_user_timeout = 25000;"
                      "SELECT set_config('synchronous_commit', 'on', false) WHERE "
                      "current_setting('synchronous_commit') = 'off';";
     if (access == DatabaseAccess::ReadOnly)
         sql += "SET default_transaction_read_only = on;";
-    return execute(sql);
+    m_lockTimeout = LockTimeout::standard;
+    return execute(sql + "SET lock_timeout = " + QByteArray::number(qint64(m_lockTimeout.count())));
+}
+
+Result<void> PostgresConnection::setLockTimeout(std::chrono::milliseconds timeout)
+{
+    if (timeout == m_lockTimeout)
+        return {};
+    RETURN_IF_ERROR(execute("SET lock_timeout = " + QByteArray::number(qint64(timeout.count()))));
+    m_lockTimeout = timeout;
+    return {};
 }
 
 bool PostgresConnection::isLost() const
@@ -452,8 +463,8 @@ Result<void> PostgresConnection::lock(EngineLock kind)
     const QByteArray key = QByteArray::number(EnginePresence::engineLockKey);
     const QByteArray function = kind == EngineLock::Exclusive ? "pg_advisory_lock"
                                                               : "pg_advisory_lock_shared";
-    const Result<void> locked = execute("SET lock_timeout = '3s'; SELECT " + function + "(" + key
-                                        + "); SET lock_timeout = 0;");
+    const Result<void> locked = execute("SET LOCAL lock_timeout = '3s'; SELECT " + function + "("
+                                        + key + ")");
     if (!locked && locked.error().code == ErrorCode::Busy)
         return Error{ErrorCode::Busy, u"%1: another engine runs on this database"_s.arg(name())};
     if (!locked || kind == EngineLock::Exclusive)

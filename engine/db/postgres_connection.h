@@ -36,6 +36,8 @@ public:
     Result<void> flush() override;
     bool inTransaction() const override;
     Result<void> setDurability(Durability durability) override;
+    Result<void> setLockTimeout(std::chrono::milliseconds timeout) override;
+    std::chrono::milliseconds lockTimeout() const override { return m_lockTimeout; }
     Result<void> lock(EngineLock kind) override;
 
 protected:
@@ -60,6 +62,7 @@ private:
 
     pg_conn *m_handle = nullptr; ///< Owned by m_database.
     bool m_isLost = false;
+    std::chrono::milliseconds m_lockTimeout{0};
     Durability m_durability = Durability::Durable;
     std::deque<MissingRowError> m_posted; ///< Statements awaiting their results.
     std::vector<QByteArray> m_discarded; ///< Prepared statements to deallocate.

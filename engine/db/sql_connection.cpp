@@ -6,6 +6,8 @@
 #include "engine/db/postgres_connection.h"
 #include "engine/db/sqlite_connection.h"
 
+#include <QSqlDriver>
+#include <QThread>
 #include <QVariant>
 
 namespace millrace {
@@ -39,6 +41,16 @@ SqlConnection::~SqlConnection()
     m_database.close();
     m_database = {}; // removeDatabase() warns about copies that are still there
     QSqlDatabase::removeDatabase(name);
+}
+
+void SqlConnection::leaveThread()
+{
+    m_database.driver()->moveToThread(nullptr);
+}
+
+void SqlConnection::joinThread()
+{
+    m_database.driver()->moveToThread(QThread::currentThread());
 }
 
 Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &values)
@@ -87,6 +99,13 @@ Result<void> SqlConnection::scan(const QString &sql, int rowsPerFetch, const Row
         state = visitAll(rows);
     }
     return state;
+}
+
+Error LockTimeout::error()
+{
+    return {ErrorCode::Busy,
+            u"database: a table is locked by another session, such as a backup, maintenance or an "
+            "open transaction"_s};
 }
 
 SqlTransaction::~SqlTransaction()

@@ -11,6 +11,7 @@
 #include <QSqlQuery>
 #include <QVariantList>
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -57,7 +58,7 @@ public:
 ///
 /// Operations fail with Busy (lock conflict), Corrupt (damaged database), Invalid (rejected values)
 /// or Io (anything else, including bad SQL). Use from one thread at a time. Qt additionally
-/// requires that query() and the destructor run on the thread that called open().
+/// requires that query() and the destructor run on the thread that called open() or joinThread().
 class SqlConnection
 {
 public:
@@ -80,6 +81,17 @@ public:
     bool isSqlite() const { return &m_dialect == &SqlDialect::sqlite(); }
     /// Returns true if the connection is broken and must be replaced.
     virtual bool isLost() const = 0;
+
+    /// Hands the connection over to another thread, which must call joinThread() before anything
+    /// else. No query may be active.
+    void leaveThread();
+    void joinThread();
+
+    /// Sets how long a statement on PostgreSQL waits for a lock before it fails with Busy. Call it
+    /// outside a transaction. The default is LockTimeout::standard.
+    virtual Result<void> setLockTimeout(std::chrono::milliseconds) { return {}; }
+    /// Returns that time, or zero on SQLite.
+    virtual std::chrono::milliseconds lockTimeout() const { return {}; }
 
     /// Runs a query and fetches all its rows, so that an error cannot look like the end of them.
     Result<QSqlQuery> query(const QString &sql, const QVariantList &values = {});
@@ -135,6 +147,37 @@ protected:
 private:
     const QString m_name;
     const SqlDialect &m_dialect;
+};
+
+/// Changes the lock timeout of a connection while it exists. Create it outside a transaction.
+class LockTimeout
+{
+public:
+    /// Outlasts autovacuum, which gives way after a second.
+    static constexpr std::chrono::milliseconds standard{2000};
+    /// For a connection that all channels need.
+    static constexpr std::chrono::milliseconds shared{500};
+    /// For work that has met a lock before, or that can be done later.
+    static constexpr std::chrono::milliseconds brief{10};
+
+    /// Returns the error of a statement that has timed out. Its code is Busy.
+    static Error error();
+    /// Returns whether `other` is error(), possibly with a prefix, and not a deadlock.
+    static bool isCauseOf(const Error &other) { return other.message.endsWith(error().message); }
+
+    /// `connection` must outlive this object. If it is broken, its next statement reports that.
+    LockTimeout(SqlConnection &connection, std::chrono::milliseconds timeout)
+        : m_connection(connection), m_previous(connection.lockTimeout())
+    {
+        (void)connection.setLockTimeout(timeout);
+    }
+    LockTimeout(const LockTimeout &) = delete;
+    LockTimeout &operator=(const LockTimeout &) = delete;
+    ~LockTimeout() { (void)m_connection.setLockTimeout(m_previous); }
+
+private:
+    SqlConnection &m_connection;
+    const std::chrono::milliseconds m_previous;
 };
 
 /// A scoped transaction that rolls back unless it is committed. Transactions do not nest.

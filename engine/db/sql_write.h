@@ -30,7 +30,8 @@ struct SqlWrite
 {
     virtual ~SqlWrite() = default;
 
-    /// Returns the prefix of this write's error messages, such as "queue orders".
+    /// Returns the prefix of this write's error messages, such as "queue orders". Writes with the
+    /// same one are taken to need the same locks.
     virtual QString description() const = 0;
 
     /// What applying a write needs from the database.

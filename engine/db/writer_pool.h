@@ -10,7 +10,8 @@ namespace millrace {
 ///
 /// Each write is atomic, and a faulty write does not fail the others in its transaction. The writes
 /// of a WriteSeries are committed in submission order, and so are the other writes of one thread.
-/// A transaction that deadlocks or loses its connection before COMMIT is retried.
+/// A transaction that deadlocks or loses its connection before COMMIT is retried. A write whose
+/// tables another session has locked delays the others once, for about a second.
 ///
 /// Thread-safe. The destructor completes all submitted writes; no call may overlap it.
 class WriterPool
@@ -22,8 +23,9 @@ public:
     /// Queues a write without blocking. It is committed even if nobody waits for it.
     CommitTicket submit(std::unique_ptr<SqlWrite> write);
     /// Blocks until the write is committed with its durability. Fails with the handler's error, or
-    /// with Io or Corrupt if the transaction failed. A failed write has changed nothing, unless the
-    /// connection was lost during COMMIT: then its outcome is unknown and the error is Timeout.
+    /// with Io or Corrupt if the transaction failed, or with Busy if PostgreSQL has not granted it
+    /// a lock in time. A failed write has changed nothing, unless the connection was lost during
+    /// COMMIT: then its outcome is unknown and the error is Timeout.
     Result<void> wait(const CommitTicket &ticket) { return ticket.wait(); }
 
     /// Runs `task` after all earlier writes, with all writers paused, and returns its result.

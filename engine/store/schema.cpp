@@ -579,6 +579,14 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
                                                {local, channelId});
         if (!inserted)
             return inserted.error();
+    } else if (!connection.isSqlite()) {
+        // CREATE INDEX IF NOT EXISTS would lock the table even if there is nothing to create.
+        ASSIGN_OR_RETURN(const auto tables,
+                         firstNumber(connection,
+                                     connection.dialect().tableCountLike.arg(
+                                         u"d\\_msq"_s + QString::number(local))));
+        if (tables == 1)
+            return local;
     }
     QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes
         + repairIndex + failureIndex + importIndex + queuePlaceIndex;

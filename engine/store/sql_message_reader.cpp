@@ -14,25 +14,25 @@ namespace millrace {
 
 Result<MessagePage> SqlMessageReader::find(const MessageQuery &query)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(query.channelId, Recent::Optional));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(query.channelId, Recent::Optional));
     return SearchQueries::find(channel, query);
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::findIds(const MessageQuery &query)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(query.channelId, Recent::Optional));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(query.channelId, Recent::Optional));
     return SearchQueries::findIds(channel, query);
 }
 
 Result<std::vector<SearchGap>> SqlMessageReader::searchGaps(const MessageQuery &query)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(query.channelId, Recent::Optional));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(query.channelId, Recent::Optional));
     return SearchQueries::gaps(channel, query);
 }
 
 Result<std::vector<ImportedMessage>> SqlMessageReader::importedMessages(const ChannelId &channelId)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId, Recent::Optional));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId, Recent::Optional));
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
         channel.connection.query(
@@ -55,20 +55,20 @@ Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &ch
                                                              std::optional<Timestamp> from,
                                                              std::optional<Timestamp> before)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId, Recent::Optional));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId, Recent::Optional));
     return SearchQueries::idsReceived(channel, from, before);
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::removableIds(const MessageRemoval &removal,
                                                               MessageId after, MessageId upTo)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(removal.channelId, Recent::Optional));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(removal.channelId, Recent::Optional));
     return SearchQueries::removableIds(channel, removal, after, upTo);
 }
 
 Result<Message> SqlMessageReader::load(const ChannelId &channelId, MessageId messageId)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return LoadQueries::load(channel, messageId);
 }
 
@@ -76,7 +76,7 @@ Result<std::vector<Result<Message>>> SqlMessageReader::loadBatch(
     const ChannelId &channelId, std::span<const MessageId> messageIds,
     std::span<const ContentType> omitted, qint64 maxBytes)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return LoadQueries::loadBatch(channel, messageIds, omitted, maxBytes);
 }
 
@@ -84,7 +84,7 @@ Result<MessagesByChannel> SqlMessageReader::routedFailures(
     const ChannelId &channelId, std::span<const MessageId> messageIds,
     const std::vector<MetaDataId> &connectors)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     SqlTransaction snapshot(channel.connection);
     RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
     ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::load(channel, messageIds));
@@ -94,28 +94,28 @@ Result<MessagesByChannel> SqlMessageReader::routedFailures(
 Result<std::vector<AttachmentInfo>> SqlMessageReader::attachments(const ChannelId &channelId,
                                                                   MessageId messageId)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return LoadQueries::listAttachments(channel, messageId);
 }
 
 Result<Attachment> SqlMessageReader::attachment(const ChannelId &channelId, MessageId messageId,
                                                 const QString &id)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return LoadQueries::attachment(channel, messageId, id, m_spool);
 }
 
 Result<std::vector<ConnectorMessage>> SqlMessageReader::connectorMessages(
     const ConnectorMessageQuery &query)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(query.channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(query.channelId));
     return QueueQueries::connectorMessages(channel, query);
 }
 
 Result<QueueExtent> SqlMessageReader::queueExtent(const ChannelId &channelId, MetaDataId metaDataId,
                                                   MessageStatus status)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return QueueQueries::queueExtent(channel, metaDataId, status);
 }
 
@@ -123,7 +123,7 @@ Result<std::vector<MessageId>> SqlMessageReader::unfinishedIds(const ChannelId &
                                                                MessageId after, MessageId upTo,
                                                                int limit)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return QueueQueries::unfinishedIds(channel, after, upTo, limit);
 }
 
@@ -131,14 +131,14 @@ Result<std::vector<MessageId>> SqlMessageReader::pendingIds(const ChannelId &cha
                                                             MessageId after, MessageId upTo,
                                                             int limit)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return QueueQueries::pendingIds(channel, after, upTo, limit);
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::ids(const ChannelId &channelId, MessageId since,
                                                      int limit)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return channel.idList(
         u"SELECT id FROM d_m%1 WHERE id >= ? ORDER BY id LIMIT ?"_s.arg(channel.local),
         {since, std::max(0, limit)});
@@ -147,7 +147,7 @@ Result<std::vector<MessageId>> SqlMessageReader::ids(const ChannelId &channelId,
 Result<std::optional<BatchPosition>> SqlMessageReader::batchPosition(const ChannelId &channelId,
                                                                      const QString &inputId)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     ASSIGN_OR_RETURN(
         QSqlQuery row,
         channel.connection.query(u"SELECT first_id, sequence_id, total_size FROM batch_position"
@@ -163,32 +163,49 @@ Result<std::optional<BatchPosition>> SqlMessageReader::batchPosition(const Chann
 
 Result<qint64> SqlMessageReader::count(const ChannelId &channelId)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId, Recent::Optional));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId, Recent::Optional));
     return channel.number(u"SELECT count(*) FROM d_m%1"_s.arg(channel.local));
 }
 
 Result<MessageId> SqlMessageReader::highestId(const ChannelId &channelId)
 {
-    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return channel.number(u"SELECT max(id) FROM d_m%1"_s.arg(channel.local));
 }
 
-Result<ChannelRows> SqlMessageReader::rowsOf(const ChannelId &channelId, Recent recent)
+Result<SqlMessageReader::Rows> SqlMessageReader::rowsOf(const ChannelId &channelId, Recent recent)
 {
     const Result<void> applied = m_journal ? m_journal->apply(channelId) : Result<void>();
     if (!applied && recent == Recent::Required)
         return applied.error();
-    RETURN_IF_ERROR(connect());
-    auto local = Schema::localChannelId(*m_connection, channelId);
-    if (!local && m_connection->isLost()) { // The connection broke since the last call.
-        RETURN_IF_ERROR(connect());
-        local = Schema::localChannelId(*m_connection, channelId);
+    // The connection may have broken since its last use.
+    for (bool isRetry = false;; isRetry = true) {
+        std::optional<ReaderPool::Loan> loan;
+        if (m_pool && recent == Recent::Required) {
+            ASSIGN_OR_RETURN(loan, m_pool->lend(channelId));
+        } else {
+            RETURN_IF_ERROR(connect());
+        }
+        SqlConnection &connection = loan ? **loan : *m_connection;
+        const Result<ChannelRows> rows = rowsOn(connection, channelId);
+        if (rows)
+            return Rows{*rows, std::move(loan)};
+        if (isRetry || !connection.isLost())
+            return rows.error();
     }
+}
+
+Result<ChannelRows> SqlMessageReader::rowsOn(SqlConnection &connection, const ChannelId &channelId)
+{
+    if (!m_serverId) {
+        ASSIGN_OR_RETURN(const auto serverId,
+                         selectSetting(connection, m_codec, u"core"_s, u"server.id"_s));
+        m_serverId = serverId.value_or(QString());
+    }
+    ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channelId));
     if (!local)
-        return local.error();
-    if (!local->has_value())
         return Error{ErrorCode::NotFound, u"channel %1 has no messages here"_s.arg(channelId)};
-    return ChannelRows{*m_connection, m_codec, channelId, **local, m_serverId, &m_skipped};
+    return ChannelRows{connection, m_codec, channelId, *local, *m_serverId, &m_skipped};
 }
 
 Result<void> SqlMessageReader::connect()
@@ -196,14 +213,7 @@ Result<void> SqlMessageReader::connect()
     if (m_connection && !m_connection->isLost())
         return {};
     m_connection.reset();
-    Result<std::unique_ptr<SqlConnection>> opened = SqlConnection::open(m_database,
-                                                                        DatabaseAccess::ReadOnly);
-    if (!opened)
-        return opened.error();
-    ASSIGN_OR_RETURN(const auto serverId,
-                     selectSetting(**opened, m_codec, u"core"_s, u"server.id"_s));
-    m_serverId = serverId.value_or(QString());
-    m_connection = std::move(opened).value();
+    ASSIGN_OR_RETURN(m_connection, SqlConnection::open(m_database, DatabaseAccess::ReadOnly));
     return {};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/db/reader_pool.h"
 #include "engine/store/channel_rows.h"
 #include "engine/store/message_store.h"
 
@@ -10,19 +11,21 @@ class Journal;
 class Spool;
 
 /// Implements MessageReader on a read-only connection, which it opens on first use and replaces if
-/// it is lost. No transaction outlasts a call, so the write-ahead log can shrink.
+/// it is lost. No transaction outlasts a call, so the write-ahead log can shrink. With a
+/// ReaderPool, only searches and counts, which can take long, use that connection. Any other
+/// call borrows one, so that a queue's reader holds none.
 ///
 /// Calls fail with NotFound if the channel has no tables, and with Io, Busy or Corrupt on database
 /// errors. Use it from a single thread.
 class SqlMessageReader final : public MessageReader
 {
 public:
-    /// `database` is a path or URI, as for SqlConnection::open(). `spool`, `skipped` and
-    /// `journal`, which may be null, must outlive the reader.
+    /// `database` is a path or URI, as for SqlConnection::open(). `spool` and `skipped`, and
+    /// `journal` and `pool`, which may be null, must outlive the reader.
     SqlMessageReader(QString database, ContentCodec codec, const Spool &spool,
-                     SkippedMessages &skipped, Journal *journal)
+                     SkippedMessages &skipped, Journal *journal, ReaderPool *pool)
         : m_database(std::move(database)), m_codec(std::move(codec)), m_spool(spool),
-          m_skipped(skipped), m_journal(journal)
+          m_skipped(skipped), m_journal(journal), m_pool(pool)
     {}
 
     Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after,
@@ -64,7 +67,12 @@ public:
 private:
     // If the journal cannot be applied, the user must still be able to find messages to delete.
     enum class Recent { Required, Optional };
-    Result<ChannelRows> rowsOf(const ChannelId &channelId, Recent recent = Recent::Required);
+    struct Rows : ChannelRows
+    {
+        std::optional<ReaderPool::Loan> loan;
+    };
+    Result<Rows> rowsOf(const ChannelId &channelId, Recent recent = Recent::Required);
+    Result<ChannelRows> rowsOn(SqlConnection &connection, const ChannelId &channelId);
     Result<void> connect();
 
     const QString m_database;
@@ -72,8 +80,9 @@ private:
     const Spool &m_spool;
     SkippedMessages &m_skipped;
     Journal *const m_journal;
+    ReaderPool *const m_pool;
     std::unique_ptr<SqlConnection> m_connection;
-    QString m_serverId;
+    std::optional<QString> m_serverId;
 };
 
 } // namespace millrace

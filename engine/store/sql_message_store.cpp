@@ -5,6 +5,7 @@
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/db/reader_pool.h"
 #include "engine/db/sqlite_connection.h"
 #include "engine/db/statement_write.h"
 #include "engine/db/writer_pool.h"
@@ -407,6 +408,9 @@ SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<Writer
       m_attachments(m_options.access == DatabaseAccess::ReadWrite
                         ? std::make_shared<SpooledAttachments>(m_spool, m_options.database, m_codec)
                         : nullptr),
+      m_readers(SqlConnection::isAddress(m_options.database)
+                    ? std::make_unique<ReaderPool>(m_options.database)
+                    : nullptr),
       m_writers(std::move(writers)),
       m_indexer(std::make_unique<SearchIndexer>(m_options.database, m_codec, *m_writers)),
       m_configuration(*m_writers, m_codec), m_events(*m_writers, m_serverId)
@@ -457,6 +461,7 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
                                           const std::vector<MetaDataColumn> &columns)
 {
     return changeChannels([this, &channelId, &columns](SqlConnection &connection) -> Result<void> {
+        const LockTimeout limited(connection, LockTimeout::standard); // It may alter a table.
         SqlTransaction transaction(connection);
         RETURN_IF_ERROR(transaction.begin());
         ASSIGN_OR_RETURN(const LocalChannelId local,
@@ -882,7 +887,7 @@ bool SqlMessageStore::mayNeedRecovery(const ChannelId &channelId)
 std::unique_ptr<MessageReader> SqlMessageStore::openReader()
 {
     return std::make_unique<SqlMessageReader>(m_options.database, m_codec, m_spool, m_skipped,
-                                              m_journal.get());
+                                              m_journal.get(), m_readers.get());
 }
 
 std::shared_ptr<OpenChannel> SqlMessageStore::openedChannel(const ChannelId &channelId) const

@@ -16,6 +16,7 @@
 
 namespace millrace {
 
+class ReaderPool;
 class Journal;
 class SearchIndexer;
 class SpooledAttachments;
@@ -123,6 +124,7 @@ private:
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;
     std::map<ChannelId, QDeadlineTimer> m_unreadableStatistics; // When to try again.
+    const std::unique_ptr<ReaderPool> m_readers; // Null for SQLite.
     const std::unique_ptr<WriterPool> m_writers;
     std::unique_ptr<SearchIndexer> m_indexer;
     std::unique_ptr<Journal> m_journal; // Null if read-only.

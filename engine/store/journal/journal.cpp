@@ -170,11 +170,11 @@ Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenCh
     Channel &state = m_channels[channel->id];
     if (removes)
         m_removedEnd = m_end;
-    if (admits(state, batch, spooling)) {
+    if (admits(state, batch, spooling) && !state.postponed) {
         lock.unlock();
         auto entry = std::make_shared<Entry>(*this, channel, batch, durability);
         lock.lock();
-        if (isOpenFor(*series) && append(entry)) {
+        if (isOpenFor(*series) && !state.postponed && append(entry)) {
             if (entry->durability == Durability::Durable)
                 series->durableEnd = entry->end;
             entry->needsSynced = series->durableEnd;
@@ -194,12 +194,14 @@ Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenCh
     if (series && series->route != BatchSeries::Route::Failed)
         series->route = BatchSeries::Route::Database;
     // The batch may say that a message was routed to a channel whose copy is not synced yet.
-    if (state.end > m_appliedEnd
+    if (state.end > m_appliedEnd || state.postponed
         || (durability == Durability::Durable && !syncUpTo(lock, m_deferredEnd))) {
         lock.unlock();
         RETURN_IF_ERROR(apply());
         lock.lock();
     }
+    if (state.postponed)
+        return state.postponedBy;
     if (series && series->route == BatchSeries::Route::Failed)
         return Error{ErrorCode::Io, u"an earlier commit that this one depends on failed"_s};
     return std::optional<CommitTicket>();
@@ -386,7 +388,7 @@ void Journal::writeWaiting() noexcept
         return;
     const Entries entries = std::exchange(m_waiting, {});
     const Result<void> written = m_hasFileFailed
-        ? Error{ErrorCode::Io, u"an earlier write to the journal failed"_s}
+        ? Error{m_fileFailure, u"an earlier write to the journal failed"_s}
         : unlessOutOfMemory([&] { return write(entries); });
     // A second sync could take the error that belongs to the one that earlier entries wait for.
     if (!written && !m_hasFileFailed && invalidateFrom(*entries.front()) && m_written.empty())
@@ -419,6 +421,8 @@ void Journal::syncWritten(Lock &lock) noexcept
             m_durableEnd = std::max(m_durableEnd, covered);
     } else {
         noteFileFailure();
+        const bool isLocked = m_server && synced.error().code == ErrorCode::Busy;
+        m_fileFailure = isLocked ? ErrorCode::Busy : ErrorCode::Io;
         if (!m_written.empty() && invalidateFrom(*m_written.front()))
             (void)m_file->sync();
         for (const std::shared_ptr<Entry> &entry : m_written) {
@@ -546,7 +550,7 @@ Result<void> Journal::write(const Entries &entries)
 Result<void> Journal::apply()
 {
     const Budget::Suspension suspension;
-    if (Lock lock(m_mutex); m_server && syncUpTo(lock, m_end)) {
+    if (Lock lock(m_mutex); m_server && syncUpTo(lock, m_end) && !hasPostponed()) {
         closeIfUnwanted();
         return {};
     }
@@ -559,10 +563,15 @@ Result<void> Journal::apply(const ChannelId &channelId)
 {
     Lock lock(m_mutex);
     const auto channel = m_channels.find(channelId);
-    const bool isBehind = channel != m_channels.end()
-        && std::max(channel->second.end, channel->second.routedEnd) > m_appliedEnd;
+    if (channel == m_channels.end())
+        return {};
+    const Channel &state = channel->second;
+    if (std::max(state.end, state.routedEnd) <= m_appliedEnd && !state.postponed)
+        return {};
     lock.unlock();
-    return isBehind ? apply() : Result<void>();
+    RETURN_IF_ERROR(apply());
+    lock.lock();
+    return state.postponed ? Result<void>(state.postponedBy) : Result<void>();
 }
 
 Result<void> Journal::apply(SqlConnection &connection)
@@ -579,6 +588,7 @@ Result<void> Journal::apply(SqlConnection &connection)
             return Error{ErrorCode::Io,
                          u"%1: %2"_s.arg(connection.name(), applied.error().message)};
     }
+    resumePostponed(lock, connection);
     // A sync may still be using the file, although all of its records have been applied.
     while (m_isSyncing && m_appliedEnd == m_end)
         sleep(lock, m_syncSleepers, 0);
@@ -601,8 +611,20 @@ Result<void> Journal::applyCommitted(Lock &lock, SqlConnection &connection)
     BatchMerger merger(m_merged);
     for (const std::shared_ptr<Entry> &entry : entries)
         merger.add(*entry->channel, *std::exchange(entry->batch, std::nullopt));
-    const Result<std::set<ChannelId>> rejected = applyJournaled(connection, m_merged, position);
+    Result<std::set<ChannelId>> rejected = applyJournaled(connection, m_merged, position);
     lock.lock();
+    if (m_server && !rejected && rejected.error().code == ErrorCode::Busy) {
+        // First, because a commit that fails may have succeeded.
+        for (const JournaledBatch &item : m_merged) {
+            Channel &channel = m_channels[item.tables->channelId];
+            channel.postponed = item.tables;
+            channel.postponedBy = rejected.error();
+        }
+        lock.unlock();
+        if (postponeJournaled(connection, m_merged, position))
+            rejected = std::set<ChannelId>();
+        lock.lock();
+    }
     m_lastApplied = Clock::now();
     RETURN_IF_ERROR(rejected);
     m_merged.clear();
@@ -610,6 +632,32 @@ Result<void> Journal::applyCommitted(Lock &lock, SqlConnection &connection)
         m_channels[channelId].wasRejected = true;
     setApplied(position);
     return {};
+}
+
+void Journal::resumePostponed(Lock &lock, SqlConnection &connection)
+{
+    for (auto &[id, channel] : m_channels) { // No entry is ever erased.
+        const std::shared_ptr<const ChannelTables> tables = channel.postponed;
+        if (!tables)
+            continue;
+        lock.unlock();
+        const Result<std::set<ChannelId>> rejected = applyPostponed(connection, *tables);
+        lock.lock();
+        if (rejected) {
+            channel.postponed.reset();
+            channel.wasRejected |= !rejected->empty();
+        } else {
+            const bool isLocked = rejected.error().code == ErrorCode::Busy;
+            channel.postponedBy = {isLocked ? ErrorCode::Busy : ErrorCode::Io,
+                                   rejected.error().message};
+        }
+    }
+}
+
+bool Journal::hasPostponed() const
+{
+    return std::ranges::any_of(m_channels,
+                               [](const auto &entry) { return entry.second.postponed != nullptr; });
 }
 
 // A commit whose response was lost may have succeeded, and must then not be repeated.

@@ -51,7 +51,9 @@ struct OpenChannel;
 /// memory, and a sync applies them, through a JournalConnection. A message that is routed through
 /// three channels thus needs no commit until something leaves the engine. The end of the process
 /// then loses what a power failure would, so only the storage modes that sync before each effect
-/// use the journal. A failed commit is handled like a failure of the file.
+/// use the journal. A failed commit is handled like a failure of the file. If another session
+/// has locked a table, the batches are *postponed*: they are stored as records, and then applied
+/// channel by channel. A channel commits and reads nothing else until that has succeeded for it.
 ///
 /// Thread-safe. The destructor applies all batches; no call may overlap it.
 class Journal
@@ -109,6 +111,8 @@ private:
         qint64 end = 0; // The position after its last record.
         qint64 routedEnd = 0; // The position after the last message that it has routed elsewhere.
         bool wasRejected = false; // Its errors must reach the sender from now on.
+        std::shared_ptr<const ChannelTables> postponed; // Set while it may have such batches.
+        Error postponedBy; // Why they could not be applied.
         // The rows that the journal has put into a queue in this epoch, and that are still there.
         std::set<std::pair<MessageId, MetaDataId>> queued;
     };
@@ -129,6 +133,8 @@ private:
     Result<void> commitToServer(Lock &lock);
     Result<void> forgetStored(Lock &lock, SqlConnection &connection);
     Result<void> applyCommitted(Lock &lock, SqlConnection &connection);
+    void resumePostponed(Lock &lock, SqlConnection &connection);
+    bool hasPostponed() const;
     void setApplied(qint64 position);
     void closeIfUnwanted();
     bool invalidateFrom(const Entry &entry);
@@ -179,6 +185,7 @@ private:
     Clock::time_point m_lastApplied;
     Clock::time_point m_closedUntil; // After the file has failed.
     bool m_hasFileFailed = false; // Until the database has a position beyond the failed records.
+    ErrorCode m_fileFailure = ErrorCode::Io; // How it has failed.
     bool m_hasApplyFailed = false;
     bool m_isSyncing = false;
     bool m_isStopping = false;

@@ -12,6 +12,15 @@ namespace millrace {
 
 namespace {
 
+Result<void> keepForLater(SqlConnection &connection, const JournaledBatch &item)
+{
+    const auto inserted = connection.query(
+        u"INSERT INTO journal_rejected (id, local_channel_id, content)"
+        " SELECT coalesce(max(id), 0) + 1, ?, ? FROM journal_rejected"_s,
+        {item.tables->local, batchToRecord(item.batch)});
+    return inserted ? Result<void>() : inserted.error();
+}
+
 // Writes journaled batches within a transaction that the caller manages. It can be used again for
 // the next transaction.
 class JournalApplier
@@ -29,7 +38,7 @@ public:
         return error.code != ErrorCode::Io && error.code != ErrorCode::Busy;
     }
 
-    Result<void> apply(std::span<JournaledBatch> batches, qint64 position)
+    Result<void> apply(std::span<JournaledBatch> batches, std::optional<qint64> position)
     {
         m_channels.clear();
         // Nothing else refers to the tables of a channel that has been changed or removed.
@@ -39,12 +48,14 @@ public:
             RETURN_IF_ERROR(apply(batch));
         for (auto &[local, channel] : m_channels)
             RETURN_IF_ERROR(updateTotals(channel));
+        if (!position)
+            return {};
         if (!m_storePosition) {
             ASSIGN_OR_RETURN(auto prepared,
                              m_connection.prepare("UPDATE journal_position SET position = ?1"));
             m_storePosition = std::move(prepared);
         }
-        m_storePosition->bind(1, position);
+        m_storePosition->bind(1, *position);
         return m_storePosition->post();
     }
 
@@ -125,11 +136,7 @@ private:
             row->finish();
             return storeQueueResults(channel, item.batch);
         }
-        const auto inserted = m_connection.query(
-            u"INSERT INTO journal_rejected (id, local_channel_id, content)"
-            " SELECT coalesce(max(id), 0) + 1, ?, ? FROM journal_rejected"_s,
-            {item.tables->local, batchToRecord(item.batch)});
-        return inserted ? Result<void>() : inserted.error();
+        return keepForLater(m_connection, item);
     }
 
     // The status alone keeps a queued message from being sent again.
@@ -189,7 +196,8 @@ private:
 
 // Runs `prologue`, if there is one, in the same transaction.
 Result<std::set<ChannelId>> commitJournaled(SqlConnection &connection,
-                                            std::span<JournaledBatch> batches, qint64 position,
+                                            std::span<JournaledBatch> batches,
+                                            std::optional<qint64> position,
                                             const QByteArray &prologue)
 {
     using enum JournalApplier::OnRejection;
@@ -211,10 +219,13 @@ Result<std::set<ChannelId>> commitJournaled(SqlConnection &connection,
 }
 
 // Adds the statements that delete the returned records to `deletions`. Damaged ones stay.
-Result<std::vector<QByteArray>> rejectedRecords(SqlConnection &connection, QByteArray &deletions)
+Result<std::vector<QByteArray>> rejectedRecords(SqlConnection &connection, QByteArray &deletions,
+                                                const QString &condition = {})
 {
-    ASSIGN_OR_RETURN(QSqlQuery rows,
-                     connection.query(u"SELECT id, content FROM journal_rejected ORDER BY id"_s));
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT id, content FROM journal_rejected %1 ORDER BY id"_s.arg(condition)));
     std::vector<QByteArray> records;
     while (rows.next()) {
         if (!batchFromRecord(rows.value(1).toByteArray()))
@@ -269,6 +280,28 @@ Result<std::set<ChannelId>> applyJournaled(SqlConnection &connection,
     return commitJournaled(connection, batches, position, {});
 }
 
+Result<void> postponeJournaled(SqlConnection &connection, std::span<const JournaledBatch> batches,
+                               qint64 position)
+{
+    SqlTransaction transaction(connection);
+    RETURN_IF_ERROR(transaction.begin());
+    for (const JournaledBatch &item : batches)
+        RETURN_IF_ERROR(keepForLater(connection, item));
+    RETURN_IF_ERROR(connection.query(u"UPDATE journal_position SET position = ?"_s, {position}));
+    return transaction.commit();
+}
+
+Result<std::set<ChannelId>> applyPostponed(SqlConnection &connection, const ChannelTables &tables)
+{
+    const LockTimeout limited(connection, LockTimeout::brief);
+    QByteArray deletions;
+    ASSIGN_OR_RETURN(
+        const auto records,
+        rejectedRecords(connection, deletions, u"WHERE local_channel_id = %1"_s.arg(tables.local)));
+    ASSIGN_OR_RETURN(auto batches, batchesOf(connection, records, tables.serverId, tables.codec));
+    return commitJournaled(connection, batches, std::nullopt, deletions);
+}
+
 Result<std::unique_ptr<JournalConnection>> JournalConnection::open(const QString &database,
                                                                    const SqlTask &attach)
 {
@@ -287,7 +320,8 @@ Result<void> JournalConnection::commit(std::vector<JournaledBatch> batches, qint
     write->batches = std::move(batches);
     write->position = position;
     const Result<void> committed = m_writer->submit(std::move(write)).wait();
-    if (committed || committed.error().code == ErrorCode::Timeout)
+    if (committed || committed.error().code == ErrorCode::Timeout
+        || committed.error().code == ErrorCode::Busy)
         return committed;
     return Error{ErrorCode::Io, committed.error().message};
 }

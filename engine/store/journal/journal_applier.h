@@ -30,6 +30,14 @@ Result<qint64> storedJournalPosition(SqlConnection &connection);
 Result<std::set<ChannelId>> applyJournaled(SqlConnection &connection,
                                            std::span<JournaledBatch> batches, qint64 position);
 
+/// Like applyJournaled(), but keeps all batches with the rejected ones, which needs no lock on the
+/// tables of a channel. They are then durable, and wait for applyPostponed() or recoverJournal().
+Result<void> postponeJournaled(SqlConnection &connection, std::span<const JournaledBatch> batches,
+                               qint64 position);
+/// Applies the batches that are kept for a channel. Fails at once with Busy if its tables are
+/// locked. Returns the channel if a batch was rejected.
+Result<std::set<ChannelId>> applyPostponed(SqlConnection &connection, const ChannelTables &tables);
+
 /// Tries the rejected batches again, applies the journal that a crash has left, and deletes its
 /// file, keeping evidence if it is damaged or lost. Returns the position at which the journal
 /// continues.
@@ -46,7 +54,8 @@ public:
                                                            const SqlTask &attach);
 
     /// Like applyJournaled(), but on any thread, and one rejected batch fails all. Fails with
-    /// Timeout if the commit may have succeeded, and otherwise with Io.
+    /// Timeout if the commit may have succeeded, with Busy if a table is locked, and otherwise
+    /// with Io.
     Result<void> commit(std::vector<JournaledBatch> batches, qint64 position);
 
 private:
