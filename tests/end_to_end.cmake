@@ -112,6 +112,9 @@ add_e2e_test(version)
 add_e2e_test(windows_paths)
 set_tests_properties(failover read_only_folders PROPERTIES SKIP_RETURN_CODE 77)
 
+add_script_test(postgres_faults e2e tools/postgres_faults.py --only admin_
+    --cells pg_dump:remove_all,table_lock:new_column)
+set_tests_properties(postgres_faults PROPERTIES SKIP_RETURN_CODE 77)
 add_postgres_test(cases cases tools/run_cases.py --only storage)
 add_postgres_test(durability e2e e2e/durability.py --suite postgres)
 add_postgres_test(incidents e2e e2e/incidents.py)
