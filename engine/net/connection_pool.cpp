@@ -38,10 +38,10 @@ void ConnectionPool::stop()
 }
 
 std::optional<PooledConnection> ConnectionPool::take(const ConnectionKey &key,
-                                                     ConnectionOwner owner)
+                                                     ConnectionOwner owner, QByteArray *unread)
 {
     while (std::optional<PooledConnection> connection = pick(key, owner)) {
-        if (connection->socket.discardInput() == SocketOutcome::Done)
+        if (connection->socket.discardInput(unread) == SocketOutcome::Done)
             return connection;
         if (m_closed)
             m_closed(key);

@@ -28,6 +28,7 @@ struct PooledConnection
     Socket socket;
     QByteArrayList requestIds = {}; ///< Recent requests, to which late replies may still arrive.
     QByteArray lastVerdict = {}; ///< What the latest reply said, to recognize a repetition.
+    QByteArray unread = {}; ///< The start of what a client has sent since its last response.
 };
 
 /// Which connections take() may return. Own allows only those that the calling thread put back,
@@ -50,8 +51,9 @@ public:
     void stop();
 
     /// Removes and returns a live connection, with unread input discarded, or nothing if there is
-    /// none.
-    std::optional<PooledConnection> take(const ConnectionKey &key, ConnectionOwner owner);
+    /// none. What the peers have sent meanwhile is appended to `unread`, if that is given.
+    std::optional<PooledConnection> take(const ConnectionKey &key, ConnectionOwner owner,
+                                         QByteArray *unread = nullptr);
     /// Adds an idle connection, closing the oldest if the pool is full.
     void put(const ConnectionKey &key, PooledConnection connection);
 

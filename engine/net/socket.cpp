@@ -137,6 +137,13 @@ Error listenError(const QString &host, quint16 port, int error)
     }
 }
 
+void addToExcerpt(QByteArray *excerpt, QByteArrayView bytes)
+{
+    constexpr qsizetype maxBytes = 64 << 10;
+    if (excerpt && excerpt->size() < maxBytes)
+        excerpt->append(bytes);
+}
+
 } // namespace
 
 FileDescriptor &FileDescriptor::operator=(FileDescriptor &&other) noexcept
@@ -394,15 +401,15 @@ SocketOutcome Socket::send(const QByteArray &bytes, Timeout stall, const StopSig
     return SocketOutcome::Done;
 }
 
-SocketOutcome Socket::discardInput()
+SocketOutcome Socket::discardInput(QByteArray *excerpt)
 {
     if (!m_tls)
-        return discardRawInput();
+        return discardRawInput(excerpt);
     QByteArray buffer(4096, Qt::Uninitialized);
     QByteArrayView received;
     for (ssize_t discarded = 0; discarded < maxDiscardedBytes; discarded += received.size()) {
         switch (m_tls->read(buffer, received)) {
-        case TlsSession::Step::Done: break;
+        case TlsSession::Step::Done: addToExcerpt(excerpt, received); break;
         case TlsSession::Step::WantsRead:
         case TlsSession::Step::WantsWrite: return SocketOutcome::Done;
         case TlsSession::Step::Closed: return SocketOutcome::Closed;
@@ -412,17 +419,19 @@ SocketOutcome Socket::discardInput()
     return SocketOutcome::TimedOut;
 }
 
-SocketOutcome Socket::discardRawInput()
+SocketOutcome Socket::discardRawInput(QByteArray *excerpt)
 {
     char bytes[4096];
     for (ssize_t discarded = 0; discarded < maxDiscardedBytes;) {
         const ssize_t count = ::recv(m_fd.get(), bytes, sizeof bytes, MSG_DONTWAIT);
         if (count == 0)
             return SocketOutcome::Closed;
-        if (count > 0)
+        if (count > 0) {
             discarded += count;
-        else if (errno != EINTR)
+            addToExcerpt(excerpt, QByteArrayView(bytes, count));
+        } else if (errno != EINTR) {
             return errno == EAGAIN || errno == EWOULDBLOCK ? SocketOutcome::Done : failed();
+        }
     }
     return SocketOutcome::TimedOut;
 }

@@ -103,8 +103,8 @@ public:
     /// Sends all of `bytes`. Times out if the peer accepts nothing for `stall`.
     SocketOutcome send(const QByteArray &bytes, Timeout stall, const StopSignal &stop);
     /// Discards pending input without blocking. Returns Closed or Failed if the peer is gone, or
-    /// TimedOut if it keeps sending.
-    SocketOutcome discardInput();
+    /// TimedOut if it keeps sending. The start of that input is appended to `excerpt`, if given.
+    SocketOutcome discardInput(QByteArray *excerpt = nullptr);
     /// Shuts down the sending side so that the peer can read everything before the socket closes.
     void finishSending();
     /// Makes receive() return Closed once the pending input has been read. May be called from any
@@ -125,7 +125,7 @@ private:
     explicit Socket(FileDescriptor fd) : m_fd(std::move(fd)) {}
     SocketOutcome waitFor(short events, Timeout timeout, const StopSignal &stop);
     SocketOutcome failed();
-    SocketOutcome discardRawInput();
+    SocketOutcome discardRawInput(QByteArray *excerpt = nullptr);
     template<typename Attempt>
     SocketOutcome runTls(const Attempt &attempt, Timeout timeout, const StopSignal &stop);
 

@@ -51,7 +51,8 @@ void TcpClients::admit(TcpConnection &connection)
     QStringList gone;
     std::unique_lock lock(m_mutex);
     m_idle.remove_if([&gone](Client &client) {
-        const bool isGone = client.connection.socket.discardInput() != SocketOutcome::Done;
+        const bool isGone = client.connection.socket.discardInput(&client.connection.unread)
+            != SocketOutcome::Done;
         if (isGone)
             gone << client.peer;
         return isGone;
@@ -91,7 +92,7 @@ void TcpClients::forEach(const std::function<bool(PooledConnection &)> &use, std
     while (!taken.empty()) {
         Client client = std::move(taken.front());
         taken.pop_front();
-        if (client.connection.socket.discardInput() == SocketOutcome::Done
+        if (client.connection.socket.discardInput(&client.connection.unread) == SocketOutcome::Done
             && use(client.connection))
             kept.push_back(std::move(client));
         else
