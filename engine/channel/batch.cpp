@@ -7,7 +7,11 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_splitter.h"
+#include "engine/channel/spi/decoded_text.h"
+#include "engine/events/event_bus.h"
 #include "engine/text/byte_order_mark.h"
+
+#include <QDateTime>
 
 #include <array>
 
@@ -129,8 +133,11 @@ public:
 
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {
-        return m_last = m_source.read(buffer, size);
+        m_last = m_source.read(buffer, size);
+        m_bytesRead += m_last ? *m_last : 0;
+        return m_last;
     }
+    qint64 bytesRead() const { return m_bytesRead; }
 
     // Returns whether the end was reached without an error.
     bool skipRest()
@@ -143,6 +150,7 @@ public:
 private:
     ByteSource &m_source;
     Result<qsizetype> m_last = qsizetype(1);
+    qint64 m_bytesRead = 0;
 };
 
 // Tells a waiting sender that its batch exceeds a limit. Without a reply, it would send the batch
@@ -164,6 +172,20 @@ void refuseBatch(const CompiledChannel &compiled, const QByteArray &firstMessage
                                 error.message};
     if (!refusal.response->message.isEmpty())
         reply(refusal);
+}
+
+// That is no error, as a file may have only a header. But it may also have been split wrongly.
+void reportEmptyBatch(const CompiledChannel &compiled, qint64 bytes)
+{
+    ServerEvent event;
+    event.time = QDateTime::currentMSecsSinceEpoch();
+    event.name = u"Batch contained no message"_s;
+    event.level = EventLevel::Warning;
+    event.attributes = {{u"channel"_s, compiled.config.name},
+                        {u"channelId"_s, compiled.config.id},
+                        {u"bytes"_s, QString::number(bytes)}};
+    if (compiled.events)
+        compiled.events->publish(std::move(event));
 }
 
 } // namespace
@@ -239,6 +261,8 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
         envelope.content = std::move(**content);
+        if (options.charset)
+            envelope.warnings += decodingWarnings(envelope.content, *options.charset);
         place.bytes += envelope.content.size();
         heldBytes += heldBytesOf(held.emplace_back(envelope));
         if (options.onSplit)
@@ -258,6 +282,8 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
             refuseBatch(compiled, firstMessage, input, options, content.error());
         return fail(content.error());
     }
+    if (!place.firstId && (options.fileBytes || input.bytesRead() > 0))
+        reportEmptyBatch(compiled, options.fileBytes.value_or(input.bytesRead()));
     if (!held.empty()) {
         if (const Result<void> stored = queueRest(std::move(held)); !stored)
             return fail(stored.error());

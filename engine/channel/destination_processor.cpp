@@ -21,6 +21,7 @@
 #include "engine/model/repair_records.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -90,6 +91,24 @@ bool survivesStorage(const Value &value)
         return std::ranges::all_of(*list, survivesStorage);
     return !value.get<DateValue>() && !value.get<std::shared_ptr<const ValueObject>>()
         && !value.get<std::shared_ptr<const ScriptObject>>();
+}
+
+// Returns the first warning about a setting or its entries.
+QString checkSegmentsIn(const PropertyTree &setting, const FilterTransformer &transformer)
+{
+    QString warning = transformer.checkSegments(setting.text);
+    for (const PropertyTree &child : setting.children) {
+        if (warning.isEmpty())
+            warning = checkSegmentsIn(child, transformer);
+    }
+    return warning;
+}
+
+// Such a line, like a separator between the messages in a file, is there on purpose.
+bool hasLineOfOtherText(const QByteArray &contentTemplate)
+{
+    static const QRegularExpression line(uR"([\r\n][ \t]*+(?![$#]|[A-Z][A-Z0-9]{2}\W)\S)"_s);
+    return QString::fromUtf8(contentTemplate).contains(line);
 }
 
 // Lists and times a stage of a destination while it exists.
@@ -422,6 +441,48 @@ Response DestinationProcessor::send(Properties properties)
     }
 }
 
+// The templates' variables and the attachments are in `properties` now.
+QString DestinationProcessor::checkOutgoingSegments(const PropertyTree &properties) const
+{
+    for (const QByteArray &key : m_destination.properties().contentKeys()) {
+        const PropertyTree *setting = properties.find(key);
+        const QString warning = setting
+            ? checkSegmentsIn(*setting, m_destination.filterTransformer())
+            : QString();
+        if (!warning.isEmpty() && !hasLineOfOtherText(m_destination.config().properties.value(key))
+            && !hadBrokenSegment())
+            return warning;
+    }
+    return {};
+}
+
+// Returns whether the message has arrived with such a line, or a transformer has warned of one.
+bool DestinationProcessor::hadBrokenSegment() const
+{
+    const FilterTransformer &transformer = m_destination.filterTransformer();
+    if ((m_message.raw && transformer.hasBrokenSegment(m_message.raw->data))
+        || (m_message.encoded && !transformer.checkSegments(m_message.encoded->data).isEmpty()))
+        return true;
+    // A queue does not load that content, and the line may have been moved into an attachment.
+    const auto stored = m_compiled.store->openReader()->load(m_compiled.config.id,
+                                                             m_message.messageId);
+    if (!stored)
+        return false;
+    for (const ConnectorMessage &each : stored->connectorMessages) {
+        const bool isSource = each.metaDataId == sourceMetaDataId;
+        if ((isSource || each.metaDataId == m_message.metaDataId) && each.encoded
+            && !transformer.checkSegments(each.encoded->data).isEmpty())
+            return true;
+        if (isSource && each.raw) {
+            const auto received = Reattacher(m_compiled, m_processing.storage, m_message)
+                                      .replaceTokens(each.raw->data, Reattach::Contents);
+            if (received && transformer.hasBrokenSegment(*received))
+                return true;
+        }
+    }
+    return false;
+}
+
 Response DestinationProcessor::sendWithAttachments(const PropertyTree &properties)
 {
     // Without a queue nothing would try again, so the message waits for the database here.
@@ -460,6 +521,9 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
             return allowed;
         };
         allowed = warnOfTokens();
+        if (const QString warning = checkOutgoingSegments(*message.properties);
+            allowed && !warning.isEmpty())
+            allowed = message.warn(warning);
         Response sent;
         if (allowed)
             sent = m_destination.connector().send(message, m_processing.stop);

@@ -56,6 +56,8 @@ private:
     Result<void> waitBeforeSending(const PropertyTree &properties);
     OutgoingMessage outgoing(const PropertyTree &properties);
     Response send(Properties properties);
+    QString checkOutgoingSegments(const PropertyTree &properties) const;
+    bool hadBrokenSegment() const;
     Response sendWithAttachments(const PropertyTree &properties);
     Response attempt(const PropertyTree &properties);
     Response sendAndValidate(const PropertyTree &properties);

@@ -5,6 +5,8 @@
 #include "engine/base/literals.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/split_segments.h"
+#include "engine/datatype/hl7v2/er7_check.h"
+#include "engine/datatype/hl7v2/hl7v2_properties.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/datatype/part_order.h"
 #include "engine/model/live_object.h"
@@ -74,6 +76,14 @@ QString descendingPartWarning(const DescendingPart &part)
         ? u"%1 follows %2"_s.arg(part.name, part.previous)
         : u"A field follows one with a higher number"_s;
     return what + u", so values were written in other positions than their names say."_s;
+}
+
+Hl7v2Properties hl7PropertiesOf(const QString &dataType, const PropertyTree &properties)
+{
+    if (dataType != u"HL7V2")
+        return {};
+    const Result<Hl7v2Properties> read = Hl7v2Properties::from(properties);
+    return read ? *read : Hl7v2Properties();
 }
 
 // Runs the script, and adds the numbers that its calls of JSON.parse() round to `rounded`.
@@ -150,6 +160,12 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
         return CompileError(outbound.error(), origin.name + u", outbound data type"_s);
     self->m_inbound = std::move(*inbound);
     self->m_outbound = std::move(*outbound);
+    self->m_readDelimiter = hl7PropertiesOf(transformer.inbound.name,
+                                            transformer.inbound.properties)
+                                .reading.segmentDelimiter;
+    self->m_writtenDelimiter = hl7PropertiesOf(transformer.outbound.name,
+                                               transformer.outbound.properties)
+                                   .writtenDelimiter;
     if (isStrictOnlyInbound(transformer)) {
         PropertyTree strict;
         strict.set(strictWritingKey, "true");
@@ -229,6 +245,8 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
         message.encoded = Content{
             m_inbound->adjustWithoutSerializing(content, *m_outbound).value_or(content),
             m_outbound->name()};
+        if (message.processedRaw && message.raw)
+            warnOfBrokenSegment(message, message.raw->data, message.encoded->data);
         return Verdict::Accepted;
     }
 
@@ -303,6 +321,7 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
                          m_strictOutbound ? *m_strictOutbound : *m_outbound);
     warnOfRoundedNumbers(message, input, rounded, *encoded);
     warnOfSplitSegment(message, m_splitCheck.get(), content, *encoded);
+    warnOfBrokenSegment(message, message.raw ? message.raw->data : content, *encoded);
     message.encoded = Content{std::move(*encoded), m_outbound->name()};
     return Verdict::Accepted;
 }
@@ -323,6 +342,26 @@ Result<QByteArray> FilterTransformer::encode(const QByteArray &serialized,
         message.addWarning(
             u"The strict parser cannot write this message, so it may not be valid HL7."_s);
     return plain ? plain : strict;
+}
+
+QString FilterTransformer::checkSegments(const QByteArray &written) const
+{
+    return brokenSegmentWarning(written, m_writtenDelimiter);
+}
+
+// Reading may end a segment at a line break as well as at the delimiter.
+bool FilterTransformer::hasBrokenSegment(const QByteArray &input) const
+{
+    return !brokenSegmentWarning(input, m_readDelimiter).isEmpty()
+        || !brokenSegmentWarning(input).isEmpty();
+}
+
+void FilterTransformer::warnOfBrokenSegment(ConnectorMessage &message, const QByteArray &input,
+                                            const QByteArray &written) const
+{
+    if (const QString warning = checkSegments(written);
+        !warning.isEmpty() && !hasBrokenSegment(input))
+        message.addWarning(scriptWarning(warning));
 }
 
 void FilterTransformer::noteReading(const ConnectorMessage &message,
@@ -404,6 +443,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
                          m_strictOutbound ? *m_strictOutbound : *m_outbound);
     warnOfRoundedNumbers(message, input, rounded, *encoded);
     warnOfSplitSegment(message, m_splitCheck.get(), response.message, *encoded);
+    warnOfBrokenSegment(message, response.message, *encoded);
     noteWriting(message, outcome.value->message, *encoded);
     response.message = std::move(*encoded);
     if (!statusText.isEmpty()) {

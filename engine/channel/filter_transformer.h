@@ -62,12 +62,19 @@ public:
     const DataType &inbound() const { return *m_inbound; }
     const DataType &outbound() const { return *m_outbound; }
 
+    /// Returns the warning that `written` is HL7 with a line that is no segment, if it is.
+    QString checkSegments(const QByteArray &written) const;
+    /// Returns whether `input` is HL7 with such a line, which is then not the channel's fault.
+    bool hasBrokenSegment(const QByteArray &input) const;
+
 private:
     FilterTransformer() = default;
     FilterTransformerInput newInput() const;
     Verdict transform(const QByteArray &content, ConnectorMessage &message, ScriptContext &context,
                       Timings &timings) const;
     Result<QByteArray> encode(const QByteArray &serialized, ConnectorMessage &message) const;
+    void warnOfBrokenSegment(ConnectorMessage &message, const QByteArray &input,
+                             const QByteArray &written) const;
     void noteReading(const ConnectorMessage &message, const QByteArray &content) const;
     void noteWriting(const ConnectorMessage &message, const QByteArray &serialized,
                      const QByteArray &written) const;
@@ -86,6 +93,8 @@ private:
     std::optional<QByteArray> m_outboundTemplate; ///< Already serialized.
     std::shared_ptr<const XmlView> m_templateView; ///< May be null.
     std::shared_ptr<const SplitSegmentCheck> m_splitCheck; ///< May be null.
+    QByteArray m_readDelimiter = "\r"; ///< Of HL7 segments.
+    QByteArray m_writtenDelimiter = "\r";
     CodeContext m_context = {};
 };
 

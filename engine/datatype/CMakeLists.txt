@@ -45,6 +45,7 @@ millrace_add_module(millrace_datatype
         edi/edi_reader.cpp
         edi/edi_writer.cpp
         hl7v2/acknowledgement.cpp
+        hl7v2/er7_check.cpp
         hl7v2/er7_reader.cpp
         hl7v2/er7_writer.cpp
         hl7v2/hl7v2_batch.cpp

@@ -102,6 +102,88 @@ def listener(box, name, kind=("TCP Listener", "TcpReceiver"), step="1;", **setti
     )
 
 
+def warnings_of(box, name):
+    """Returns the warnings of all connectors of each message."""
+    return [
+        [text for row in message["connectorMessages"] for text in row.get("warnings", [])]
+        for message in box.engine.messages(name)
+    ]
+
+
+@check
+def a_broken_segment_warns_once(box):
+    def writer(template):
+        settings = {"host": box.folder, "outputPattern": "out", "template": template}
+        return "File Writer", "FileDispatcher", settings
+
+    attach = "addAttachment(FileUtil.encode(FileUtil.decode(Array(201).join('A'))), 'a/b')"
+    encoded = writer("${message.encodedData}")
+    channels = {
+        "step": (encoded, "msg = msg + 'no\\r\\ngrowth';"),
+        "variable": (writer("${message.encodedData}${v}"), "$c('v', 'no\\ngrowth');"),
+        "attachment": (encoded, f"msg = msg + {attach}.getAttachmentId();"),
+        "separator": (writer("${message.encodedData}\n-----\n"), "1;"),
+    }
+    box.serve(*(box.channel(name, None, *rest) for name, rest in channels.items()))
+    for name in channels:
+        box.send_all(name, ["MSH|^~\\&\rOBX|", "MSH|^~\\&\rbroken before\rOBX|"])
+        first, second = warnings_of(box, name)
+        expect(["Line 3 of the HL7" in text for text in first], [True] * (name != "separator"))
+        expect(second, [])
+
+
+class LateRejection(socketserver.StreamRequestHandler):
+    """Commits to each message, and rejects the first once its server's `answer` is set."""
+
+    def handle(self):
+        for number in 1, 2:
+            while self.rfile.read(1) not in (b"\x1c", b""):
+                pass
+            self.wfile.write(b"\vMSH|^~\\&\rMSA|CA|%d\r\x1c\r" % number)
+            if number == 1:
+                self.server.answer.wait()
+                self.wfile.write(b"\vMSH|^~\\&\rMSA|AE|1|Smith\r\x1c\r")
+                self.server.received.append(number)
+
+
+@check
+def a_late_rejection_and_a_false_msh_18_warn(box):
+    peer, port = Peer(box, LateRejection, threading.Event()), reserve_port()
+    source = "TCP Listener", "TcpReceiver", {"port": port, "charsetEncoding": LATIN}
+    box.serve(box.channel("a", source, tcp_sender(peer, keepConnectionOpen=True, sendTimeout=0)))
+    message = b"MSH|^~\\&|||||||A|%d||||||||%s\rOBX|\xb5g"
+    connection = Mllp(port)
+    box.callback(connection.close)
+    connection.socket.sendall(b"\v" + message % (1, b"8859/1") + b"\x1c\r")
+    box.wait_for("a", sent=1)
+    peer.answer.set()
+    until(lambda: peer.received, "the rejection")
+    connection.socket.sendall(b"\v" + message % (2, b"UNICODE UTF-8") + b"\x1c\r")
+    box.wait_for("a", sent=2)
+    expect(
+        warnings_of(box, "a"),
+        [
+            ["MSH-18 declares the character set ISO-8859-1, but the connector uses UTF-8."],
+            [
+                "MSH-18 declares the character set UTF-8, but the connector uses ISO-8859-1.",
+                "In a later acknowledgment (AE), the peer has rejected the message with the"
+                " control ID 1.",
+            ],
+        ],
+    )
+
+
+@check
+def a_batch_without_a_message_is_an_event(box):
+    file = box.files(["abc"])[0]
+    reader = {"host": file.parent, "processBatch": True, "afterProcessingAction": "DELETE"}
+    reader |= {"pollOnStart": True, "checkFileAge": False}
+    script = {"sourceConnector/transformer/inboundProperties//batchScript": "return null;"}
+    box.serve(box.channel("a", ("File Reader", "FileReceiver", reader), settings=script))
+    events = until(lambda: box.json("events", "--text", "contained no message"), "the event")
+    expect([(each["level"], each["attributes"]["bytes"]) for each in events], [("WARNING", "3")])
+
+
 @check
 def replaced_characters_warn_or_fail(box):
     web, mail, tcp = (

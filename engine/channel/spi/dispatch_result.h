@@ -4,6 +4,7 @@
 #include "engine/base/fair_semaphore.h"
 #include "engine/datatype/batch_splitter.h"
 #include "engine/model/message.h"
+#include "engine/text/charset.h"
 
 #include <chrono>
 #include <functional>
@@ -69,6 +70,8 @@ struct StreamOptions
     /// Called on the dispatching thread after each message is split off, with the size of those
     /// that are in memory.
     std::function<void(qint64 unprocessedBytes)> onSplit = {};
+    std::optional<Charset> charset = {}; ///< What the payload was decoded from.
+    std::optional<qint64> fileBytes = {}; ///< The size of the payload's file, if it is one.
 };
 
 } // namespace millrace

@@ -2,6 +2,7 @@
 #include "engine/channel/spi/encoded_text.h"
 
 #include "engine/base/literals.h"
+#include "engine/datatype/hl7v2/er7_check.h"
 
 namespace millrace {
 
@@ -12,6 +13,8 @@ EncodedText::EncodedText(const QByteArray &utf8, const Charset &charset)
     if (replacedCount > 0)
         warning = u"Outgoing characters that %1 lacks were replaced by \"?\"."_s.arg(
             QString::fromLatin1(charset.name()));
+    else
+        warning = declaredCharsetWarning(utf8, charset);
 }
 
 } // namespace millrace

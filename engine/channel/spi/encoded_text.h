@@ -12,7 +12,9 @@ struct EncodedText
     EncodedText(const QByteArray &utf8, const Charset &charset);
 
     QByteArray bytes;
-    QString warning; ///< Set if characters were replaced, and to be stored with the message.
+    /// Set if characters were replaced or MSH-18 declares another charset. Store it with the
+    /// message.
+    QString warning;
 };
 
 } // namespace millrace

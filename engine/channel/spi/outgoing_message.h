@@ -52,8 +52,8 @@ struct OutgoingMessage
         return std::vector<Attachment>{{{}, {}, content}};
     }
 
-    /// Encodes `text`. Characters that `charset` lacks become '?', in which case this calls warn
-    /// and fails if that does.
+    /// Encodes `text`. Characters that `charset` lacks become '?'. Calls warn as EncodedText
+    /// says, and fails if that does.
     Result<QByteArray> encode(const QByteArray &text, const Charset &charset) const;
 
     /// Returns the rendered property at `path`, or `defaultValue` if it is missing.

@@ -4,6 +4,7 @@
 #include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/spi/decoded_text.h"
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file.h"
@@ -693,6 +694,8 @@ Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &fil
     message.form = m_settings.form;
     message.content = message.form == ContentForm::Binary ? std::move(*content)
                                                           : m_charset.toUtf8(*content);
+    if (message.form == ContentForm::Text)
+        message.warnings = decodingWarnings(message.content, m_charset);
     message.sourceMap = sourceMap;
     return dispatch(file, std::move(message));
 }
@@ -766,6 +769,8 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     bool hasErrorResponse = false;
     StreamOptions options;
     options.inputId = inputId;
+    options.charset = m_charset;
+    options.fileBytes = file.state.size;
     options.onErrorResponse = [&hasErrorResponse] { hasErrorResponse = true; };
     const Result<DispatchResult> result = context().dispatchStream(std::move(envelope), text,
                                                                    options);

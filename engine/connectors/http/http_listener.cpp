@@ -2,6 +2,7 @@
 #include "engine/connectors/http/http_listener.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/decoded_text.h"
 #include "engine/connectors/http_authenticator.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/net/in_flight_budget.h"
@@ -271,6 +272,8 @@ Result<RawMessage, HttpRefusal> HttpListener::toMessage(HttpExchange &exchange,
         return text.error().code == ErrorCode::Invalid ? HttpRefusal(400, text.error())
                                                        : HttpRefusal::forMemory(text.error());
     message.content = *text;
+    static const Charset latin1 = Charset::named(u"ISO-8859-1"_s).value();
+    message.warnings = decodingWarnings(*text, type.charset(*text == body ? Charset() : latin1));
     return message;
 }
 

@@ -2,6 +2,7 @@
 #include "engine/connectors/http/http_sender.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/decoded_text.h"
 #include "engine/connectors/gateway_response.h"
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/http/http_xml.h"
@@ -490,7 +491,10 @@ Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessag
     } else if (binary && binary->contains(type.mimeType)) {
         response.message = mimeBase64(answer.body);
     } else {
-        response.message = type.charset(defaultValue).toUtf8(answer.body);
+        const Charset charset = type.charset(defaultValue);
+        response.message = charset.toUtf8(answer.body);
+        for (const QString &warning : decodingWarnings(response.message, charset))
+            message.message->addWarning(warning);
     }
     if (properties.flag("destinationConnectorProperties/validateResponse", false))
         response.check = ResponseCheck::Validate;

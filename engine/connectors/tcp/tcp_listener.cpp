@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/spi/decoded_text.h"
 #include "engine/channel/spi/encoded_text.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/shared_properties.h"
@@ -577,6 +578,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     connection.reserved = connection.memory.admit(content.size());
     if (connection.reserved && message.form != ContentForm::Binary) {
         content = m_charset.toUtf8(content);
+        message.warnings = decodingWarnings(content, m_charset);
         connection.reserved = connection.memory.admit(content.size());
     }
     if (!connection.reserved)
@@ -616,6 +618,7 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     Next next = Next::Read;
     StreamOptions options;
     options.origin = BatchOrigin::Connection;
+    options.charset = m_charset;
     options.maxMessageBytes = m_settings.maxFrameBytes;
     options.reply = [&](const DispatchResult &result) { next = deliver(connection, result); };
     options.onSplit = [&](qint64 unprocessedBytes) {

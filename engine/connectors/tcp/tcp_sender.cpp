@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/spi/decoded_text.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/tcp_settings.h"
@@ -11,6 +12,8 @@
 #include "engine/connectors/tls_properties.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/hl7v2/response_validator.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <limits>
@@ -394,9 +397,13 @@ Response TcpSender::sendToServer(const ConnectionKey &key, const Request &reques
                                  const StopSignal &stop)
 {
     std::optional<PooledConnection> connection;
-    if (m_settings.keepConnectionOpen)
+    if (m_settings.keepConnectionOpen) {
+        QByteArray unread;
         connection = m_connections.take(
-            key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any);
+            key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any,
+            &unread);
+        checkUnread(unread, connection ? connection->lastVerdict : QByteArray(), *request.message);
+    }
     if (!connection) {
         Result<Socket> connected = connect(key, stop);
         if (!connected)
@@ -424,6 +431,7 @@ Response TcpSender::sendToClients(ConnectorMessage &message, const Request &requ
 {
     std::vector<Response> responses;
     const auto sendToOne = [&](PooledConnection &client) {
+        checkUnread(std::exchange(client.unread, {}), client.lastVerdict, message);
         bool isReusable = false;
         responses.push_back(exchange(client, request, stop, isReusable));
         return isReusable;
@@ -537,6 +545,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
             if (!connection.lastVerdict.isEmpty()
                 && verdictOf(m_charset.toUtf8(*content)) == connection.lastVerdict)
                 repeated = content;
+            warnOfLateRejection(*content, connection.lastVerdict, message);
             content = reader.takeFrame();
         }
         if (!content && outcome == SocketOutcome::Done && !reader.isInFrame()
@@ -561,7 +570,11 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
                 u"The response may be incomplete: TLS ended without its closing message."_s);
         Response response;
         response.message = m_charset.toUtf8(*content);
+        for (const QString &warning : decodingWarnings(response.message, m_charset))
+            message.addWarning(warning);
         connection.lastVerdict = verdictOf(response.message);
+        while (const std::optional<QByteArray> further = reader.takeFrame())
+            warnOfLateRejection(*further, connection.lastVerdict, message);
         response.statusMessage = u"Message successfully sent."_s;
         return response;
     }
@@ -599,6 +612,34 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
     }
     return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
                    socket.errorText());
+}
+
+// `unread` has arrived while the connection was idle.
+void TcpSender::checkUnread(const QByteArray &unread, const QByteArray &lastVerdict,
+                            ConnectorMessage &message) const
+{
+    if (unread.isEmpty() || m_settings.ignoreResponse)
+        return;
+    FrameReader reader(m_settings.frame, m_settings.maxFrameBytes);
+    reader.feed(unread);
+    while (const std::optional<QByteArray> reply = reader.takeFrame())
+        warnOfLateRejection(*reply, lastVerdict, message);
+}
+
+// The message that `reply` is about has its status already, so only the one at hand can tell.
+void TcpSender::warnOfLateRejection(const QByteArray &reply, const QByteArray &lastVerdict,
+                                    ConnectorMessage &message) const
+{
+    const QByteArray text = m_charset.toUtf8(reply);
+    const QByteArray code = negativeAcknowledgementCode(text);
+    if (code.isEmpty() || (!lastVerdict.isEmpty() && verdictOf(text) == lastVerdict))
+        return;
+    // Warnings are logged, so this one does not quote whatever the peer has put there.
+    static const QRegularExpression plain(uR"(\A[\w.:-]{1,64}\z)"_s);
+    const QString id = QString::fromUtf8(acknowledgedControlId(text));
+    message.addWarning(u"In a later acknowledgment (%1), the peer has rejected %2."_s.arg(
+        QString::fromLatin1(code),
+        id.contains(plain) ? u"the message with the control ID "_s + id : u"a message"_s));
 }
 
 Response TcpSender::failure(MessageStatus status, SendResult result, const QString &peer,

@@ -75,6 +75,10 @@ private:
                       bool &isReusable);
     Response receiveReply(PooledConnection &connection, ConnectorMessage &message,
                           const StopSignal &stop, bool &isReusable);
+    void checkUnread(const QByteArray &unread, const QByteArray &lastVerdict,
+                     ConnectorMessage &message) const;
+    void warnOfLateRejection(const QByteArray &reply, const QByteArray &lastVerdict,
+                             ConnectorMessage &message) const;
     Response failure(MessageStatus status, SendResult result, const QString &peer,
                      const QString &what, const QString &detail = {});
 

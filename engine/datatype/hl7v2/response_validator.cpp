@@ -123,12 +123,19 @@ QByteArray acknowledgedControlId(const QByteArray &reply)
 
 bool isNegativeAcknowledgement(const QByteArray &reply)
 {
+    return !negativeAcknowledgementCode(reply).isEmpty();
+}
+
+QByteArray negativeAcknowledgementCode(const QByteArray &reply)
+{
     if (!reply.contains("MSA"))
-        return false;
+        return {};
     const QByteArray found = readAcknowledgement(reply, {}).code;
-    return std::ranges::any_of(std::array{"AE", "AR", "CE", "CR"}, [&](const char *code) {
-        return found.startsWith(code) || reply.contains(QByteArray("MSA|").append(code));
-    });
+    for (const char *code : {"AE", "AR", "CE", "CR"}) {
+        if (found.startsWith(code) || reply.contains(QByteArray("MSA|").append(code)))
+            return code;
+    }
+    return {};
 }
 
 } // namespace millrace

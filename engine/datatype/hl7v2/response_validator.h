@@ -23,5 +23,7 @@ QByteArray acknowledgedControlId(const QByteArray &reply);
 /// Returns whether `reply` has the acknowledgment code AE, AR, CE or CR. It may be ER7 or XML, and
 /// ER7 may be wrapped in other text, such as a SOAP envelope.
 bool isNegativeAcknowledgement(const QByteArray &reply);
+/// Returns that code, or an empty array.
+QByteArray negativeAcknowledgementCode(const QByteArray &reply);
 
 } // namespace millrace

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Checks an HL7 v2 message as a whole, whatever has made it. Text that does not start with a
+/// header segment is not taken for one, and passes. The warnings quote nothing of the message. The
+/// functions are thread-safe.
+
+#include "engine/text/charset.h"
+
+namespace millrace {
+
+/// Returns a warning about the first line of `message` that does not start with a segment's name
+/// and the field separator, or an empty string. Blank lines pass. CR and LF end a line, unless
+/// the message uses a `segmentDelimiter` that has neither.
+QString brokenSegmentWarning(QByteArrayView message, QByteArrayView segmentDelimiter = "\r");
+
+/// Returns a warning if MSH-18 of the UTF-8 text `message` names a known character set in which it
+/// has other bytes than in `used`, or an empty string. ASCII text passes.
+QString declaredCharsetWarning(const QByteArray &message, const Charset &used);
+
+} // namespace millrace
