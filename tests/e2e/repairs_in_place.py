@@ -87,7 +87,7 @@ def the_scripts_run_again_after_a_change_and_the_plan_says_so(box):
             session.call("configuration." + method, value, None)
 
     expect((script_runs(), script_runs("--overwrite")), ([], [1]))
-    save("saveLookupTables", [{"name": "Wards", "values": {"a": "b"}}])
+    save("saveLookupTables", [{"name": "Wards", "values": [["a", "b"]]}])
     expect(script_runs(), [1])
     save("saveLookupTables", [])
     expect(script_runs(), [])
