@@ -944,6 +944,45 @@ private Q_SLOTS:
         QCOMPARE(rowsOf(journaled), rowsOf(direct));
     }
 
+    void onPostgresALockHoldsOnlyItsChannel()
+    {
+        for (const bool restarts : {false, true}) {
+            Workspace direct(postgres(), never);
+            Workspace journaled(postgres());
+            QVERIFY_OK(journaled.store->openChannel(channelB, {}));
+            const auto messageOfB = [](MessageId id) {
+                WriteBatch batch(channelB, {});
+                batch.insertMessage(id, someTime);
+                batch.setSeries(std::make_shared<BatchSeries>());
+                return std::vector{batch};
+            };
+            const auto other = need(
+                SqlConnection::open(journaled.database, DatabaseAccess::ReadWrite));
+            QVERIFY_OK(other->execute("BEGIN; LOCK TABLE d_mm1"));
+            QVERIFY_OK(journaled.commit(deferred(batchesOf(1))));
+            QVERIFY_OK(journaled.commit(deferred(messageOfB(1))));
+            QVERIFY_OK(journaled.store->sync());
+            QVERIFY_OK(journaled.commit(messageOfB(2)));
+            QCOMPARE(need(journaled.store->openReader()->ids(channelB, 0, 9)).size(), size_t(2));
+            QCOMPARE(journaled.commit({batchesOf(2).front()}).error().code, ErrorCode::Busy);
+            QCOMPARE(journaled.store->openReader()->load(channelA, 1).error().code,
+                     ErrorCode::Busy);
+
+            if (restarts)
+                journaled.store.reset();
+            QVERIFY_OK(other->execute("COMMIT"));
+            if (restarts)
+                journaled.open();
+            QVERIFY_OK(journaled.commit(batchesOf(2)));
+            QVERIFY(journaled.load(1).processed);
+            for (const MessageId id : {1, 2})
+                QVERIFY_OK(direct.commit(batchesOf(id)));
+            QCOMPARE(journaled.totals(), direct.totals());
+            journaled.open();
+            QVERIFY(journaled.isConsistent(2));
+        }
+    }
+
     // Such a mode never calls sync(), but its commits must survive the end of the process.
     void onPostgresRawModeIsNotJournaled()
     {
