@@ -160,6 +160,14 @@ QString itemsToText(const std::vector<ReprocessItem> &items)
     return text;
 }
 
+// A message whose result is still in the journal would be sent again.
+Result<void> applyResults(SqlMessageStore &store, const StoredJob &job)
+{
+    for (size_t request = 0; request < job.requests.size(); ++request)
+        RETURN_IF_ERROR(store.applyJournal(job.channelOf(request)));
+    return {};
+}
+
 } // namespace
 
 QString ReprocessJobStore::inputId(const StoredJob &job, qint64 index)
@@ -211,7 +219,7 @@ Result<void> ReprocessJobStore::save(StoredJob &job, Activity activity)
 
 Result<void> ReprocessJobStore::removeResults(const StoredJob &job)
 {
-    RETURN_IF_ERROR(m_store.applyJournal());
+    RETURN_IF_ERROR(applyResults(m_store, job));
     return m_store.writers().write([&job](SqlConnection &connection) -> Result<void> {
         for (size_t request = 0; request < job.requests.size(); ++request) {
             RETURN_IF_ERROR(connection.query(u"DELETE FROM batch_position"_s + resultCondition,
@@ -283,7 +291,7 @@ Result<std::vector<ReprocessItem>> ReprocessJobStore::items(const StoredJob &job
 
 Result<ItemResults> ReprocessJobStore::results(const StoredJob &job) const
 {
-    RETURN_IF_ERROR(m_store.applyJournal());
+    RETURN_IF_ERROR(applyResults(m_store, job));
     ItemResults found;
     RETURN_IF_ERROR(m_store.writers().read([&](SqlConnection &connection) -> Result<void> {
         for (size_t request = 0; request < job.requests.size(); ++request) {

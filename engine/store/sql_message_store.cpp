@@ -435,6 +435,11 @@ Result<void> SqlMessageStore::applyJournal()
     return m_journal ? m_journal->apply() : Result<void>();
 }
 
+Result<void> SqlMessageStore::applyJournal(const ChannelId &channelId)
+{
+    return m_journal ? m_journal->apply(channelId) : Result<void>();
+}
+
 Result<void> SqlMessageStore::checkJournalAndSpool()
 {
     const QFileInfo spool(spoolFolderOf(m_options));
@@ -444,7 +449,7 @@ Result<void> SqlMessageStore::checkJournalAndSpool()
     return applyJournal();
 }
 
-Result<void> SqlMessageStore::changeChannels(const SqlTask &task)
+Result<void> SqlMessageStore::changeChannel(const ChannelId &channelId, const SqlTask &task)
 {
     return m_writers->write([&](SqlConnection &connection) {
         if (!m_journal)
@@ -453,6 +458,8 @@ Result<void> SqlMessageStore::changeChannels(const SqlTask &task)
         Result<void> applied = m_journal->apply(connection);
         if (!applied && makeSpaceToDelete(connection))
             applied = m_journal->apply(connection);
+        if (applied)
+            applied = m_journal->checkNotPostponed(channelId);
         return applied ? task(connection) : applied;
     });
 }
@@ -460,7 +467,7 @@ Result<void> SqlMessageStore::changeChannels(const SqlTask &task)
 Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
                                           const std::vector<MetaDataColumn> &columns)
 {
-    return changeChannels([this, &channelId, &columns](SqlConnection &connection) -> Result<void> {
+    return changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
         const LockTimeout limited(connection, LockTimeout::standard); // It may alter a table.
         SqlTransaction transaction(connection);
         RETURN_IF_ERROR(transaction.begin());
@@ -496,7 +503,7 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
 
 Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 {
-    return changeChannels([this, &channelId](SqlConnection &connection) -> Result<void> {
+    return changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
         makeSpaceToDelete(connection);
         const std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
         if (channel) // its batches fail from here on
@@ -527,7 +534,7 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 
 Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
 {
-    return changeChannels([this, &channelId](SqlConnection &connection) -> Result<void> {
+    return changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
         makeSpaceToDelete(connection);
         SqlTransaction transaction(connection);
         RETURN_IF_ERROR(transaction.begin());
@@ -564,7 +571,7 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
     const std::span<const MessageId> ids(removal.ids);
     for (size_t start = 0; start < ids.size(); start += messagesPerSlice) {
         const auto rest = ids.subspan(start);
-        const Result<void> removed = changeChannels([&](SqlConnection &connection) -> Result<void> {
+        const auto removeNext = [&](SqlConnection &connection) -> Result<void> {
             ASSIGN_OR_RETURN(const auto local,
                              Schema::localChannelId(connection, removal.channelId));
             if (!local.has_value())
@@ -587,8 +594,8 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
                     takeFromQueue(statistics, connector, count);
             });
             return {};
-        });
-        if (!removed)
+        };
+        if (const Result<void> removed = changeChannel(removal.channelId, removeNext); !removed)
             return Error{removed.error().code,
                          u"channel %1: messages can't be removed: %2"_s.arg(
                              removal.channelId, removed.error().message)};
@@ -617,7 +624,7 @@ Result<qint64> SqlMessageStore::resolveFailures(const UserResolution &resolution
             count += changed;
             return transaction.commit();
         };
-        RETURN_IF_ERROR(changeChannels(resolveSlice));
+        RETURN_IF_ERROR(changeChannel(channelId, resolveSlice));
     }
     return count;
 }
@@ -625,7 +632,7 @@ Result<qint64> SqlMessageStore::resolveFailures(const UserResolution &resolution
 Result<void> SqlMessageStore::markPossiblySent(const ChannelId &channelId, MetaDataId destination,
                                                qint64 count)
 {
-    return changeChannels([&](SqlConnection &connection) -> Result<void> {
+    return changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
         ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channelId));
         if (!local)
             return {};
@@ -653,7 +660,7 @@ Result<void> SqlMessageStore::enableSearchIndex(const ChannelId &channelId)
         return indexes ? Result<void>() : indexes.error();
     if (const Result<void> removed = removeSearchIndex(channelId); !removed) // Left by a crash.
         return removed;
-    return changeChannels([&](SqlConnection &connection) -> Result<void> {
+    return changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
         LocalChannelId local = 0;
         const Result<void> created = inTransaction(connection, [&]() -> Result<void> {
             const Result<LocalChannelId> number = Schema::createChannelTables(connection,
@@ -679,7 +686,7 @@ Result<void> SqlMessageStore::removeSearchIndex(const ChannelId &channelId)
     size_t rowsPerSlice = 500;
     Result<void> state;
     for (bool hasMore = true; state && hasMore;) {
-        state = changeChannels([&](SqlConnection &connection) -> Result<void> {
+        state = changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
             hasMore = false;
             const auto local = Schema::localChannelId(connection, channelId);
             if (!local || !*local)
@@ -832,21 +839,23 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
 
 Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clearing)
 {
-    return changeChannels([this, &clearing](SqlConnection &connection) -> Result<void> {
-        ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, clearing.channelId));
-        if (!local.has_value())
-            return noSuchChannel(clearing.channelId);
-        if (const QByteArray sql = clearingSql(*local, clearing); !sql.isEmpty())
-            RETURN_IF_ERROR(connection.execute(sql));
-        if (const std::shared_ptr<OpenChannel> channel = openedChannel(clearing.channelId)) {
-            const std::lock_guard lock(channel->mutex);
-            clearCounters(channel->unwritten, clearing);
-        }
-        changeStatistics(clearing.channelId, [&clearing](ChannelStatistics &statistics) {
-            clearCounters(statistics, clearing);
+    return changeChannel(
+        clearing.channelId, [this, &clearing](SqlConnection &connection) -> Result<void> {
+            ASSIGN_OR_RETURN(const auto local,
+                             Schema::localChannelId(connection, clearing.channelId));
+            if (!local.has_value())
+                return noSuchChannel(clearing.channelId);
+            if (const QByteArray sql = clearingSql(*local, clearing); !sql.isEmpty())
+                RETURN_IF_ERROR(connection.execute(sql));
+            if (const std::shared_ptr<OpenChannel> channel = openedChannel(clearing.channelId)) {
+                const std::lock_guard lock(channel->mutex);
+                clearCounters(channel->unwritten, clearing);
+            }
+            changeStatistics(clearing.channelId, [&clearing](ChannelStatistics &statistics) {
+                clearCounters(statistics, clearing);
+            });
+            return {};
         });
-        return {};
-    });
 }
 
 void SqlMessageStore::changeStatistics(const ChannelId &channelId,

@@ -69,8 +69,11 @@ public:
     /// Returns the event log in the same database.
     EventStore &eventStore() { return m_events; }
 
-    /// Brings the database up to date, for those who read it without a MessageReader.
+    /// Brings the database up to date, for those who read it without a MessageReader. That may
+    /// leave out a channel whose tables another session has locked.
     Result<void> applyJournal();
+    /// Like applyJournal(), for one channel. Fails with Busy instead of leaving it out.
+    Result<void> applyJournal(const ChannelId &channelId);
     /// Fails if the journal cannot be applied, or if the spool's folder exists and takes no files.
     Result<void> checkJournalAndSpool();
     /// Raises the send result of the first `count` messages in a destination's queue to
@@ -107,8 +110,9 @@ private:
     SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
                     QByteArray serverId, ContentCodec codec);
     std::shared_ptr<OpenChannel> openedChannel(const ChannelId &channelId) const;
-    // Runs a task that changes rows or tables of channels, after applying the journal.
-    Result<void> changeChannels(const std::function<Result<void>(SqlConnection &)> &task);
+    // Runs a task that changes rows or tables of a channel, after applying the journal.
+    Result<void> changeChannel(const ChannelId &channelId,
+                               const std::function<Result<void>(SqlConnection &)> &task);
     Result<void> removeSearchIndex(const ChannelId &channelId);
     // Changes the in-memory counters of a channel, open or not. Call it only from a task.
     void changeStatistics(const ChannelId &channelId,

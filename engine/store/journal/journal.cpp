@@ -570,8 +570,16 @@ Result<void> Journal::apply(const ChannelId &channelId)
         return {};
     lock.unlock();
     RETURN_IF_ERROR(apply());
-    lock.lock();
-    return state.postponed ? Result<void>(state.postponedBy) : Result<void>();
+    return checkNotPostponed(channelId);
+}
+
+Result<void> Journal::checkNotPostponed(const ChannelId &channelId)
+{
+    const Lock lock(m_mutex);
+    const auto channel = m_channels.find(channelId);
+    if (channel != m_channels.end() && channel->second.postponed)
+        return channel->second.postponedBy;
+    return {};
 }
 
 Result<void> Journal::apply(SqlConnection &connection)

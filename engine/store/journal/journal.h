@@ -78,11 +78,14 @@ public:
     Result<void> sync();
 
     /// Block until the database has all submitted batches, or those of one channel. Fail with Io.
-    /// The batches are then kept and tried again.
+    /// The batches are then kept and tried again. Postponed batches fail only the call for their
+    /// channel, usually with Busy.
     Result<void> apply();
     Result<void> apply(const ChannelId &channelId);
     /// Like apply(), from within a task of the writers.
     Result<void> apply(SqlConnection &connection);
+    /// Fails if the channel has postponed batches, which no change to its rows may overtake.
+    Result<void> checkNotPostponed(const ChannelId &channelId);
 
     /// Bypasses the journal while the store deletes messages or changes a channel's tables. While
     /// it exists, all batches go to the database. Messages that began earlier stay there afterward.

@@ -967,6 +967,10 @@ private Q_SLOTS:
             QCOMPARE(journaled.commit({batchesOf(2).front()}).error().code, ErrorCode::Busy);
             QCOMPARE(journaled.store->openReader()->load(channelA, 1).error().code,
                      ErrorCode::Busy);
+            // Neither needs the locked table, but both would miss the postponed batches.
+            QCOMPARE(journaled.store->applyJournal(channelA).error().code, ErrorCode::Busy);
+            QCOMPARE(journaled.store->clearStatistics({channelA}).error().code, ErrorCode::Busy);
+            QVERIFY_OK(journaled.store->applyJournal(channelB));
 
             if (restarts)
                 journaled.store.reset();
