@@ -85,8 +85,6 @@ public:
 
     /// Returns all jobs, newest first. Damaged ones are left out.
     Result<std::vector<StoredJob>> jobs() const;
-    /// Returns the ID of the newest job, or zero.
-    Result<qint64> newestId() const;
     /// Fails with NotFound if there is no such job.
     Result<StoredJob> job(qint64 id) const;
     Result<std::vector<ReprocessItem>> items(const StoredJob &job) const;
@@ -99,6 +97,7 @@ public:
     static qint64 position(const StoredJob &job, const ItemResults &results);
 
 private:
+    Result<qint64> newestId() const;
     Result<void> removeResults(const StoredJob &job);
     Result<void> removeOldJobs();
 

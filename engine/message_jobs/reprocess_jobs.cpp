@@ -689,15 +689,18 @@ Result<void> ReprocessJobs::keepResults(MessageReader &reader)
     return {};
 }
 
-Result<qint64> ReprocessJobs::add(StoredJob &job, std::vector<ReprocessItem> items, qint64 newest)
+Result<qint64> ReprocessJobs::add(StoredJob &job, std::vector<ReprocessItem> items,
+                                  const std::vector<StoredJob> &before)
 {
     const std::lock_guard lock(m_jobsMutex);
     if (!job.isRepair()
         && job.requests.front().alreadyResent == ReprocessRequest::AlreadyResent::LeaveOut) {
-        // Such a job may have begun and finished while this one was being planned.
-        ASSIGN_OR_RETURN(const SendSet sent, sendsOfJobs([newest](const StoredJob &other) {
-                             return other.id > newest && !other.isRepair();
-                         }));
+        // Another may have begun or been resumed, and finished, while this one was being planned.
+        const auto overlaps = [&before](const StoredJob &other) {
+            const auto then = std::ranges::find(before, other.id, &StoredJob::id);
+            return !other.isRepair() && (then == before.end() || then->state != JobState::Finished);
+        };
+        ASSIGN_OR_RETURN(const SendSet sent, sendsOfJobs(overlaps));
         for (ReprocessItem &item : std::exchange(items, {})) {
             if (sent.subtractFrom(job.channelOf(item.request), item) != SendSet::Overlap::All)
                 items.push_back(std::move(item));
@@ -772,7 +775,7 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
                            &ReprocessRequest::recipients)
         > 0)
         return Error{ErrorCode::Invalid, u"A job cannot send an edited message"_s};
-    ASSIGN_OR_RETURN(const qint64 newest, m_jobs.newestId());
+    ASSIGN_OR_RETURN(const std::vector<StoredJob> before, m_jobs.jobs());
     std::unique_ptr<MessageReader> reader = m_messages.openReader();
     ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
     ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
@@ -805,7 +808,7 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
 
     Result<JobOutcome> outcome = JobOutcome();
     if (const std::vector<ReprocessItem> items = mergeByReceipt(std::move(lists)); !items.empty()) {
-        ASSIGN_OR_RETURN(const qint64 added, add(job, items, newest));
+        ASSIGN_OR_RETURN(const qint64 added, add(job, items, before));
         leftOut += std::ssize(items) - added;
         if (added > 0)
             outcome = run(job.id, control);

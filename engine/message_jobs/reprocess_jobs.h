@@ -74,9 +74,10 @@ private:
     /// Stores the results that the jobs have reached since they ran, before another run can replace
     /// them. Requires m_jobsMutex.
     Result<void> keepResults(MessageReader &reader);
-    /// Stores a new job without what the resends after the job `newest` have sent. Returns the
-    /// number of its items, and stores nothing if that is zero.
-    Result<qint64> add(StoredJob &job, std::vector<ReprocessItem> items, qint64 newest);
+    /// Stores a new job without what other resends have sent, unless they had finished in `before`.
+    /// Returns the number of its items, and stores nothing if that is zero.
+    Result<qint64> add(StoredJob &job, std::vector<ReprocessItem> items,
+                       const std::vector<StoredJob> &before);
     FairSemaphore &turnOf(const ChannelId &id);
 
     const ChannelRepository &m_channels;
