@@ -360,6 +360,18 @@ Result<std::vector<MessageSummary>> copiesOf(MessageReader &reader, const Channe
     return std::move(page.messages);
 }
 
+// Returns whether an earlier channel has made a copy of a message that has led to `id`.
+Result<bool> wasResentUpstream(MessageReader &reader, const ChannelId &channel, MessageId id)
+{
+    ASSIGN_OR_RETURN(const auto route, routeOf(reader, channel, id));
+    for (const MessageOrigin &place : route) {
+        ASSIGN_OR_RETURN(const auto copies, copiesOf(reader, place.channelId, place.messageId));
+        if (!copies.empty())
+            return true;
+    }
+    return false;
+}
+
 } // namespace
 
 // A message, and the others that bear on where it is sent again.
@@ -461,15 +473,28 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
             }
         }
     }
-    if ((m_request.isRepair() || isEdited) && hasUnresolvedFailure(message)
-        && wasAnsweredWithError(message, m_channel)) {
-        ASSIGN_OR_RETURN(Family equal, m_retransmissions.find(message));
-        for (Message &other : equal) {
-            if (!isEdited && other.messageId > message.messageId && !other.originalId)
-                subject.later.push_back(std::move(other));
-            else if (hasUnresolvedFailure(other) && wasAnsweredWithError(other, m_channel))
-                subject.retries.push_back(std::move(other));
+    if (!(m_request.isRepair() || isEdited) || !hasUnresolvedFailure(message))
+        return subject;
+    // A resend upstream has not closed a failure that came later, nor any in version 1.1.
+    ASSIGN_OR_RETURN(const bool wasResent,
+                     wasResentUpstream(m_reader, m_channel.id, message.messageId));
+    const bool wasAnswered = wasAnsweredWithError(message, m_channel);
+    if (!wasResent && !wasAnswered)
+        return subject;
+    ASSIGN_OR_RETURN(Family equal, m_retransmissions.find(message));
+    for (Message &other : equal) {
+        bool isRerouted = false;
+        if (wasResent) {
+            ASSIGN_OR_RETURN(isRerouted,
+                             areRoutedFromOneOriginal(m_reader, m_channel.id, message.messageId,
+                                                      other.messageId));
         }
+        if (!isEdited && other.messageId > message.messageId
+            && (isRerouted || (wasAnswered && !other.originalId)))
+            subject.later.push_back(std::move(other));
+        else if (hasUnresolvedFailure(other)
+                 && (isRerouted || (wasAnswered && wasAnsweredWithError(other, m_channel))))
+            subject.retries.push_back(std::move(other));
     }
     return subject;
 }

@@ -82,6 +82,22 @@ Result<std::vector<MessageOrigin>> routeOf(MessageReader &reader, const ChannelI
     return route;
 }
 
+Result<bool> areRoutedFromOneOriginal(MessageReader &reader, const ChannelId &channel,
+                                      MessageId first, MessageId second)
+{
+    ASSIGN_OR_RETURN(const auto one, oldestOriginalOf(reader, channel, first));
+    ASSIGN_OR_RETURN(const auto other, oldestOriginalOf(reader, channel, second));
+    if (!one || !other || one->origin == other->origin)
+        return false;
+    ASSIGN_OR_RETURN(const auto route, routeOf(reader, channel, first));
+    ASSIGN_OR_RETURN(const auto otherRoute, routeOf(reader, channel, second));
+    const auto isSamePlace = [](const MessageOrigin &a, const MessageOrigin &b) {
+        return a.channelId == b.channelId && a.metaDataId == b.metaDataId;
+    };
+    return !route.empty() && std::ranges::equal(route, otherRoute, isSamePlace)
+        && route.back() == otherRoute.back();
+}
+
 Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const ChannelId &channel,
                                                   const std::vector<MessageId> &runs)
 {

@@ -15,6 +15,11 @@ namespace millrace {
 Result<std::vector<MessageOrigin>> routeOf(MessageReader &reader, const ChannelId &channel,
                                            MessageId id);
 
+/// Returns whether two messages of `channel` came along the same route from one original, but from
+/// different runs of it.
+Result<bool> areRoutedFromOneOriginal(MessageReader &reader, const ChannelId &channel,
+                                      MessageId first, MessageId second);
+
 /// Returns the open failures that `runs`, which are messages of `channel`, have led to by routing.
 Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const ChannelId &channel,
                                                   const std::vector<MessageId> &runs);

@@ -208,6 +208,25 @@ def a_duplicate_filter_does_not_swallow_a_failure_that_is_routed_again(box):
 
 
 @check
+def a_failure_that_routing_again_has_left_open_is_not_sent_twice(box):
+    peer = refusing(box, box.channel("in", step="router.routeMessage('out', msg);"), texts="")
+    peer.answer = reply(400)
+    box.send_all("in", "aba")
+    # A failure that is closed during the resend ends up as version 1.1 has left it.
+    box.run("resolve", "--channel", "out", "--all", "--note", "closed")
+    reprocess(box, "--id", 1, "--resend", name="in")
+    peer.answer = reply(200)
+    reprocess(box, "--id", 2, "--resend", name="in")
+    box.run("resolve", "--channel", "out", "--all", "--reopen")
+    peer.received = []
+    expect(reprocess(box, "--dry-run")["retransmitted"]["messageIds"], [1, 2])
+    for _ in range(2):
+        reprocess(box)
+    expect(peer.received, [b"a", b"a"])  # The sender has sent it twice.
+    expect(outcomes(box), ["resolved", "failed"] + ["delivered"] * 3)
+
+
+@check
 def the_retries_of_a_sender_count_as_one_message(box):
     peer = refusing(box, texts="aaabb", settings=ANSWERS)
     box.send_all("out", "b")
