@@ -36,17 +36,19 @@ Result<std::optional<MessageSummary>> oldestOriginalOf(MessageReader &reader,
     return oldest;
 }
 
-// Returns the connectors at which the message that is routed in place of `id` must not be filtered.
-// If its sender has split its input, nothing says which of the new parts that is.
-Result<std::vector<MetaDataId>> connectorsToRepair(MessageReader &reader, const ChannelId &channel,
-                                                   MessageId id)
+// Returns the connectors that are `wanted` of the message `id`, at which the one that is routed in
+// its place must not be filtered. Returns nothing if its sender has split its input, because
+// nothing says which of the new parts that is.
+Result<std::optional<std::vector<MetaDataId>>> connectorsToRepair(
+    MessageReader &reader, const ChannelId &channel, MessageId id,
+    const std::function<bool(const ConnectorSummary &)> &wanted)
 {
-    std::vector<MetaDataId> connectors;
+    std::optional<std::vector<MetaDataId>> connectors;
     MessageQuery query;
     query.ids = {id};
-    ASSIGN_OR_RETURN(const auto failed, findIn(reader, channel, query));
+    ASSIGN_OR_RETURN(const auto found, findIn(reader, channel, query));
     ASSIGN_OR_RETURN(const auto routed, oldestOriginalOf(reader, channel, id));
-    if (failed.empty() || !routed || !routed->origin)
+    if (found.empty() || !routed || !routed->origin)
         return connectors;
     query.ids.clear();
     query.routedFrom = routed->origin;
@@ -57,9 +59,10 @@ Result<std::vector<MetaDataId>> connectorsToRepair(MessageReader &reader, const 
     };
     if (std::ranges::any_of(siblings, isOtherPart))
         return connectors;
-    for (const ConnectorSummary &row : failed.front().connectors) {
-        if (isOpenFailure(row))
-            connectors.push_back(row.metaDataId);
+    connectors.emplace();
+    for (const ConnectorSummary &row : found.front().connectors) {
+        if (wanted(row))
+            connectors->push_back(row.metaDataId);
     }
     return connectors;
 }
@@ -109,11 +112,26 @@ Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const C
             const auto start = std::ranges::find(route, channel, &MessageOrigin::channelId);
             if (start == route.end())
                 continue; // A part of the path has been removed.
-            EarlierFailure failure{start->metaDataId,
-                                   start == route.begin() ? failedIn : (start - 1)->channelId,
-                                   failedIn, id};
-            ASSIGN_OR_RETURN(failure.connectors, connectorsToRepair(reader, failedIn, id));
-            failures.push_back(std::move(failure));
+            const MetaDataId via = start->metaDataId;
+            const ChannelId next = start == route.begin() ? failedIn : (start - 1)->channelId;
+            // The next channel closes the failure, so a filter on the way there must fail instead.
+            for (auto place = std::make_reverse_iterator(start); place != route.rend(); ++place) {
+                const auto hasRouted = [&place](const ConnectorSummary &row) {
+                    return row.metaDataId == place->metaDataId
+                        && row.status != MessageStatus::Filtered;
+                };
+                ASSIGN_OR_RETURN(
+                    const auto passed,
+                    connectorsToRepair(reader, place->channelId, place->messageId, hasRouted));
+                if (!passed)
+                    break;
+                failures.push_back({via, next, place->channelId, place->messageId, *passed});
+            }
+            ASSIGN_OR_RETURN(
+                const auto failed,
+                connectorsToRepair(reader, failedIn, id, isOpenFailure<ConnectorSummary>));
+            failures.push_back(
+                {via, next, failedIn, id, failed.value_or(std::vector<MetaDataId>())});
         }
     }
     return failures;

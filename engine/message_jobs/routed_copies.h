@@ -20,7 +20,8 @@ Result<std::vector<MessageOrigin>> routeOf(MessageReader &reader, const ChannelI
 Result<bool> areRoutedFromOneOriginal(MessageReader &reader, const ChannelId &channel,
                                       MessageId first, MessageId second);
 
-/// Returns the open failures that `runs`, which are messages of `channel`, have led to by routing.
+/// Returns the open failures that `runs`, which are messages of `channel`, have led to by routing,
+/// and an entry for each channel on the way to them.
 Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const ChannelId &channel,
                                                   const std::vector<MessageId> &runs);
 

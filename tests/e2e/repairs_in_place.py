@@ -208,6 +208,25 @@ def a_duplicate_filter_does_not_swallow_a_failure_that_is_routed_again(box):
 
 
 @check
+def a_duplicate_filter_on_the_way_to_a_failure_does_not_swallow_it(box):
+    peer = Peer(box, Http, reply(400))
+    first_only = "return $gc('seen') ? false : ($gc('seen', true), true);"
+    writer = ("Channel Writer", "VmDispatcher", {"channelId": "out"})
+    others = (
+        box.channel("in", step="router.routeMessage('middle', msg);"),
+        box.channel("out", destination=http_sender(peer)),
+    )
+    box.serve(with_filter(box.channel("middle", destination=writer), SOURCE, first_only), *others)
+    box.send_all("in", "a")
+    reprocess(box, "--resend", name="in")
+    expect((outcomes(box, "middle")[1], unresolved(box)), ("failed", 1))
+    box.serve(box.channel("middle", destination=writer))
+    peer.answer, peer.received = reply(200), []
+    reprocess(box, name="in")
+    expect((peer.received, unresolved(box)), ([b"a"], 0))
+
+
+@check
 def a_failure_that_routing_again_has_left_open_is_not_sent_twice(box):
     peer = refusing(box, box.channel("in", step="router.routeMessage('out', msg);"), texts="")
     peer.answer = reply(400)
