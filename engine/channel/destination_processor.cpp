@@ -928,7 +928,8 @@ void DestinationProcessor::storeDoubt(WriteBatch &batch)
 
 void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin)
 {
-    if (m_message.sourceMap.contains(MapKey::repairedConnectors)) {
+    // A message that recovery has found PENDING may have its place already.
+    if (!m_message.queuePlace && m_message.sourceMap.contains(MapKey::repairedConnectors)) {
         m_message.queuePlace = m_destination.queue()->buffer().reservePlaceAtEnd(
             m_message.messageId);
         batch.storeQueuePlace(m_message);

@@ -177,11 +177,13 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &id
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
         channel.connection.query(
-            u"SELECT %1, c.resolved_by FROM d_mm%2 c WHERE c.message_id IN (%3) ORDER BY c.message_id, c.id"_s
-                .arg(connectorMessageColumns, QString::number(channel.local), ids)));
+            u"SELECT %1, c.resolved_by, c.queue_place FROM d_mm%2 c WHERE c.message_id IN (%3)"
+            " ORDER BY c.message_id, c.id"_s.arg(connectorMessageColumns,
+                                                 QString::number(channel.local), ids)));
     while (rows.next()) {
         ConnectorMessage connector = connectorMessageOf(rows);
         connector.resolvedBy = optionalNumber(rows.value(14));
+        connector.queuePlace = optionalNumber(rows.value(15));
         connector.channelId = channel.id;
         connector.channelName = name;
         if (const auto message = messages.find(connector.messageId); message != messages.end())
