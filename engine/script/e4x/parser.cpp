@@ -1139,6 +1139,10 @@ ScriptParser::Arguments ScriptParser::argumentsOf(const Expression &callee)
         return Arguments::FirstIsScript;
     if (callee.form == Form::Name && callee.name == "Function")
         return Arguments::LastIsScript;
+    if (callee.form == Form::Member
+        && (callee.memberName == "executeCachedQuery"
+            || callee.memberName.startsWith("executeUpdate")))
+        return Arguments::Sql;
     return Arguments::Values;
 }
 
@@ -1180,6 +1184,12 @@ std::optional<ScriptParser::Expression> ScriptParser::arguments(Arguments kind)
             shown = argument;
         if (script.end == 0 || kind == Arguments::LastIsScript)
             script = argument;
+        // Rhino binds a literal number as a Double for certain; see warnOfDivision().
+        if (kind == Arguments::Sql && m_lastArray == std::pair(argument.start, argument.end)
+            && !m_literalIndexes.isEmpty()) {
+            m_edits.open(argument.start, "__rhino.withLiterals(");
+            m_edits.close(argument.end, m_literalIndexes + ")");
+        }
         if (!take(","))
             break;
     }
@@ -1339,11 +1349,16 @@ void ScriptParser::arrayLiteral()
         return comprehension(open, {});
     bool isFirst = true;
     const size_t firstEdit = m_edits.count();
-    while (!at("]")) {
+    QByteArray literalIndexes;
+    bool hasSpread = false;
+    for (int index = 0; !at("]"); ++index) {
         if (take(","))
             continue;
-        take("...");
+        hasSpread |= take("...");
+        const Token first = m_token;
         const Expression item = assignment();
+        if (first.kind == TokenKind::Number && item.end == first.end && !hasSpread)
+            literalIndexes += "," + QByteArray::number(index);
         if (isFirst && at("for")) { // [x * x for (x of list)]
             return comprehension(open, m_edits.cut(item.start, item.end, firstEdit));
         }
@@ -1352,6 +1367,8 @@ void ScriptParser::arrayLiteral()
             break;
     }
     expect("]");
+    m_lastArray = {open.start, m_lastEnd};
+    m_literalIndexes = literalIndexes;
 }
 
 // Rewrites a Rhino array comprehension, from its first `for`, as a function that fills an array.

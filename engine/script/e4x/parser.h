@@ -152,7 +152,7 @@ private:
     Expression newExpression();
     Expression parenthesized();
     Expression arrowBody(qsizetype start, size_t parameters);
-    enum class Arguments { Values, FirstIsScript, LastIsScript };
+    enum class Arguments { Values, FirstIsScript, LastIsScript, Sql };
     /// Returns the last argument that is neither a literal, a function nor spread.
     std::optional<Expression> arguments(Arguments kind);
     void call(const Expression &callee);
@@ -213,6 +213,8 @@ private:
         std::optional<Expression> argument;
     } m_probedCall;
     std::pair<qsizetype, qsizetype> m_lastFunction; ///< The function or class that ended last.
+    std::pair<qsizetype, qsizetype> m_lastArray; ///< The array literal that ended last.
+    QByteArray m_literalIndexes; ///< Of its items that are numbers, each after a comma.
     Scopes m_scopes;
     std::function<void(qsizetype, const Token &)> m_observer;
     std::function<void(Construct, qsizetype, qsizetype)> m_constructObserver;

@@ -179,6 +179,8 @@ function* keysOf(object) {
     for (const key in object)
         yield key;
 }
+// For an array of SQL parameters, the indexes of the numbers that the script has written out.
+kit.literalIndexes = new kit.builtIns.WeakMap();
 const __rhino = {
     addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value)),
     assignToCall() { // __rhino.assignToCall(0 && f()).value = 1
@@ -187,6 +189,10 @@ const __rhino = {
     explain: native.explainError, // catch (e) {__rhino.explain(e); …
     keys: (object) => (object instanceof ItemIterator ? object : keysOf(object)), // for…in
     noteThrow: native.noteThrow, // throw __rhino.noteThrow((value))
+    withLiterals(array, ...indexes) { // executeUpdate(sql, __rhino.withLiterals([x, 100],1))
+        kit.literalIndexes.set(array, indexes);
+        return array;
+    },
 };
 
 const globals = {

@@ -94,19 +94,33 @@ const ACKGenerator = Object.freeze({
 
 // Databases
 
-// Quoted text, comments, and placeholders with the slash of a division on either side.
-const sqlTokens = /'[^']*'|"[^"]*"|--[^\n]*|\/\*[^]*?\*\/|(\/[\s(]*)?\?(\s*::|[\s)]*\/(?!\*))?/g;
+// Quoted text, a comment, a word or number, or a symbol other than a parenthesis.
+const sqlTokens = /'[^']*'|"[^"]*"|--[^\n]*|\/\*[^]*?\*\/|[\w.]+|[^\s()]/g;
 // In an array, Rhino keeps the result of getInt() or `length` as an Integer and other numbers as
 // Doubles. Here a number has no such type, and only a division can show that.
 const warnOfDivision = (url, statement, parameters) => {
     if (!statement.includes('/') || !Array.isArray(parameters)
         || /^jdbc:(mysql|mariadb|oracle):/.test(url)) // These never divide as integers.
         return;
-    const placeholders =
-        Array.from(statement.matchAll(sqlTokens)).filter(([token]) => !/^(['"-]|\/\*)/.test(token));
-    const isDoubtful = ([, before, after = ''], i) => Number.isInteger(parameters[i])
-        && !after.endsWith('::') && (before !== undefined || after !== '');
-    if (placeholders.some(isDoubtful)) {
+    const literals = kit.literalIndexes.get(parameters) ?? [];
+    let count = 0;
+    const kindOfToken = (token) => {
+        if (token !== '?')
+            return /^\d*\.\d+$/.test(token) ? 'not integer' : token;
+        const index = count++;
+        if (typeof parameters[index] !== 'number')
+            return token;
+        const isDouble = literals.includes(index) || !Number.isInteger(parameters[index]);
+        return isDouble ? 'not integer' : 'maybe integer';
+    };
+    const kinds = (statement.match(sqlTokens) ?? [])
+                      .filter((token) => !/^(--|\/\*)/.test(token))
+                      .map(kindOfToken);
+    const divides = (at, side) =>
+        kinds[at + side] === '/' && kinds[at + 2 * side] !== 'not integer';
+    const isDoubtful = (kind, at) => kind === 'maybe integer' && kinds[at + 1] !== ':' // A cast.
+        && (divides(at, -1) || divides(at, 1));
+    if (kinds.some(isDoubtful)) {
         native.warn('A whole number in a division was bound as a double. OIE binds the result of ' +
                     'getInt() or length as an integer. Pass a java.lang.Integer or Double.');
     }
