@@ -6,6 +6,7 @@
 #include "engine/base/log.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/response_selector.h"
+#include "engine/channel/script_contexts.h"
 #include "engine/channel/script_splitter.h"
 #include "engine/channel/spi/decoded_text.h"
 #include "engine/events/event_bus.h"
@@ -247,7 +248,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         }
         return {};
     };
-    const QStringList ofInput = envelope.warnings;
+    QStringList ofInput = envelope.warnings;
     std::deque<RawMessage> held;
     qint64 heldBytes = 0;
     unstored.warnings.clear(); // The skipped messages have theirs.
@@ -255,6 +256,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     const QByteArray firstMessage = content ? content->value_or(QByteArray()) : QByteArray();
     while (content && *content) {
         envelope.warnings = ofInput + std::exchange(unstored.warnings, {});
+        ofInput.removeIf(isRoutingWarning); // A failed call is counted once.
         auto following = splitter.next();
         if (!following || !*following) // That run has no message of its own.
             envelope.warnings += unstored.warnings;

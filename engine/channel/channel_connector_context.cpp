@@ -92,8 +92,10 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
     auto outcome = channel().compiled().scripts->runReader(script, scope);
     if (outcome.failure)
         return sourceScriptError(*outcome.failure);
-    for (RawMessage &message : *outcome.value) // Any of them may be the one that is affected.
+    for (RawMessage &message : *outcome.value) { // Any of them may be the one that is affected.
         message.warnings = unstored.warnings;
+        unstored.warnings.removeIf(isRoutingWarning); // A failed call is counted once.
+    }
     return std::move(*outcome.value);
 }
 

@@ -210,7 +210,7 @@ def a_failed_route_of_a_reader_warns(box):
     box.serve(box.channel("c", ("JavaScript Reader", "JavaScriptReceiver", settings)))
     box.wait_for("c", sent=2)
     sources = [message["connectorMessages"][0] for message in box.engine.messages("c")]
-    expect([len(source.get("warnings", [])) for source in sources], [1, 1])
+    expect([len(source.get("warnings", [])) for source in sources], [1, 0])
 
 
 @check
