@@ -10,8 +10,8 @@ namespace millrace {
 /// Collects the warnings that arise for a message on other threads, after its script has ended.
 ///
 /// A message's processing replaces its stored warnings with those that it knows. So it shares this
-/// object with the operations that it has started, and the last owner stores what was added. That
-/// blocks, and a failure is logged. Thread-safe.
+/// object with the operations that it has started, and the last owner stores what was added with
+/// the source connector message. That blocks, and a failure is logged. Thread-safe.
 class LateWarnings
 {
 public:
@@ -19,7 +19,7 @@ public:
     ~LateWarnings();
     Q_DISABLE_COPY_MOVE(LateWarnings)
 
-    /// A warning and where it goes.
+    /// A warning and the connector message whose script has caused it.
     struct Entry
     {
         MessageStore *store; ///< Must outlive the LateWarnings.
