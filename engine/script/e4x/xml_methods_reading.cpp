@@ -80,11 +80,16 @@ JSValue childIndex(XmlMethodCall &call)
     return JS_NewInt32(call.ctx, call.node->indexInParent());
 }
 
-// In OIE, the value of an attribute is its only child.
+// In OIE, the value of an attribute is its only child. Only elements have children here, so a
+// detached one of the same name stands in as the parent.
 void appendAttributeText(const XmlMethodCall &call, const XmlNode &node, XmlList &out)
 {
-    if (node.isAttribute() && call.state.settings.rules == XmlLayoutRules::Oie)
-        out.append(node.pool().newNode(XmlKind::Text, {}, node.text()));
+    if (!node.isAttribute() || call.state.settings.rules != XmlLayoutRules::Oie)
+        return;
+    const XmlRef standIn(node.pool().newNode(XmlKind::Element, XmlName(node.name())));
+    XmlNode *const value = node.pool().newNode(XmlKind::Text, {}, node.text());
+    standIn->insert(value, nullptr);
+    out.append(value);
 }
 
 JSValue children(XmlMethodCall &call)

@@ -122,6 +122,14 @@ private Q_SLOTS:
         QVERIFY(result.oieDifferences.empty());
     }
 
+    void theTextOfAnAttributeHasAParent()
+    {
+        f->addStep("var a = new XML('<a b=\"1\"/>'), x = a.@b.children()[0];"
+                   "x.parent().appendChild(x.copy());"
+                   "$c('r', x.parent().name() + '=' + a.@b);");
+        QCOMPARE(connectorOf(f->run()).channelMap.value(u"r"_s).toText(), u"b=1"_s);
+    }
+
     void warnsOfAWholeNumberInAnSqlDivision()
     {
         f->setup.allowed = SideEffect::Files;
