@@ -222,10 +222,11 @@ Result<std::set<ChannelId>> commitJournaled(SqlConnection &connection,
 Result<std::vector<QByteArray>> rejectedRecords(SqlConnection &connection, QByteArray &deletions,
                                                 const QString &condition = {})
 {
+    // The lock waits for an earlier attempt whose connection was lost during its commit.
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
-        connection.query(
-            u"SELECT id, content FROM journal_rejected %1 ORDER BY id"_s.arg(condition)));
+        connection.query(u"SELECT id, content FROM journal_rejected %1 ORDER BY id"_s.arg(condition)
+                         + QLatin1String(connection.dialect().lockForUpdate)));
     std::vector<QByteArray> records;
     while (rows.next()) {
         if (!batchFromRecord(rows.value(1).toByteArray()))
