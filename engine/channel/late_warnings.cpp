@@ -42,7 +42,7 @@ LateWarnings::~LateWarnings()
         }
         if (!stored) {
             Log::warning("channel", u"A warning could not be stored"_s,
-                         {{"channelId", entry.message.channelId},
+                         {{"channel", entry.message.channelId},
                           {"message", QString::number(entry.message.messageId)},
                           Log::reason(stored.error())});
         }
