@@ -912,7 +912,7 @@ void DestinationProcessor::storeWarnings(WriteBatch &batch)
 {
     // Warnings outlast that removal, and a file name can identify a patient.
     if (m_compiled.config.removeContentOnCompletion)
-        std::ranges::transform(m_message.warnings, m_message.warnings.begin(), withoutFileName);
+        std::ranges::transform(m_message.warnings, m_message.warnings.begin(), withoutIdentifier);
     if (m_message.warnings == m_storedWarnings)
         return;
     batch.storeWarnings(m_message);

@@ -84,7 +84,7 @@ void reportWarnings(const CompiledChannel &compiled, const ConnectorMessage &mes
                      {{"channel", compiled.config.name},
                       {"message", QString::number(message.messageId)},
                       {"connector", message.connectorName},
-                      {"warning", withoutFileName(warning)}});
+                      {"warning", withoutIdentifier(warning)}});
     }
 }
 

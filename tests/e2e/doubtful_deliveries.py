@@ -166,8 +166,7 @@ def a_late_rejection_and_a_false_msh_18_warn(box):
             ["MSH-18 declares the character set ISO-8859-1, but the connector uses UTF-8."],
             [
                 "MSH-18 declares the character set UTF-8, but the connector uses ISO-8859-1.",
-                "In a later acknowledgment (AE), the peer has rejected the message with the"
-                " control ID 1.",
+                "In a later acknowledgment (AE), the peer has rejected a message. Control ID: 1",
             ],
         ],
     )

@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// A file name can identify a patient, so a warning that names one is logged without it.
+/// A file name or control ID can identify a patient, so a warning is logged without it.
 
 #include <QString>
 
@@ -10,11 +10,13 @@ namespace millrace {
 
 /// Separates a warning from the name of the file that it is about.
 inline constexpr QLatin1String warningFileLabel(" File: ");
+/// Separates a warning from the control ID of the message that it is about.
+inline constexpr QLatin1String warningControlIdLabel(" Control ID: ");
 
 /// Returns the part of `warning` that may be logged.
-inline QString withoutFileName(const QString &warning)
+inline QString withoutIdentifier(const QString &warning)
 {
-    return warning.section(warningFileLabel, 0, 0);
+    return warning.section(warningFileLabel, 0, 0).section(warningControlIdLabel, 0, 0);
 }
 
 } // namespace millrace

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/spi/decoded_text.h"
+#include "engine/channel/spi/file_warning.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/tcp_settings.h"
@@ -634,12 +635,12 @@ void TcpSender::warnOfLateRejection(const QByteArray &reply, const QByteArray &l
     const QByteArray code = negativeAcknowledgementCode(text);
     if (code.isEmpty() || (!lastVerdict.isEmpty() && verdictOf(text) == lastVerdict))
         return;
-    // Warnings are logged, so this one does not quote whatever the peer has put there.
     static const QRegularExpression plain(uR"(\A[\w.:-]{1,64}\z)"_s);
-    const QString id = QString::fromUtf8(acknowledgedControlId(text));
-    message.addWarning(u"In a later acknowledgment (%1), the peer has rejected %2."_s.arg(
-        QString::fromLatin1(code),
-        id.contains(plain) ? u"the message with the control ID "_s + id : u"a message"_s));
+    QString warning = u"In a later acknowledgment (%1), the peer has rejected a message."_s.arg(
+        QString::fromLatin1(code));
+    if (const QString id = QString::fromUtf8(acknowledgedControlId(text)); id.contains(plain))
+        warning += warningControlIdLabel + id;
+    message.addWarning(warning);
 }
 
 Response TcpSender::failure(MessageStatus status, SendResult result, const QString &peer,
