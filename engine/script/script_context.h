@@ -8,12 +8,11 @@
 #include "engine/script/script_services.h"
 #include "engine/script/shared_map.h"
 
+#include <QCryptographicHash>
 #include <QHash>
 #include <QString>
 
-#include <QCryptographicHash>
 #include <algorithm>
-
 #include <functional>
 #include <memory>
 #include <mutex>
