@@ -289,6 +289,26 @@ std::vector<EarlierAttempt> attemptsAfterOverwrite(
     return attempts;
 }
 
+// Adds the failures that were closed in favor of a message, and that `connectors` have yet to
+// answer for by routing it.
+void addInheritedFailures(const ConnectorMessage &source, std::vector<MetaDataId> connectors,
+                          std::vector<EarlierFailure> &failures)
+{
+    if (isOpenFailure(source))
+        connectors.push_back(sourceMetaDataId);
+    for (const EarlierFailure &inherited : earlierFailures(source.sourceMap)) {
+        for (const MetaDataId id : connectors) {
+            const auto isSame = [&](const EarlierFailure &known) {
+                return known.via == id && known.channelId == inherited.channelId
+                    && known.messageId == inherited.messageId;
+            };
+            if ((inherited.via == id || inherited.via == EarlierFailure::anyConnector)
+                && std::ranges::none_of(failures, isSame))
+                failures.emplace_back(inherited).via = id;
+        }
+    }
+}
+
 ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
 {
     const auto stored = [](const Value &value) { return mapToStored({{QString(), value}}); };
@@ -745,6 +765,8 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, const MessageFac
             runs.push_back(member.messageId);
         ASSIGN_OR_RETURN(below, failuresBelow(m_reader, m_channel.id, runs));
     }
+    if (m_request.isRepair())
+        addInheritedFailures(*source, decision.destinations, below);
     // A Channel Writer has one route, even if a correction has changed its target.
     for (EarlierFailure &failure : below) {
         const ConnectorConfig *via = m_channel.connector(failure.via);

@@ -220,7 +220,13 @@ def a_duplicate_filter_on_the_way_to_a_failure_does_not_swallow_it(box):
     box.send_all("in", "a")
     reprocess(box, "--resend", name="in")
     expect((outcomes(box, "middle")[1], unresolved(box)), ("failed", 1))
-    box.serve(box.channel("middle", destination=writer))
+    dropping = with_filter(
+        box.channel("out", destination=http_sender(peer)), SOURCE, "return false;"
+    )
+    box.serve(box.channel("middle", destination=writer), dropping)
+    reprocess(box, name="middle")
+    expect((outcomes(box)[1], unresolved(box)), ("failed", 1))
+    box.serve(box.channel("out", destination=http_sender(peer)))
     peer.answer, peer.received = reply(200), []
     reprocess(box, name="in")
     expect((peer.received, unresolved(box)), ([b"a"], 0))
