@@ -8064,6 +8064,10 @@
         <source>Problems lists %1.</source>
         <translation>Unter „Probleme“: %1.</translation>
     </message>
+    <message>
+        <source>The table was not updated.</source>
+        <translation>Die Tabelle wurde nicht aktualisiert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
@@ -10523,10 +10527,6 @@
         <translation>%1 (vermischt Wiederholungen)</translation>
     </message>
     <message>
-        <source>Other repetitions</source>
-        <translation>Andere Wiederholungen</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -10537,6 +10537,18 @@
     <message>
         <source>%1 (removes: %2)</source>
         <translation>%1 (entfernt: %2)</translation>
+    </message>
+    <message>
+        <source>One message for each row</source>
+        <translation>Eine Nachricht je Zeile</translation>
+    </message>
+    <message>
+        <source>Only this one: %1</source>
+        <translation>Nur dieses: %1</translation>
+    </message>
+    <message>
+        <source>Only the first: %1</source>
+        <translation>Nur das erste: %1</translation>
     </message>
 </context>
 <context>
@@ -15814,6 +15826,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Open</source>
         <translation>Öffnen</translation>
     </message>
+    <message>
+        <source>Update the table</source>
+        <translation>Tabelle aktualisieren</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ProblemStrip</name>
@@ -16818,6 +16834,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>for each</source>
         <translation>je</translation>
     </message>
+    <message>
+        <source>The source is missing. To clear the target, type &quot;&quot;.</source>
+        <translation>Die Quelle fehlt. Zum Leeren des Ziels &quot;&quot; eingeben.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RowsField</name>
@@ -17254,6 +17274,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Previous row</source>
         <translation>Vorige Zeile</translation>
+    </message>
+    <message>
+        <source>One message for each row</source>
+        <translation>Eine Nachricht je Zeile</translation>
+    </message>
+    <message>
+        <source>Choose a sample that begins with the header row first.</source>
+        <translation>Zuerst ein Beispiel wählen, das mit der Kopfzeile beginnt.</translation>
     </message>
 </context>
 <context>
@@ -19769,6 +19797,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Store the value as text, even if it is a number or an object</source>
         <translation>Den Wert als Text speichern, auch wenn er eine Zahl oder ein Objekt ist</translation>
     </message>
+    <message>
+        <source>Source of %1</source>
+        <translation>Quelle von %1</translation>
+    </message>
+    <message>
+        <source>Source or value, or &quot;&quot; to clear it</source>
+        <translation>Quelle oder Wert, oder &quot;&quot; zum Leeren</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepPane</name>
@@ -20569,8 +20605,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::TableEdits</name>
     <message>
-        <source>The row reads the item of a loop. Put it into that loop, and then drag it out.</source>
-        <translation>Die Zeile liest den Eintrag einer Schleife. Fügen Sie sie in diese Schleife ein, und ziehen Sie sie dann heraus.</translation>
+        <source>The row uses the item of a loop. Put it at the depth that it came from, and then drag it here.</source>
+        <translation>Die Zeile verwendet das Element einer Schleife. Sie in der Tiefe einfügen, aus der sie stammt, und dann hierher ziehen.</translation>
     </message>
 </context>
 <context>
