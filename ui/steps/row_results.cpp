@@ -75,6 +75,7 @@ QString resultText(const LineValues &line, const PreviewMask &mask)
                                                    .replace(QChar(0xfdd0), u'\n')
                                                    .replace(QChar(0xfdd1), u'^')
                                                    .replace(QChar(0xfdd2), u'&')
+                                                   .replace(QChar(0xfdd3), u'\\')
                                                    .simplified()
                                              : value;
         texts << (text.isEmpty() ? u"''"_s : mask.value(text));

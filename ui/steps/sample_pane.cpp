@@ -259,7 +259,9 @@ void SamplePane::setDataType(const DataTypeDescription &type, CsvHeader header)
         setTransformerDataType(tree, m_list, m_side, type);
         followFormatChanges(before, tree);
         const bool isSplit = m_side == TemplateSide::Inbound
-            && formatsOf(tree, m_list).arrival == mapping::Arrival::Split;
+            && m_list.part != StepPart::ResponseTransformer
+            && formatsOf(tree, {}).arrival == mapping::Arrival::Split
+            && mapping::maySplitIntoRows(tree, m_list.connector);
         done = isSplit && header == CsvHeader::Yes
             ? splitRows(tree, header)
             : setCsvHeader(tree, m_list, m_side, header == CsvHeader::Yes);

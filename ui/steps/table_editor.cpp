@@ -78,6 +78,20 @@ bool hasParticularItem(const mapping::Path &path)
     return std::ranges::any_of(path, [](const mapping::PathPart &part) { return part.index >= 0; });
 }
 
+// Adapts the target of the row at `path` to its new sources.
+void keepRepetitions(Assignment &assignment, const mapping::Table &table,
+                     const mapping::RowPath &path)
+{
+    const auto readsAll = [](const mapping::Source &source) {
+        return !source.field.empty() && !hasParticularItem(source.field);
+    };
+    // In place, a whole field without an index would lose its other repetitions.
+    if (std::ranges::any_of(assignment.sources, readsAll)
+        && (!table.isInPlace || hl7Depth(assignment.target) > 1))
+        assignment = keepingRepetitions(assignment, table,
+                                        rowsIn(table, {path.begin(), path.end() - 1}));
+}
+
 void replacePrefix(mapping::Path &path, const mapping::Path &before, const mapping::Path &after)
 {
     if (before.empty() || !startsWith(path, before))
@@ -275,8 +289,9 @@ Result<void> TableEditor::mapFields(const FieldDrag &source, const FieldDrag &ta
         && table.targetFormat().kind == mapping::Format::Kind::Hl7)
         to = targets().wholeTextIn(target);
     const std::vector<mapping::Conversion> conversions = proposeConversions(*from, *to);
-    // A code, a date or a number is the first component of a field that has several.
-    if (!conversions.empty() && from->hasParts && !from->isText)
+    // A code or a date is the first component of a field that has several. A number may not be.
+    if (!conversions.empty() && conversions.front().kind != mapping::Conversion::Kind::Number
+        && from->hasParts && !from->isText)
         from = m_trees.inbound()->textIn(source);
     Assignment assignment{to->field, {sourceFor(*from)}, {}, conversions};
     // XML does not say which elements may repeat, so the one around the target might.
@@ -331,7 +346,10 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
     readings[1].sources.push_back(source);
     if (present->sources.size() == 1)
         readings[1].separator = u" "_s;
-    readings[0].copy = readings[1].copy = Assignment::Copy::Text;
+    for (Assignment &reading : readings) {
+        reading.copy = Assignment::Copy::Text;
+        keepRepetitions(reading, table, row);
+    }
     ask({withConversionsText(tr("Replace with %1").arg(sourcesText(readings[0], table.inbound)),
                              present->conversions, readings[0].conversions),
          tr("Join: %1").arg(sourcesText(readings[1], table.inbound))},
@@ -367,7 +385,7 @@ Result<TableEditor::Choices> TableEditor::planTyped(Assignment assignment,
     const Result<mapping::Path> dragged = readField(text, sourceLookup({}));
     const bool isDragged = !typed.empty() && !hasParticularItem(typed) && dragged
         && mapping::withAllItems(*dragged, 0) == typed;
-    if (isDragged && assignment.copy == Assignment::Copy::Text)
+    if (isDragged)
         assignment.sources.front().field = *dragged;
     return isDragged || std::ranges::none_of(assignment.sources, isField)
         ? planDrag(assignment)
@@ -467,6 +485,11 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
         assignment->copy = Assignment::Copy::Text;
     if (isNew)
         adaptToFields(*assignment);
+    if (column == SourceColumn) {
+        keepRepetitions(*assignment, table, row);
+        if (const Result<mapping::Path> item = readField(text, sourceLookup(loops)))
+            keepCopiedItem(*assignment, item->back().index, table.inbound.kind);
+    }
     if (isOutputPosition)
         table = withNumbering(table, mapping::Numbering::Template);
     m_steps.setTable(tr("Edit a mapping"), table, m_steps.currentRow());

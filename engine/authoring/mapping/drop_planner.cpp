@@ -318,7 +318,7 @@ LoopLevels DropPlanner::loopLevels(const RowPath &loop, const Assignment &bound)
     // A flat list can take the items of nested loops, as a Bundle takes orders and results.
     std::erase_if(source, [&](size_t level) { return isHl7Field(from[level], m_table.inbound); });
     const Format::Kind targetKind = m_table.targetFormat().kind;
-    const bool isFlat = m_fit.second > 0 && !m_table.isInPlace && !source.empty()
+    const bool isFlat = m_fit.second > 0 && !source.empty()
         && (targetKind == Format::Kind::Json || targetKind == Format::Kind::Xml)
         && (kind == Format::Kind::Hl7 ? from[source.back()].name != u"NTE"
                     && (target.empty() || bound.target[target.back()].name == u"coding")
@@ -350,7 +350,16 @@ void DropPlanner::addAnswers(const RowPath &loop)
         return isRepeated(level)
             && !(isHl7Field(from[level], m_table.inbound) && level + 1 == from.size());
     });
-    if (!levels.target.empty()) {
+    // In place, a loop changes the items that are there, and adds none.
+    Levels every = target;
+    if (!every.empty() && isHl7Field(bound.target[every.back()], m_table.inbound)
+        && (every.size() > 1 || !source.empty()))
+        every.pop_back();
+    if (m_table.isInPlace && !source.empty() && !every.empty()
+        && startsWith(from, firstParts(bound.target, every.front() + 1))) {
+        addLoops(loop, bound.target, {every, every});
+        addRow(loop, readingAll(siblings, bound, every.back() + 1), DropChoice::Kind::OneItem);
+    } else if (!m_table.isInPlace && !levels.target.empty()) {
         addLoops(loop, from, levels);
         addRow(loop, readingAll(siblings, bound, levels.source.back() + 1),
                DropChoice::Kind::OneItem);
@@ -360,7 +369,10 @@ void DropPlanner::addAnswers(const RowPath &loop)
                                       : DropChoice::Kind::Row);
         addRow(loop, readingAll(siblings, bound, *several + 1), DropChoice::Kind::OneItem);
     } else {
-        addRow(loop, all);
+        // A whole copy may be unable to take the other items.
+        const bool takesFirst = several != source.rend() && from[source.back()].index == 0
+            && bound.copy == Assignment::Copy::Whole;
+        addRow(loop, all, takesFirst ? DropChoice::Kind::OneItem : DropChoice::Kind::Row);
     }
     if (!from.empty() && m_choices.size() > first && m_choices[first].overwrites) {
         const size_t count = m_choices.size();
@@ -369,12 +381,8 @@ void DropPlanner::addAnswers(const RowPath &loop)
                     m_choices.end());
     }
     // In place, one value can go into every segment or repetition.
-    if (m_table.isInPlace && source.empty() && !target.empty()) {
-        Levels every = target;
-        if (every.size() > 1 && isHl7Field(bound.target[every.back()], m_table.inbound))
-            every.pop_back();
+    if (m_table.isInPlace && source.empty() && !every.empty())
         addLoops(loop, bound.target, {every, every});
-    }
 }
 
 // Adds the answer that takes the next item which no row fills, if the target is next to its list.
@@ -396,8 +404,7 @@ void DropPlanner::addFreeItem(const RowPath &loop, Assignment assignment)
     }
 }
 
-// Drops the first indexes of the source from part `from` on. The values then stay repetitions in an
-// HL7 field, unless another row fills a later one.
+// Drops the first indexes of the source from part `from` on.
 Assignment DropPlanner::readingAll(const std::vector<Row> &siblings, Assignment assignment,
                                    size_t from) const
 {
@@ -406,19 +413,7 @@ Assignment DropPlanner::readingAll(const std::vector<Row> &siblings, Assignment 
         source.field = withAllItems(source.field, from);
     if (const Path &field = sourceField(dragged); !field.empty())
         keepCopiedItem(assignment, field.back().index, m_table.inbound.kind);
-    const Levels levels = unboundLevels(assignment.target);
-    if (assignment == dragged || m_table.inbound.kind != Format::Kind::Hl7 || levels.empty()
-        || !isHl7Field(assignment.target[levels.back()], m_table.targetFormat())
-        || assignment.target[levels.back()].index > 0)
-        return assignment;
-    Assignment spread = assignment;
-    spread.target[levels.back()].index = PathPart::single;
-    const bool collides = std::ranges::any_of(siblings, [&](const Row &row) {
-        const auto *other = std::get_if<Assignment>(&row.content);
-        return other && overlaps(spread, *other, m_table.targetFormat())
-            && !overlaps(assignment, *other, m_table.targetFormat());
-    });
-    return collides ? assignment : spread;
+    return assignment == dragged ? assignment : keepingRepetitions(assignment, m_table, siblings);
 }
 
 void DropPlanner::addRow(const RowPath &loop, const Assignment &assignment, DropChoice::Kind kind)
@@ -549,6 +544,24 @@ void DropPlanner::keep(DropChoice choice)
 
 } // namespace
 
+Assignment keepingRepetitions(Assignment assignment, const Table &table,
+                              const std::vector<Row> &siblings)
+{
+    const Levels levels = unboundLevels(assignment.target);
+    if (table.inbound.kind != Format::Kind::Hl7 || levels.empty()
+        || !isHl7Field(assignment.target[levels.back()], table.targetFormat())
+        || assignment.target[levels.back()].index > 0)
+        return assignment;
+    Assignment spread = assignment;
+    spread.target[levels.back()].index = PathPart::single;
+    const bool collides = std::ranges::any_of(siblings, [&](const Row &row) {
+        const auto *other = std::get_if<Assignment>(&row.content);
+        return other && overlaps(spread, *other, table.targetFormat())
+            && !overlaps(assignment, *other, table.targetFormat());
+    });
+    return collides ? assignment : spread;
+}
+
 Result<std::vector<DropChoice>> planDrop(const Table &table, const Assignment &dropped,
                                          const DropContext &context)
 {
@@ -573,7 +586,8 @@ Result<std::vector<DropChoice>> planLoop(const Table &table, const Path &source,
 bool mustAsk(const std::vector<DropChoice> &choices)
 {
     return choices.size() > 1 || std::ranges::any_of(choices, [](const DropChoice &choice) {
-               return choice.overwrites || choice.mixesRepetitions;
+               return choice.overwrites || choice.mixesRepetitions
+                   || choice.kind != DropChoice::Kind::Row;
            });
 }
 

@@ -38,6 +38,11 @@ struct DropContext
     bool maySplitRows = false; ///< Whether the channel can make a message of each row.
 };
 
+/// Returns `assignment`, whose source reads all items, with a target that keeps the repetitions of
+/// HL7: one without the index of the first, unless one of its `siblings` fills a later one.
+Assignment keepingRepetitions(Assignment assignment, const Table &table,
+                              const std::vector<Row> &siblings);
+
 /// Returns the answers to dropping a source on a target, or to typing a value. The paths in
 /// `dropped` have the index of the item at each level that can repeat. A row for the same target is
 /// replaced. It keeps its conversions if `dropped` is the text of a field and has none. Fails like

@@ -25,12 +25,13 @@ Mapping.text = function(value) {
 };
 
 // On its way through a row, a value has the noncharacters U+FDD0, U+FDD1 and U+FDD2 between its
-// repetitions, components and subcomponents. This returns it with line breaks, ^ and & instead.
+// repetitions, components and subcomponents, and U+FDD3 around HL7's formatting, as in \H\. This
+// returns it with line breaks, ^, & and \ instead.
 Mapping.plain = function(value) {
-    if (typeof value != 'string' || !/[\ufdd0-\ufdd2]/.test(value))
+    if (typeof value != 'string' || !/[\ufdd0-\ufdd3]/.test(value))
         return value;
-    return value.replace(/^\ufdd0+|\ufdd0+$/g, '').replace(/[\ufdd0-\ufdd2]/g, function(mark) {
-        return '\n^&'.charAt(mark.charCodeAt(0) - 0xfdd0);
+    return value.replace(/^\ufdd0+|\ufdd0+$/g, '').replace(/[\ufdd0-\ufdd3]/g, function(mark) {
+        return '\n^&\\'.charAt(mark.charCodeAt(0) - 0xfdd0);
     });
 };
 
@@ -83,7 +84,10 @@ Mapping.code = function(text, pairs, other) {
         return otherwise;
     }
     return text === '' ? find('', '') : Mapping.each(text, 'is not in the table of codes', function(code) {
-        return find(Mapping.plain(code), other);
+        var whole = find(Mapping.plain(code)), first = whole === undefined && find(code.split(/[\ufdd1\ufdd2]/)[0]);
+        if (typeof first == 'string')
+            Mapping.warn('A code has further components, which were dropped.');
+        return whole !== undefined ? whole : first !== undefined ? first : other;
     });
 };
 
@@ -119,8 +123,8 @@ Mapping.withDigits = function(root) {
     if (!Mapping.hasDigits || typeof root != 'object')
         return root;
     return JSON.stringify(root, function(key, value) {
-        return value instanceof Number && value.digits ? '\ufdd3' + value.digits : value;
-    }).replace(/"\ufdd3([\d.eE+-]+)"/g, '$1');
+        return value instanceof Number && value.digits ? '\ufdd4' + value.digits : value;
+    }).replace(/"\ufdd4([\d.eE+-]+)"/g, '$1');
 };
 
 // Returns a JSON Boolean, or the text if it is none.
@@ -365,8 +369,13 @@ Mapping.xml = function() {
         if (node.hasSimpleContent() || node.nodeKind() != 'element')
             return /^(comment|processing-instruction)$/.test(node.nodeKind()) ? '' : String(node);
         var texts = e4x.array(node.children()).map(wholeText);
-        if (e4x.nameOf(node.child(0)[0]) == e4x.nameOf(node) + '.1')
-            return texts.map(Mapping.plain).join('\ufdd1').replace(/\ufdd1+$/, '');
+        if (e4x.nameOf(node.child(0)[0]) == e4x.nameOf(node) + '.1') {
+            while (!e4x.isRoot(node))
+                node = node.parent();
+            while (texts[texts.length - 1] === '')
+                texts.pop();
+            return texts.join(String(node.attribute('subelementDelimiter')) || '^');
+        }
         return texts.reduce(function(left, right) {
             return left + (/\S/.test(left.slice(-1)) && /^\S/.test(right) ? ' ' : '') + right;
         });
@@ -672,8 +681,9 @@ Mapping.json = function() {
         },
     //if copies
         copy: function(node, path) {
-            var end = typeof path[path.length - 1] == 'number' && path.length > 1 ? -2 : -1;
-            var found = (path.length == 0 ? [node] : findAll(node, path.slice(0, end)))
+            for (var end = path.length - 1; end > 0 && typeof path[end] == 'number';)
+                end--;
+            var found = (typeof path[end] == 'string' ? findAll(node, path.slice(0, end)) : [node])
                 .map(function(owner) { return owner && find(owner, path.slice(end), false); })
                 .filter(Boolean);
             if (found.length > 1)
@@ -1009,6 +1019,7 @@ Mapping.hl7 = function(structure) {
         return parts;
     }
     // Returns the value of the content of a field, if `depth` is 1, or of a part.
+    // Without a depth, it is plain text.
     function textOf(content, marks, depth) {
         if (Array.isArray(content) && content.length == 1)
             return textOf(content[0], marks, depth + 1);
@@ -1017,15 +1028,18 @@ Mapping.hl7 = function(structure) {
                 .join(depth == 1 ? '\ufdd1' : '\ufdd2').replace(/[\ufdd1\ufdd2]+$/, '');
         }
         return decode(content, marks, String, function(sequence) {
-            return marks.charAt(3) + sequence + marks.charAt(3);
+            return depth ? '\ufdd3' + sequence + '\ufdd3' : marks.charAt(3) + sequence + marks.charAt(3);
         });
     }
     //if hl7Output
     // The reverse. Parts for which there is no level at `depth` become text.
     function contentFor(text, marks, depth) {
         var parts = text.split(depth == 1 ? '\ufdd1' : '\ufdd2');
-        if (text === '' || depth > 2 || (depth == 2 && parts.length == 1))
-            return encode(Mapping.plain(text), marks);
+        if (text === '' || depth > 2 || (depth == 2 && parts.length == 1)) {
+            return text.replace(/^\ufdd0+|\ufdd0+$/g, '').split('\ufdd3').map(function(piece) {
+                return encode(Mapping.plain(piece.replace(/\ufdd0/g, '\n')), marks);
+            }).join(marks.charAt(3));
+        }
         return parts.map(function(part) { return contentFor(part, marks, depth + 1); });
     }
     function fill(node, content, recode) {

@@ -156,16 +156,12 @@ bool staysInOrder(const Assignment &assignment, const std::vector<Row> &earlier)
                const auto *other = std::get_if<Assignment>(&row.content);
                if (!staysInOrder(assignment, row.rows))
                    return false;
-               if (std::holds_alternative<Script>(row.content))
-                   return !writeProperties(row.step).contains(segment.toLatin1());
                if (!other || other->target.empty() || isClearing(*other)
                    || !other->target.back().name.startsWith(segment))
                    return true;
                const auto [otherField, otherComponent] = position(other->target);
-               // A Message Builder may have put text directly into the field.
                if (otherField == field)
-                   return otherComponent > 0 ? otherComponent <= component || component == 0
-                                             : component == 0;
+                   return otherComponent <= component || component == 0;
                return otherField < field || isAlwaysThere;
            });
 }

@@ -16,7 +16,7 @@ std::optional<QString> plainScript(const Assignment &assignment, const Scope &sc
 std::optional<Assignment> guessPlainAssignment(const QString &script);
 
 /// Returns whether OIE puts the field that a plain step creates in its place, although the
-/// `earlier` rows have run. It writes fields in the order in which they were created.
+/// generated rows in `earlier` have run. It writes fields in the order in which they were created.
 bool staysInOrder(const Assignment &assignment, const std::vector<Row> &earlier);
 
 } // namespace millrace::authoring::mapping

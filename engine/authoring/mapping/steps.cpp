@@ -113,6 +113,25 @@ bool containsJavaScript(const Row &row)
         || std::ranges::any_of(row.rows, containsJavaScript);
 }
 
+// Returns the code with which steps that are not generated may change the message.
+QByteArray handwrittenTargets(const std::vector<Row> &rows, const Scope &scope)
+{
+    QByteArray code;
+    for (const Row &row : rows) {
+        if (const auto *loop = std::get_if<Loop>(&row.content))
+            code += handwrittenTargets(
+                row.rows, scope.inside(*loop, row.step.trimmed("properties/indexVariable")));
+        else if (row.step.child("messageSegment")) // An edited one becomes a generated step.
+            code += std::holds_alternative<Script>(row.content)
+                    || recognizeStep(row.step, scope).content == row.content
+                ? row.step.value("messageSegment")
+                : QByteArray();
+        else if (std::holds_alternative<Script>(row.content) && !row.step.child("variable"))
+            code += writeProperties(row.step);
+    }
+    return code;
+}
+
 // Writes the steps of a table, except for the helper steps.
 class RowsWriter
 {
@@ -120,20 +139,21 @@ public:
     Result<Steps> write(const std::vector<Row> &rows, const Scope &scope)
     {
         Steps steps;
-        std::vector<Row> earlier;
+        const QByteArray handwritten = scope.levels.empty() ? handwrittenTargets(rows, scope) : "";
+        const auto isHandwritten = [&handwritten](const Path &path) {
+            return !path.empty() && handwritten.contains(path.front().name.toLatin1());
+        };
         for (const Row &row : rows) {
             const auto *assignment = std::get_if<Assignment>(&row.content);
+            // Other steps may rely on the fields that the functions create on the way, or put text
+            // directly into a field.
             const bool isPlain = assignment && plainScript(*assignment, scope)
-                && staysInOrder(*assignment, earlier);
+                && staysInOrder(*assignment, {rows.data(), &row})
+                && !isHandwritten(assignment->target)
+                && !isHandwritten(assignment->sources.front().field);
             ASSIGN_OR_RETURN(
                 PropertyTree step,
                 write(row, {scope.table, scope.levels, isPlain ? Style::Plain : Style::Functions}));
-            // A caller may pass a step from OIE as a script, so that it is not rewritten.
-            if (std::holds_alternative<Script>(earlier.emplace_back(row).content)) {
-                if (const Row::Content meaning = recognizeStep(step, scope).content;
-                    std::holds_alternative<Assignment>(meaning))
-                    earlier.back().content = meaning;
-            }
             steps.push_back(std::move(step));
         }
         return steps;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/table_problems.h"
 
+#include "engine/authoring/mapping/csv_rows.h"
+#include "engine/authoring/mapping/drop_planner.h"
 #include "engine/authoring/mapping/functions_step.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/scope.h"
@@ -59,12 +61,54 @@ bool mayLoseValue(const Row &row, const Table &table)
            });
 }
 
+// Returns the number of leading parts of `field` whose indexes the user has chosen. `read` has the
+// sources of all rows.
+size_t chosenLength(const Path &field, const Path &target, const Table &table,
+                    const std::vector<Path> &read)
+{
+    size_t length = 0;
+    for (const Path &other : read) {
+        const auto [own, others] = std::ranges::mismatch(field, other);
+        if (own != field.end() && others != other.end() && own->name == others->name
+            && others->index > 0)
+            length = std::max(length, size_t(own - field.begin()) + 1);
+    }
+    if (table.isInPlace)
+        length = std::max(length, size_t(std::ranges::mismatch(field, target).in1 - field.begin()));
+    // One outbound segment cannot tell several inbound ones apart. The drag offered a loop.
+    const auto isSegment = [](const PathPart &part) { return !part.name.contains(u'.'); };
+    if (table.inbound.kind == Format::Kind::Hl7 && table.targetFormat().kind == Format::Kind::Hl7
+        && std::ranges::any_of(
+            target, [&](const PathPart &part) { return isSegment(part) && part.index >= 0; }))
+        length = std::max(length, size_t(std::ranges::count_if(field, isSegment)));
+    return length;
+}
+
+void updateRows(std::vector<Row> &rows, const Table &table, const std::vector<Path> &read)
+{
+    for (Row &row : rows) {
+        updateRows(row.rows, table, read);
+        auto *assignment = std::get_if<Assignment>(&row.content);
+        if (!std::exchange(row.isOutdated, false) || !assignment)
+            continue;
+        const Assignment before = *assignment;
+        for (Source &source : assignment->sources) {
+            const int index = source.field.empty() ? 0 : source.field.back().index;
+            source.field = withAllItems(source.field,
+                                        chosenLength(source.field, before.target, table, read));
+            keepCopiedItem(*assignment, index, table.inbound.kind);
+        }
+        if (*assignment != before)
+            *assignment = keepingRepetitions(*assignment, table, rows);
+    }
+}
+
 class TableChecker
 {
 public:
-    TableChecker(const PropertyTree &connector, ProblemPart part,
+    TableChecker(const PropertyTree &channel, const PropertyTree &connector, ProblemPart part,
                  std::vector<ChannelProblem> &found)
-        : m_connector(connector), m_part(part), m_found(found)
+        : m_channel(channel), m_connector(connector), m_part(part), m_found(found)
     {}
 
     void check(const PropertyTree &transformer)
@@ -75,12 +119,7 @@ public:
         const Table table = readTable(transformer,
                                       m_part == ProblemPart::Transformer ? arrivalAt(m_connector)
                                                                          : Arrival::Whole);
-        // Each message is one row, which the steps would skip.
-        if (table.inbound.hasHeader && table.arrival == Arrival::Split
-            && (transformer.trimmed("inboundProperties/batchProperties/splitType", u"Record"_s)
-                    == u"Record"
-                || transformer.number("inboundProperties/batchProperties/batchSkipRecords", 0)
-                    > 0)) {
+        if (table.inbound.hasHeader && m_part == ProblemPart::Transformer && batchDropsHeader()) {
             return report(ProblemSeverity::Error, {},
                           u"with Process Batch, the table takes the first row of each message as a "
                           "header and skips it. %1"_s.arg(splitAdvice()));
@@ -104,6 +143,18 @@ public:
     }
 
 private:
+    bool batchDropsHeader() const
+    {
+        const PropertyTree *source = m_channel.child("sourceConnector");
+        const PropertyTree *batch = source
+            ? source->find("transformer/inboundProperties/batchProperties")
+            : nullptr;
+        return source && arrivalAt(*source) == Arrival::Split
+            && maySplitIntoRows(m_channel, MetaDataId(m_connector.number("metaDataId", 0)))
+            && (!batch || batch->trimmed("splitType", u"Record"_s) == u"Record"
+                || batch->number("batchSkipRecords", 0) > 0);
+    }
+
     static QString splitAdvice()
     {
         return u"Choose \"One message for each row\" above the Inbound tree."_s;
@@ -163,6 +214,7 @@ private:
         m_found.push_back({severity, ProblemKind::Step, {id, m_part, {}, 0, field}, where, text});
     }
 
+    const PropertyTree &m_channel;
     const PropertyTree &m_connector;
     const ProblemPart m_part;
     std::vector<ChannelProblem> &m_found;
@@ -173,13 +225,13 @@ private:
 std::vector<ChannelProblem> checkTables(const PropertyTree &channel)
 {
     std::vector<ChannelProblem> problems;
-    const auto check = [&problems](const PropertyTree &connector) {
+    const auto check = [&](const PropertyTree &connector) {
         for (const auto &[name, part] :
              {std::pair("transformer", ProblemPart::Transformer),
               std::pair("responseTransformer", ProblemPart::ResponseTransformer)}) {
             if (const PropertyTree *transformer = connector.child(name);
                 transformer && connector.flag("enabled", true))
-                TableChecker(connector, part, problems).check(*transformer);
+                TableChecker(channel, connector, part, problems).check(*transformer);
         }
     };
     if (const PropertyTree *source = channel.child("sourceConnector"))
@@ -197,26 +249,7 @@ Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connecto
     visitGeneratedRows(table.rows, [&read](const Row &row) {
         std::ranges::copy(sourceFieldsOf(row), std::back_inserter(read));
     });
-    const auto withAllItemsUnlessChosen = [&read](const Path &field) {
-        size_t from = 0;
-        for (const Path &other : read) {
-            const auto [own, others] = std::ranges::mismatch(field, other);
-            if (own != field.end() && others != other.end() && own->name == others->name
-                && others->index > 0)
-                from = std::max(from, size_t(own - field.begin()) + 1);
-        }
-        return withAllItems(field, from);
-    };
-    visitGeneratedRows(table.rows, [&](Row &row) {
-        auto *assignment = std::get_if<Assignment>(&row.content);
-        if (!std::exchange(row.isOutdated, false) || !assignment)
-            return;
-        for (Source &source : assignment->sources) {
-            const int index = source.field.empty() ? 0 : source.field.back().index;
-            source.field = withAllItemsUnlessChosen(source.field);
-            keepCopiedItem(*assignment, index, table.inbound.kind);
-        }
-    });
+    updateRows(table.rows, table, read);
     return writeTable(transformer, table);
 }
 

@@ -17,8 +17,8 @@ inline constexpr char outdatedTableField[] = "outdated table";
 std::vector<ChannelProblem> checkTables(const PropertyTree &channel);
 
 /// Writes the steps of a table again, in the present form. Version 1.1 gave a dragged field the
-/// index of its first item without asking, so a source loses that index, unless another row reads a
-/// later item. `connector` contains `transformer`. Fails like writeTable().
+/// index of its first item without asking, so a source loses that index, unless the table shows
+/// that it was meant. `connector` contains `transformer`. Fails like writeTable().
 Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connector);
 
 } // namespace millrace::authoring::mapping

@@ -83,8 +83,12 @@ struct ItemFollower
             }
             old.push_back({part.name, index});
             now.push_back(old.back());
-            if (const QByteArrayList items = before.of(old); index < items.size())
-                now.back().index = newIndexes(items, after.of(now))[size_t(index)];
+            // An item that a row adds stays behind those that the template had.
+            if (const std::vector<int> indexes = newIndexes(before.of(old), after.of(now));
+                index < std::ssize(indexes))
+                now.back().index = indexes[size_t(index)];
+            else if (!indexes.empty())
+                now.back().index += std::ranges::max(indexes) + 1 - int(indexes.size());
             if (part.index != PathPart::current && now.back().index != index)
                 part.index = now.back().index;
         }

@@ -463,13 +463,13 @@ private Q_SLOTS:
                             int firstSeed = 0) {
             QTest::newRow(name) << QByteArray(right) << QByteArray(wrong) << firstSeed;
         };
-        row("HL7 text is not escaped", "encode(Mapping.plain(text), marks)", "text");
+        row("HL7 text is not escaped", "return m == marks.length ? text", "return true ? text");
         row("every item gets the first values", "inItems1[itemIndex1]", "inItems1[0]");
         row("an order gets the results of all orders", "var scope = scopeOf(node, name), found",
             "var scope = scopeOf(node.parent(), name), found");
         row("a new segment splits a group", "at = itemAt(last).to", "at = last + 1");
         row("the header row becomes an item", "n = skipped(node)", "n = 0", 12);
-        row("the value for other codes is ignored", "(code), other)", "(code), code)", 10);
+        row("the value for other codes is ignored", "? first : other", "? first : code", 10);
     }
 
     void catchesPlantedFaults()

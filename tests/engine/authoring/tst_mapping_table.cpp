@@ -152,7 +152,9 @@ private Q_SLOTS:
             u"1 2 3~4"_s);
         row("XML", u"<r xmlns:i='u'><a i:type='1' type='x'/><a i:type='2'/></r>"_s, "a/@xsi:type",
             uR"(1\n2)"_s, u"1~2"_s);
-        row("EDI/X12", u"HI*a:b~HI*c~"_s, "HI/HI.01", uR"(a^b\nc)"_s, u"a^b~c"_s);
+        row("EDI/X12", u"HI*a:b~HI*c~"_s, "HI/HI.01", uR"(a:b\nc)"_s, u"a:b~c"_s);
+        row("HL7V2", header + uR"(NTE|\H\a\N\~\E\)"_s, "NTE/NTE.1", uR"(\\H\\a\\N\\\n\\)"_s,
+            uR"(\H\a\N\~\E\)"_s);
     }
 
     void readsAllThatAPathNames()
@@ -185,6 +187,8 @@ private Q_SLOTS:
         QCOMPARE(convert(codes, u"F~X"_s),
                  u"v: A value is not in the table of codes, and was not converted."_s);
         codes.fallback = u"other"_s;
+        QCOMPARE(convert(codes, u"F^Female"_s),
+                 u"v: A code has further components, which were dropped."_s);
         QCOMPARE(convert(codes, u"X"_s), uR"({"v":"other"})"_s);
         const Conversion date{Date, u"HL7"_s, u"ISO date"_s};
         QCOMPARE(convert(date, u"194402111200"_s), uR"({"v":"1944-02-11"})"_s);
@@ -224,6 +228,10 @@ private Q_SLOTS:
         start("HL7V2", "HL7V2", header);
         QCOMPARE(answers(copy("PID/PID.3[0]/PID.3.1", "PID/PID.4[0]/PID.4.1")),
                  u"PID-4.1 ← PID-3.1"_s);
+        start("HL7V2", "HL7V2");
+        QCOMPARE(answers(copy("OBR[0]/OBR.7", "OBR[0]/OBX[0]/OBX.14")),
+                 u"For each OBR, For each OBX, OBX-14 ← OBR-7 | OBR[1]/OBX[1]-14 ← OBR[1]-7"_s);
+        QCOMPARE(answers(copy("NK1[0]/NK1.2", "GT1[0]/GT1.3")), u"GT1[1]-3 ← NK1-2"_s);
     }
 
     void makesAMessageOfEachRow()
@@ -282,6 +290,10 @@ private Q_SLOTS:
         need(moveRow(table, {5}, {4}));
         QVERIFY(run(header + u"PID|||a^b\r"_s).endsWith(u"PV1||I|W|^b\r"));
         QVERIFY(!isHelperStep(steps().front()));
+        table.rows.push_back(
+            {.content = Script(), .step = script("msg['PV1']['PV1.1']['PV1.1.1'] = 1;")});
+        QVERIFY(run(header + u"PID|\r"_s).endsWith(u"PV1|1|I|W\r"));
+        QVERIFY(isHelperStep(steps().front()));
     }
 
     void copiesWholeSegments()
@@ -294,6 +306,11 @@ private Q_SLOTS:
         QCOMPARE(run(results), results);
         whole.target = whole.sources[0].field = path("MSH");
         QVERIFY(planDrop(table, whole).error().message.contains(u"delimiters"));
+
+        start("JSON", "JSON", u"{}"_s);
+        table.rows = {{Assignment{
+            path("x"), {{Source::Kind::Field, {{{}, 1}}}}, {}, {}, Assignment::Copy::Whole}}};
+        QCOMPARE(run(uR"([{"a":1},{"a":2}])"_s), uR"({"x":{"a":2}})"_s);
     }
 
     void repeatsAttributesWithPrefixes()
@@ -786,6 +803,10 @@ private Q_SLOTS:
         QVERIFY(readTable(transformer).inbound.hasHeader && checkTables(channel).empty());
         channel.set("sourceConnector/properties/sourceConnectorProperties/processBatch", "true");
         QVERIFY(checkTables(channel).at(0).isError());
+        channel.children.push_back(
+            {"destinationConnectors", {}, {}, {{"connector", {}, {}, {transformer}}}});
+        channel.set("destinationConnectors/connector/metaDataId", "1");
+        QCOMPARE(std::ranges::count_if(checkTables(channel), &ChannelProblem::isError), 2);
     }
 
     void writesOnlyTheFunctionsInUse()
