@@ -42,7 +42,7 @@ millrace_add_test(accounting LABEL e2e
         --seeds 11,13,15,22-24,27,28,31 --nightly-seeds 1-32)
 millrace_add_test(accounting_of_repairs LABEL e2e
     COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
-        --shim $<TARGET_FILE:disk_shim> --repairs --seeds 1,217 --nightly-seeds 1-3,217)
+        --shim $<TARGET_FILE:disk_shim> --repairs --seeds 3,12 --nightly-seeds 1-12)
 set_tests_properties(accounting accounting_of_repairs PROPERTIES WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_script_test(case_runner cases e2e/test_run_cases.py)
 add_script_test(generated_steps e2e tools/generated_steps

@@ -18,7 +18,8 @@ from postgres_server import Server, programs
 
 from .generator import Generator
 from .model import Rule
-from .repair_trial import RepairTrial, RepairWorkspace, repair_scenario
+from .repair_scenario import RepairWorkspace, repair_scenario
+from .repair_trial import RepairTrial
 from .trial import Trial
 from .workspace import Workspace
 

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the records with the model and with each other. Each check yields (Rule, text) for a violation."""
 import collections
+import itertools
 import os
 
 from .model import Rule
 from .scenario import (
+    ANSWERING,
     DURABLE,
     RECOVERING,
     TAKEN,
@@ -137,6 +139,8 @@ class Audit:
                 yield from self._channel(destination.target, message_id, onward)
             else:
                 yield from self._peer(destination, message_id, outcome, onward)
+            if destination.transport in ANSWERING and channel.mode in DURABLE and len(rows) == 1:
+                yield from self._send_result(destination, message_id, rows[0].send_result(number))
 
     def _statuses(self, destination, number, outcome, rows):
         allowed = outcome.statuses if outcome else {"absent"}
@@ -163,6 +167,15 @@ class Audit:
             )
             if is_ordinary and warnings:
                 yield Rule.WARNING, f"{destination.name} warns without cause: {warnings}"
+
+    def _send_result(self, destination, message_id, result):
+        answers = [each.answer for each in self.requests[destination.name] if each.id == message_id]
+        is_taken = any(answer in TAKEN for answer in answers)
+        denies_arrival = result in ("not-sent", "refused")
+        if (result == "accepted" and not is_taken) or (
+            denies_arrival and (is_taken or Answer.HANG_UP in answers)
+        ):
+            yield Rule.RESULT, f"{destination.name} says {result}; its peer answered {[each.name for each in answers]}"
 
     def _peer(self, destination, message_id, outcome, copies):
         requests = [each for each in self.requests[destination.name] if each.id == message_id]
@@ -213,7 +226,7 @@ def check_counters(workspace, model, stored):
             for name, expected in expected_counters(
                 model, channel, number, stored[channel.name]
             ).items():
-                counted = connector["statistics"][name]
+                counted = (connector["statistics"] or {}).get(name)
                 measured = (
                     metric("millrace_queue_messages", **labels)
                     if name == "queued"
@@ -299,30 +312,35 @@ def check_archive(workspace, seen):
             yield Rule.ARCHIVE, f"the messages {sorted(missing)} of {channel.name} are in neither the database nor the archive"
 
 
-OUTCOMES = "filtered", "delivered", "resolved", "waiting", "failed"  # from the best to the worst
+# From the best to the worst.
+OUTCOMES = "filtered", "delivered", "resolved", "unconfirmed", "waiting", "failed"
 
 
 def check_outcomes(workspace, channel):
     """Applies before any repair of this channel, when each of its ERRORs is unresolved."""
     rows = workspace.messages(channel)
-    targets = {
-        number: (each.transport, workspace.messages(each.target).values())
+    routing = {
+        number: each
         for number, each in enumerate(channel.destinations, 1)
         if each.transport in (Transport.CHANNEL, Transport.ROUTER)
-        and each.target.mode is not Mode.DISABLED
+    }
+    targets = {
+        number: (each.transport, workspace.messages(each.target).values())
+        for number, each in routing.items()
+        if each.target.mode is not Mode.DISABLED
     }
     failures = []
     for key, row in rows.items():
-        if "ERROR" in row.statuses.values() or row.failed_transfers:
+        if row.failures or row.failed_transfers:
             failures.append(key)
         parts = ["failed" if key in failures else "filtered"]
         for number, status in row.statuses.items():
             transport, candidates = targets.get(number, (None, []))
-            routed = [
-                each.outcome for each in candidates if each.id == row.id and not each.original
-            ]
+            routed = [each.outcome for each in candidates if each.id == row.id]
             parts += routed
-            if status == "SENT" and not (routed and transport is Transport.CHANNEL):
+            if status == "SENT" and number in routing and not routed:
+                parts.append("unconfirmed")  # The call has failed, or the target has not stored it.
+            elif status == "SENT" and transport is not Transport.CHANNEL:
                 parts.append("delivered")
         allowed = {max(parts, key=OUTCOMES.index)}
         # The scenario's ID does not always say which message has routed which.
@@ -342,56 +360,73 @@ def check_outcomes(workspace, channel):
         yield Rule.OUTCOME, f"{channel.name} has failed {failed}, finds {found} and counts {count} of {failures}"
 
 
-def first_original(rows, number):
-    """Returns the number that a message had when it arrived, before it was reprocessed."""
-    while number in rows and rows[number].original:
-        number = rows[number].original
-    return number
+def is_subsequence(part, whole):
+    rest = iter(whole)
+    return all(each in rest for each in part)
 
 
 def check_repairs(workspace, channel):
-    """Repairs twice. Most failures recur, so the second run selects originals and their copies.
-
-    A message that names a missing attachment of its own cannot be restored, and must be refused.
-    """
+    """Repairs twice. Most failures recur, so the second run meets messages that were repaired."""
+    peers = {
+        number: workspace.peers[each.name]
+        for number, each in enumerate(channel.destinations, 1)
+        if each.transport in ANSWERING
+    }
     for _ in range(2):
         before = workspace.messages(channel)
-        repaired = {row.original for row in before.values()}
-        failed = [
-            number
-            for number, row in before.items()
-            if "ERROR" in row.statuses.values()
-            and number not in repaired
-            and b"${ATTACH:%s}" % UNKNOWN_ID not in row.raw
-        ]
+        failed = [key for key, row in before.items() if row.failures and row.outcome == "failed"]
         if not failed or channel.mode is Mode.METADATA:
             return
+        known = {number: len(peer.requests) for number, peer in peers.items()}
         has_paused = workspace.repair(channel)
         after = workspace.messages(channel)
-        # Messages are read one at a time, so a queue can finish a copy after its original was read.
-        is_settled = all(row.outcome != "waiting" for row in after.values())
-        copies = [row for number, row in after.items() if number not in before]
-        # A repair keeps the order of arrival, and pauses if its first three messages fail again.
-        failed.sort(key=lambda number: first_original(before, number))
-        if has_paused and all("ERROR" in row.statuses.values() for row in copies):
-            failed = failed[:3]
-        if [row.original for row in copies] != failed:
-            yield Rule.REPAIR, f"{channel.name} repaired {[c.original for c in copies]}, not {failed}"
-        for row in copies:
-            original = after[row.original]
-            expected = {row.outcome if row.outcome in ("failed", "waiting") else "resolved"}
-            if row.outcome == "filtered":
-                expected |= {"filtered", "delivered"}
-            fails_elsewhere = original.failed_transfers or original.decided_in not in (
-                None,
-                channel.name,
-            )
-            if original.outcome not in expected and is_settled and not fails_elsewhere:
-                yield Rule.OUTCOME, f"{row.id} is {original.outcome} after its repair"
-            earlier = row
-            while earlier := after.get(earlier.original):
-                for number in row.statuses:
-                    if earlier.statuses.get(number) in ("SENT", "QUEUED"):
-                        yield Rule.REPAIR, f"{row.id} went to {channel.name}{number} again"
-        if not all(row.is_finished for row in copies):
+        if after.keys() != before.keys():
+            yield Rule.IN_PLACE, f"{channel.name} had {list(before)}, and has {list(after)}"
             return
+        repaired = [
+            key
+            for key in failed
+            if any(before[key].attempt(n) != after[key].attempt(n) for n in before[key].failures)
+            or before[key].earlier_attempts != after[key].earlier_attempts
+        ]
+        # A message that names a missing attachment of its own may be refused, and one that its
+        # sender has sent again may be left out.
+        owed = [
+            key
+            for key in failed
+            if b"${ATTACH:%s}" % UNKNOWN_ID not in before[key].raw
+            and not any(later > key and row.id == before[key].id for later, row in before.items())
+        ]
+        # A repair keeps the order of arrival, and pauses if its first three messages fail again.
+        if has_paused and len(repaired) >= 3:
+            owed = [key for key in owed if key < repaired[-1]]
+        if not set(owed) <= set(repaired):
+            yield Rule.REPAIR, f"{channel.name} repaired {repaired}, not {owed}"
+        for key in repaired:
+            yield from check_repaired(channel, before[key], after[key])
+        for number, peer in peers.items():
+            got = [each.id for each in peer.requests[known[number] :]]
+            lacking = [
+                before[key].id for key in failed if before[key].statuses.get(number) != "SENT"
+            ]
+            if not is_subsequence([each for each, _ in itertools.groupby(got)], lacking):
+                yield Rule.REPAIR, f"{peer.destination.name} lacked {lacking}, and got {got}"
+        if not all(row.is_finished for row in after.values()):
+            return
+
+
+def check_repaired(channel, before, after):
+    place = f"{before.id} in {channel.name}"
+    if after.raw and after.raw != before.raw:
+        yield Rule.IN_PLACE, f"{place} has the Raw content {difference(after.raw, before.raw)}"
+    added = len(after.earlier_attempts) - len(before.earlier_attempts)
+    if after.raw and added != len(before.failures):
+        yield Rule.IN_PLACE, f"{place} had failed at {before.failures}, and keeps {added} more attempts"
+    for number, status in before.statuses.items():
+        if status == "SENT" and after.attempt(number) != before.attempt(number):
+            yield Rule.REPAIR, f"{place} went to {channel.name}{number} again"
+    is_decided_here = not after.failed_transfers and after.decided_in in (None, channel.name)
+    if is_decided_here and (
+        after.outcome == "resolved" or (after.outcome == "failed") != bool(after.failures)
+    ):
+        yield Rule.OUTCOME, f"{place} is {after.outcome} after its repair, with {after.statuses}"

@@ -55,7 +55,7 @@ def add_script(connector, stage, script):
 
 
 def is_one_of(ids):
-    return f"{json.dumps(ids)}.indexOf(msg['MSH']['MSH.10']['MSH.10.1'].toString()) >= 0"
+    return f"{json.dumps(ids)}.indexOf(msg['MSH']['MSH.4']['MSH.4.1'].toString()) >= 0"
 
 
 def source_transport(channel, sender):

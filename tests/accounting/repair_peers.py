@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Receivers that misbehave in all the ways that make a repair unsafe, and record what they accept."""
+import collections
 import contextlib
 import re
 import socketserver
 import threading
-from enum import Enum
+from enum import Enum, IntEnum
 
 from driver import reserve_port
 
@@ -14,6 +15,13 @@ from .scenario import Transport, id_in
 Behavior = Enum("Behavior", "ACCEPT REFUSE LATE CLOSE BREAK DROP")
 ACCEPTING = (Behavior.ACCEPT, Behavior.LATE, Behavior.CLOSE, Behavior.BREAK)
 BREAKING_TEXT = "BREAK"
+# Of a message's content, which names it in NTE-3. Each supersedes those before it.
+Version = IntEnum("Version", "SPOILED PLAIN EDITED")
+Attempt = collections.namedtuple("Attempt", "id version control_id behavior")
+
+
+def version_in(content):
+    return Version[re.search(rb"NTE\|1\|\|\((\w+)\)", content)[1].decode().upper()]
 
 
 class Handler(socketserver.BaseRequestHandler):
@@ -23,16 +31,16 @@ class Handler(socketserver.BaseRequestHandler):
         with contextlib.suppress(ConnectionError):
             if not (content := self.read(is_http)):
                 return
-            message_id = id_in(content)
-            behavior = receiver.receive(message_id)
+            *_, control_id, behavior = receiver.receive(content)
             if behavior is Behavior.LATE:
                 self.request.recv(1)  # until the sender gives up
             if behavior in (Behavior.LATE, Behavior.CLOSE, Behavior.DROP):
                 return
             refuses = behavior is Behavior.REFUSE
             text = BREAKING_TEXT if behavior is Behavior.BREAK else ""
-            ack = f"MSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|{'AE' if refuses else 'AA'}|{message_id}|{text}\r"
-            head = f"HTTP/1.1 {400 if refuses else 200} X\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: {len(ack)}\r\n\r\n"
+            ack = f"MSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|{'AE' if refuses else 'AA'}|{control_id}|{text}\r"
+            status = 400 if refuses and not receiver.destination.ignores_nacks else 200
+            head = f"HTTP/1.1 {status} X\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: {len(ack)}\r\n\r\n"
             self.request.sendall((head + ack if is_http else f"\x0b{ack}\x1c\r").encode())
 
     def read(self, is_http):
@@ -63,19 +71,36 @@ class Receiver:
         self.destination, self.before_answer = destination, before_answer
         self.port, self.server, self.is_well = reserve_port(), None, False
         self.url = f"http://127.0.0.1:{self.port}/in"
-        self.attempts = []  # (message ID, Behavior)
+        self.attempts = []
 
-    @property
-    def accepted(self):
-        return [message_id for message_id, behavior in self.attempts if behavior in ACCEPTING]
+    def attempts_of(self, message_id):
+        return [each for each in self.attempts if each.id == message_id]
 
-    def receive(self, message_id):
+    def accepted(self, message_id):
+        return [each for each in self.attempts_of(message_id) if each.behavior in ACCEPTING]
+
+    def ignored(self, message_id):
+        """Returns the refusals that its sender does not look at."""
+        refused = [
+            each for each in self.attempts_of(message_id) if each.behavior is Behavior.REFUSE
+        ]
+        return refused if self.destination.ignores_nacks else []
+
+    def final(self, message_id):
+        """Returns the attempts after which nothing is left to do."""
+        return self.accepted(message_id) + self.ignored(message_id)
+
+    def receive(self, content):
+        message_id, version = id_in(content), version_in(content)
         planned = [] if self.is_well else self.destination.answers.get(message_id, [])
-        earlier = sum(each == message_id for each, _ in self.attempts)
+        earlier = len(self.attempts_of(message_id))
         behavior = planned[earlier] if earlier < len(planned) else Behavior.ACCEPT
-        self.attempts.append((message_id, behavior))
+        if version is Version.SPOILED and self.destination.refuses_spoiled and not self.is_well:
+            behavior = Behavior.REFUSE
+        attempt = Attempt(message_id, version, content.split(b"|")[9].decode(), behavior)
+        self.attempts.append(attempt)
         self.before_answer()
-        return behavior
+        return attempt
 
     def set_up(self, is_up):
         """While it is down, connections are refused."""

@@ -1,152 +1,132 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plays operators who repair failures, and judges the outcomes by what the receivers have recorded."""
-import collections
+"""Plays a sender and an operator who repairs failures, and tells the Oracle what they have done."""
+import dataclasses
 import json
 import random
 import signal
 import subprocess
 import threading
 import time
-import xml.etree.ElementTree as ET
 
 from driver import until
 
-from .configuration import add_script, assign, is_one_of
 from .model import Rule
-from .repair_peers import BREAKING_TEXT, Behavior, Receiver
-from .scenario import RECOVERING, Channel, Destination, Message, Queue, Scenario, Transport
-from .workspace import StoredMessage, Workspace
-
-MESSAGE_IDS = [f"M{number:03}" for number in range(1, 9)]
-SHORT_TIMEOUT_MS = 500
+from .repair_checks import Oracle, is_unstored
+from .repair_peers import Behavior, Version
+from .repair_scenario import FIRST_IDS, LATER_IDS, answers, paths_from, receivers_of
+from .scenario import Message, Queue
 
 
-def repair_scenario(seed, on_postgres):
-    chance, room = random.Random(seed), 3
-
-    def some_ids(probability):
-        return [each for each in MESSAGE_IDS if chance.random() < probability]
-
-    def destination(name):
-        nonlocal room
-        common = dict(
-            starts_chain=chance.random() < 0.5, filters=some_ids(0.08), throws_on=some_ids(0.08)
-        )
-        if room and len(name) < 4 and chance.random() < 0.55:
-            room -= 1
-            transport = chance.choice([Transport.CHANNEL] * 3 + [Transport.ROUTER])
-            queue = Queue.ALWAYS if chance.random() < 0.15 else Queue.NEVER
-            return Destination(
-                name, transport, queue, target=channel(name, transport, queue), **common
-            )
-        # A queue repeats whatever may have arrived, so its receiver always gives a clear answer.
-        queue = Queue.ON_FAILURE if chance.random() < 0.2 else Queue.NEVER
-        behaviors = [Behavior.REFUSE] * 4 + [Behavior.BREAK]
-        if queue is Queue.NEVER:
-            behaviors += [Behavior.CLOSE, Behavior.DROP] + [Behavior.LATE] * (chance.random() < 0.4)
-        answers = {
-            each: chance.choices(behaviors, k=chance.randint(1, 2)) for each in some_ids(0.4)
-        }
-        transport = chance.choice([Transport.TCP, Transport.HTTP])
-        return Destination(name, transport, queue, answers=answers, **common)
-
-    def channel(name, source, queue=Queue.NEVER):
-        # A queue would send the message again after a NACK.
-        reports = source is Transport.CHANNEL and queue is Queue.NEVER and chance.random() < 0.5
-        return Channel(
-            name,
-            source,
-            chance.choice(RECOVERING),
-            has_source_queue=not reports and chance.random() < 0.2,
-            reports_destinations=reports,
-            destinations=[destination(f"{name}{n}") for n in range(1, chance.randint(1, 3) + 1)],
-        )
-
-    return Scenario(channel("c", Transport.TCP), [], on_postgres)
-
-
-def answers_late(destination):
-    return any(Behavior.LATE in each for each in destination.answers.values())
-
-
-def receivers_of(channel, message_id):
-    """Yields the names of the final receivers that are to get a message from this channel."""
-    for each in channel.destinations:
-        if message_id not in each.filters:
-            yield from receivers_of(each.target, message_id) if each.target else [each.name]
-
-
-class RepairWorkspace(Workspace):
-    def add_peers(self):
-        for each in self.scenario.using(Transport.TCP, Transport.HTTP):
-            self.peers[each.name] = Receiver(each, lambda: self.on_request())
-            self.callback(self.peers[each.name].set_up, False)
-
-    def search(self, query):
-        """Returns the matching messages by channel and by the engine's ID."""
-        found = collections.defaultdict(dict)
-        for line in self.run("messages", "--all-channels", "--query", query).splitlines():
-            document = json.loads(line)
-            found[document["channel"]][document["messageId"]] = StoredMessage(document)
-        return found
-
-    def channel_xml(self, channel):
-        root = ET.fromstring(super().channel_xml(channel))
-        if channel.reports_destinations:
-            assign(
-                root.find("sourceConnector"),
-                responseVariable="Auto-generate (Destinations completed)",
-            )
-        for connector, each in zip(root.find("destinationConnectors"), channel.destinations):
-            if each.throws_on:  # A repair stands for a corrected transformer.
-                connector.find(
-                    "transformer//script"
-                ).text = f"if (!sourceMap.get('reprocessed') && {is_one_of(each.throws_on)}) throw new Error('planned');"
-            if each.transport is Transport.CHANNEL:
-                assign(connector, validateResponse=each.target.reports_destinations)
-            if answers_late(each):
-                key = "responseTimeout" if each.transport is Transport.TCP else "socketTimeout"
-                assign(connector, **{key: SHORT_TIMEOUT_MS})
-            if not each.target:
-                script = f"if (String(response.getMessage()).indexOf('{BREAKING_TEXT}') >= 0) throw new Error('planned');"
-                add_script(connector, "responseTransformer", script)
-        return ET.tostring(root).replace(b"\r", b"&#13;")
+def answers_for(link):
+    """Returns whether a failure behind this link reaches the sender, and the target sees its retries as they are."""
+    if link.queue is not Queue.NEVER:
+        return False
+    if target := link.target:
+        return target.reports_destinations and not (is_unstored(link) or target.filters_duplicates)
+    return not answers(link, Behavior.LATE)
 
 
 class RepairTrial:
     def __init__(self, workspace, seed):
         self.workspace, self.chance = workspace, random.Random(f"operator {seed}")
-        self.entry = workspace.scenario.entry
-        self.channels = list(self.entry.tree())
-        self.findings, self.history, self.rows = [], [], {}
-        self.kills, self.has_deleted = 0, False
-        self.closed = set()  # (receiver, message ID) that an operator has resolved or deleted
-        self.touched = set()  # the IDs of those messages
+        self.oracle = Oracle(workspace)
+        self.entry, self.channels = self.oracle.entry, self.oracle.channels
+        self.spoiler = next((each for each in self.channels if each.spoils), None)
+        self.is_fixed = False
+        self.findings, self.history = [], []
 
     def run(self):
-        """Fills `findings`. Raises if the engine gets stuck or a command fails."""
+        """Fills `findings` with the first of each rule."""
+        try:
+            self._play()
+        except (AssertionError, OSError, RuntimeError, subprocess.SubprocessError) as error:
+            self._note([(Rule.PROGRESS, None, f"{type(error).__name__}: {error}")])
+
+    def _play(self):
         self.workspace.deploy()
-        steps = [self._repair] * 3 + self.chance.sample(
-            [self._resolve, self._delete, self._delete], 2
-        )
-        steps += [lambda: self._send(MESSAGE_IDS[5:])]
+        steps = [self._repair] * 3 + [self._edit] + [self._fix] * bool(self.spoiler)
+        steps += self.chance.sample([self._resolve, self._delete, self._delete, self._edit], 2)
+        steps += [lambda: self._send(LATER_IDS)]
         self.chance.shuffle(steps)
-        for step in [lambda: self._send(MESSAGE_IDS[:5]), *steps, self._recover]:
-            for receiver in self.workspace.peers.values():
-                receiver.set_up(self.chance.random() < 0.8)
+        for step in [lambda: self._send(FIRST_IDS), *steps, self._recover]:
+            self._set_up(lambda: self.chance.random() < 0.8)
+            rows = self.oracle.rows
             step()
-            self.findings += self._check_outcomes()
-            if self.findings:
-                break
-        else:
-            self.findings += self._check_arrivals()
-            self._expect_soon(self._check_counts)
-        self.findings = [(rule, f"{text}; after {self.history}") for rule, text in self.findings]
+            if self.oracle.rows != rows:
+                self._check_counts()
+        self._note(self.oracle.check_end())
+
+    def _note(self, violations):
+        for rule, message_id, text in violations:
+            if rule not in dict(self.findings):
+                lines = [f"{message_id}: {text}" if message_id else text]
+                lines += [f"after: {'; '.join(self.history)}"]
+                lines += self.oracle.describe(message_id) if message_id else []
+                self.findings.append((rule, "\n      ".join(lines)))
+
+    def _check_counts(self):
+        """The figures may lag behind. Having waited for them in vain once is enough."""
+        deadline, pause = time.monotonic() + self.workspace.options.patience, 0.2
+        while Rule.COUNTS not in dict(self.findings):
+            if not (violations := list(self.oracle.check_counts())):
+                return
+            if time.monotonic() > deadline:
+                self._note([(Rule.COUNTS, None, "; ".join(text for *_, text in violations))])
+            time.sleep(pause)
+            pause = min(2 * pause, 3)
+
+    def _set_up(self, is_up):
+        """Starts and stops the receivers, and lets the queues of those that are up drain."""
+        for receiver in self.workspace.peers.values():
+            receiver.set_up(is_up())
+        rows = [row for each in self.oracle.rows.values() for row in each.values()]
+        if not all(row.is_finished for row in rows):
+            self._observe()
+
+    def _is_at_rest(self):
+        # A channel passes a message on before it finishes it, so the earlier ones are read first.
+        for channel in reversed(self.channels):
+            blocked = [
+                number
+                for number, each in enumerate(channel.destinations, 1)
+                if not each.target and not self.workspace.peers[each.name].server
+            ]
+            for message in self.workspace.summaries(channel):
+                if not message["processed"] or any(
+                    each["status"] in ("Received", "Queued", "Pending")
+                    and each["metaDataId"] not in blocked
+                    for each in message["connectors"]
+                ):
+                    return False
+        return True
+
+    def _observe(self, after_repair=False):
+        until(self._is_at_rest, "the site to come to rest")
+        self._note(self.oracle.observe(after_repair))
 
     def _send(self, ids):
-        self.history.append("send")
+        peers, oracle = self.workspace.peers, self.oracle
+        self.history.append(f"send {ids[0]} to {ids[-1]}")
         for message_id in ids:
-            assert self.workspace.sender.offer([Message(message_id)]) == "AA", message_id
+            for _ in range(self.chance.choice([1, 2, 3])):
+                before = {name: len(each.final(message_id)) for name, each in peers.items()}
+                code = self.workspace.sender.offer([Message(message_id)])
+                assert code == "AA" or code and self.entry.reports_destinations, (message_id, code)
+                oracle.copies[message_id] += 1
+                if code != "AE":
+                    break
+            if oracle.copies[message_id] == 1:
+                continue
+            self.history.append(f"{message_id} was sent {oracle.copies[message_id]} times")
+            # The failures count as one, which is owed only if the last try has failed too.
+            for *links, last in paths_from(self.entry, message_id):
+                channels = [self.entry, *(each.target for each in links)]
+                if all(map(answers_for, [*links, last])) and not any(
+                    each.generates_control_id for each in channels[:-1]
+                ):
+                    count = len(peers[last.name].final(message_id))
+                    oracle.limits[last.name, message_id] = count + (count == before[last.name])
+        self._observe()
 
     def _repair(self):
         channel, chance = self.chance.choice(self.channels + [self.entry]), self.chance
@@ -156,18 +136,47 @@ class RepairTrial:
         options = options + ["--overwrite"] * (chance.random() < 0.25)
         interruption, at = chance.choice([None, "cancel", "kill"]), chance.randint(1, 2)
         resumes = chance.random() < 0.6
-        self.history.append(f"repair {channel.name} {' '.join(options)}")
-        command = ["reprocess", "--channel", channel.name, *options]
-        if not self._run_job(command, interruption, at):
+        if not self._run_repair(channel, options, interruption, at)[0]:
             return
-        self.history.append(f"{interruption}, then {'resume' if resumes else 'start again'}")
-        self.findings += self._check_outcomes()
-        if resumes:
-            for job in self._idle_jobs():
-                if job["state"] != "finished":
-                    self._run_job(["reprocess", "--resume", str(job["id"])])
-        else:
-            self._run_job(command)
+        if not resumes:
+            self._run_repair(channel, options)
+            return
+        for job in self._idle_jobs():
+            if job["state"] != "finished":
+                self.history.append(f"resume job {job['id']}")
+                errors = self._run_job(["--resume", str(job["id"])])[1]
+                if b"scripts run again" in errors:  # It has no plan, and warns of all messages.
+                    self._allow_one_run()
+                self._observe(after_repair=True)
+
+    def _allow_one_run(self):
+        self.oracle.announced.update(
+            (channel.name, row.id)
+            for channel in self.channels
+            for row in self.oracle.rows[channel.name].values()
+        )
+
+    def _run_repair(self, channel, options, interruption=None, at=0):
+        """Returns whether the job was interrupted, and whether it says how to resume it."""
+        self.history.append(f"repair {channel.name} {' '.join(options)}")
+        options = ["--channel", channel.name, *options]
+        plan = json.loads(self.workspace.run("reprocess", *options, "--dry-run"))
+        plans = [plan | {"channelId": channel.name}, *plan.get("laterChannels", [])]
+        if not any(each["messages"] for each in plans):
+            return False, False
+        for each in plans:
+            [planned] = [other for other in self.channels if other.name == each["channelId"]]
+            for key in each.get("scriptsRunAgain", {}).get("messageIds", []):
+                row = self.oracle.rows[planned.name][key]
+                self.oracle.announced[planned.name, row.id] += 1
+                if "--overwrite" not in options and not (self.is_fixed and planned is self.spoiler):
+                    self._note(self.oracle.check_plan(planned, row))
+        _, errors, was_interrupted = self._run_job(options, interruption, at)
+        if was_interrupted:
+            self.history.append(interruption)
+            self._idle_jobs()
+        self._observe(after_repair=True)
+        return was_interrupted, b"--resume" in errors
 
     def _idle_jobs(self):
         def jobs():
@@ -176,12 +185,15 @@ class RepairTrial:
 
         return until(jobs, "the jobs to end")[0]
 
-    def _run_job(self, command, interruption=None, at=0):
-        """Interrupts the job while a receiver has its request number `at`. Returns whether it did."""
+    def _run_job(self, options, interruption=None, at=0):
+        """Interrupts `reprocess` while a receiver has its request number `at`.
+
+        Returns its output, its standard error, and whether it was interrupted.
+        """
         workspace, requests, struck = self.workspace, iter(range(1, 10**6)), threading.Event()
         process = subprocess.Popen(
-            [workspace.options.millrace, *command, "--data-dir", workspace.data],
-            stdout=subprocess.DEVNULL,
+            [workspace.options.millrace, "reprocess", *options, "--data-dir", workspace.data],
+            stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
         )
         striking = threading.Lock()
@@ -196,38 +208,108 @@ class RepairTrial:
                         process.send_signal(signal.SIGINT)
 
         workspace.on_request = strike
-        errors = process.communicate(timeout=120)[1]
+        output, errors = process.communicate(timeout=120)
         with striking:
             workspace.on_request, requests = (lambda: None), iter(range(-(10**6), 0))
-        assert process.returncode != 2, errors  # Others mean that messages have failed again.
+        # The exit code 1 can also mean that messages have failed again.
+        assert process.returncode in (0, 1) or struck.is_set(), errors
         if struck.is_set() and interruption == "kill":
-            self.kills += 1
+            self.oracle.kills += 1
+            self._allow_one_run()  # by recovery
             workspace.start()
-        return struck.is_set()
+        return output, errors, struck.is_set()
+
+    def _fix(self):
+        """Deploys a source that spoils nothing, and sends again what the old one has spoiled."""
+        channel, workspace, oracle = self.spoiler, self.workspace, self.oracle
+        self._set_up(lambda: True)  # Routing again closes failures, but takes nothing from a queue.
+        self.history.append(f"fix {channel.name}")
+        workspace.save(workspace.channel_xml(dataclasses.replace(channel, spoils=[])))
+        workspace.run("deploy", "--channel", channel.name)
+        self.is_fixed = True
+        self._set_up(lambda: self.chance.random() < 0.7)
+        for message_id in channel.spoils:
+            options = self.chance.choice(
+                [["--only-changed"], ["--resend"], ["--resend", "--overwrite"]]
+            )
+            if not (rows := oracle.rows_of(channel, message_id)):
+                continue
+            oracle.corrected.add(message_id)
+            oracle.copies[message_id] = max(oracle.copies[message_id], len(rows))
+            oracle.announced[channel.name, message_id] += len(rows)
+            if channel.filters_duplicates and len(rows) > 1:
+                oracle.unordered.add(message_id)
+            for name in receivers_of(channel, message_id):
+                oracle.wanted[name, message_id] = Version.PLAIN
+            for key in rows:
+                # What cannot be compared is sent with an ordinary resend.
+                for choice in options, ["--resend"]:
+                    self.history.append(f"resend message {key} {' '.join(choice)}")
+                    selection = ["--channel", channel.name, "--id", str(key)]
+                    output, errors, _ = self._run_job([*selection, *choice])
+                    assert output, errors
+                    if json.loads(output)["done"]:
+                        break
+        self._observe()
+
+    def _edit(self):
+        """Edits a failed message that only its sender's channel can send here again."""
+        oracle = self.oracle
+        self._set_up(lambda: True)  # as in _fix()
+        editable = [self.entry]
+        for channel in editable:
+            editable += [d.target for d in channel.destinations if d.target and not is_unstored(d)]
+        excluded = oracle.corrected | set(self.spoiler.spoils if self.spoiler else [])
+        candidates = [
+            (channel, key, row)
+            for channel in editable
+            for key, row in oracle.rows[channel.name].items()
+            if row.outcome == "failed"
+            and row.id not in excluded
+            and len(oracle.rows_of(channel, row.id)) == oracle.copies[row.id] == 1
+        ]
+        if not candidates:
+            return
+        channel, key, row = self.chance.choice(candidates)
+        if not (destinations := self.workspace.destinations_of_edit(channel, key)):
+            return  # It may have arrived.
+        self._set_up(lambda: self.chance.random() < 0.7)
+        self.history.append(f"edit {row.id} in {channel.name} for {destinations}")
+        if row.failures and row.id not in oracle.touched:
+            self._note(oracle.check_edit(channel, row, destinations))
+        oracle.corrected.add(row.id)
+        oracle.announced[channel.name, row.id] += 1
+        chosen = [channel.destinations[number - 1] for number in destinations]
+        for path in paths_from(channel, row.id):
+            if path[0] in chosen:
+                oracle.wanted[path[-1].name, row.id] = Version.EDITED
+        content = row.raw.replace(b"(plain)", b"(edited)")
+        self.workspace.send_edited(channel, key, content, destinations)
+        self._observe()
 
     def _choose_message(self):
         """Returns a channel, a scenario's ID, and the options that select all its messages there."""
         channel = self.chance.choice(self.channels)
-        rows = self.rows[channel.name]
-        failed = [row for row in rows.values() if row.outcome in ("failed", "waiting")]
-        if not (candidates := failed or list(rows.values())):
+        rows = list(self.oracle.rows[channel.name].values())
+        failed = [row for row in rows if row.outcome in ("failed", "waiting")]
+        if not (candidates := failed or rows):
             return channel, None, []
         message_id = self.chance.choice(candidates).id
-        self.touched.add(message_id)
-        ids = [
-            word for key, row in rows.items() if row.id == message_id for word in ("--id", str(key))
-        ]
+        self.oracle.touched.add(message_id)
+        keys = self.oracle.rows_of(channel, message_id)
+        ids = [word for key in keys for word in ("--id", str(key))]
         return channel, message_id, ["--channel", channel.name, *ids]
 
     def _resolve(self):
         channel, message_id, selection = self._choose_message()
         if message_id:
             self.history.append(f"resolve {message_id} in {channel.name}")
-            self.closed |= {(each, message_id) for each in receivers_of(channel, message_id)}
+            self.oracle.closed |= {(each, message_id) for each in receivers_of(channel, message_id)}
             self.workspace.run("resolve", *selection, "--note", "Sent by fax")
+            self._observe()
 
     def _delete(self):
-        channel, message_id, selection = self._choose_message()
+        oracle, (channel, message_id, selection) = self.oracle, self._choose_message()
         if not message_id:
             return
         destinations = list(enumerate(channel.destinations, 1))
@@ -235,141 +317,47 @@ class RepairTrial:
             destinations = [self.chance.choice(destinations)]
             selection += ["--destination", str(destinations[0][0])]
         self.history.append(f"delete {message_id} at {[each.name for _, each in destinations]}")
-        self.has_deleted = True
+        oracle.deleted.add(message_id)
+        # With several runs, the target's message may have come from another one.
+        is_single = len(oracle.rows_of(channel, message_id)) == 1
+        is_single &= message_id not in oracle.corrected
         # A failure also stands for the destinations after it, which it has kept the message from.
         for each in channel.destinations[destinations[0][0] - 1 :]:
             if not each.target:
-                self.closed.add((each.name, message_id))
-            elif all(row.id != message_id for row in self.workspace.messages(each.target).values()):
-                self.closed |= {
-                    (name, message_id) for name in receivers_of(each.target, message_id)
-                }
+                oracle.closed.add((each.name, message_id))
+            elif not (is_single and oracle.rows_of(each.target, message_id)):
+                names = receivers_of(each.target, message_id)
+                oracle.closed |= {(name, message_id) for name in names}
         self.workspace.run("delete-messages", *selection)
+        self._observe()
 
     def _recover(self):
         """Repairs until nothing changes. Each level of a path can fail once more in a transformer."""
+        oracle, peers = self.oracle, self.workspace.peers.values()
         self.history.append("recover")
-        for receiver in self.workspace.peers.values():
+        for receiver in peers:
             receiver.is_well = True
-            receiver.set_up(True)
-        starts = self.channels if self.has_deleted else [self.entry]
+        self._set_up(lambda: True)
+        # No path leads from the entry to what follows a gap, nor to every correction.
+        has_gaps = any(is_unstored(link) for each in self.channels for link in each.links)
+        starts = self.channels if has_gaps or oracle.deleted or oracle.corrected else [self.entry]
 
-        def settled_state():
-            self._read_rows()
-            rows = [row for each in self.rows.values() for row in each.values()]
-            # Not the number of rows: each repair tries a filter again, and adds a filtered copy.
-            errors = sum("ERROR" in row.statuses.values() for row in rows)
-            attempts = sum(len(each.attempts) for each in self.workspace.peers.values())
-            return all(row.is_finished for row in rows) and [errors, attempts]
+        def failed_in(channel):
+            return [
+                key for key, row in oracle.rows[channel.name].items() if row.outcome == "failed"
+            ]
 
-        self._idle_jobs()
+        def state():
+            # Not the number of rows: a Channel Writer whose target filters all is tried each time.
+            rows = [row for each in oracle.rows.values() for row in each.values()]
+            return sum(len(row.failures) for row in rows), sum(len(each.attempts) for each in peers)
+
         states = []
-        while (state := until(settled_state, "the queues to drain")) not in states:
-            states.append(state)
+        while state() not in states:
+            states.append(state())
             assert len(states) < 10, "the repairs do not end"
-            for channel in starts:
-                if any(row.outcome == "failed" for row in self.rows[channel.name].values()):
-                    self._run_job(
-                        ["reprocess", "--channel", channel.name, "--query", "outcome:failed"]
-                    )
-
-    def _read_rows(self):
-        self.rows = self.workspace.search("id>=1")
-
-    def _lacking(self, channel, message_id):
-        peers = self.workspace.peers
-        return {
-            each
-            for each in receivers_of(channel, message_id)
-            if message_id not in peers[each].accepted
-        }
-
-    def _check_outcomes(self):
-        self._read_rows()  # before the records, which can only gain messages
-        for channel in self.channels:
-            # A copy answers only for the destinations that it was sent to.
-            for row in (each for each in self.rows[channel.name].values() if not each.original):
-                lacking = self._lacking(channel, row.id)
-                text = f"{row.id} is {row.outcome} in {channel.name}, and {sorted(lacking)} lack it"
-                if lacking and row.outcome in ("delivered", "filtered"):
-                    yield Rule.DELIVERED, text
-                elif row.outcome == "resolved" and any(
-                    (each, row.id) not in self.closed for each in lacking
-                ):
-                    yield Rule.VISIBLE, text
-                elif row.outcome == "delivered" and not self._has_effect(channel, row.id):
-                    yield Rule.DELIVERED, f"{row.id} is delivered in {channel.name}, but every path has filtered it"
-        for name, receiver in self.workspace.peers.items():
-            repeats = collections.Counter(receiver.accepted) - collections.Counter(
-                set(receiver.accepted)
-            )
-            if repeats.total() > self.kills * (
-                len(name) - 1
-            ):  # The name has a digit for each link.
-                yield Rule.REPEAT, f"{name} has accepted {sorted(repeats)} again, with {self.kills} kills"
-
-    def _has_effect(self, channel, message_id):
-        """A script that routes may do more than that, and a deleted message leaves no trace of its filter."""
-        return message_id in self.touched or any(
-            each.transport is not Transport.CHANNEL or self._has_effect(each.target, message_id)
-            for each in channel.destinations
-            if message_id not in each.filters
-        )
-
-    def _check_arrivals(self):
-        for message_id in MESSAGE_IDS:
-            for name in self._lacking(self.entry, message_id):
-                receiver = self.workspace.peers[name]
-                # After a timeout, even a refusal leaves the sender in doubt.
-                is_in_doubt = (message_id, Behavior.DROP) in receiver.attempts or (
-                    (answers_late(receiver.destination) or self.kills)
-                    and message_id in dict(receiver.attempts)
-                )
-                if not is_in_doubt and (name, message_id) not in self.closed:
-                    yield Rule.REPAIR, f"no repair has brought {message_id} to {name}"
-
-    def _check_counts(self):
-        workspace, total = self.workspace, 0
-        self._read_rows()
-        matches, failures = workspace.search("outcome:failed"), workspace.search("has:failure")
-        for channel in self.channels:
-            rows = self.rows[channel.name]
-            failed = sorted(key for key, row in rows.items() if row.outcome == "failed")
-            if (found := sorted(matches[channel.name])) != failed:
-                yield Rule.OUTCOME, f"{channel.name} has failed {failed}, and finds {found}"
-            counted = [row.id for row in failures[channel.name].values()]
-            total += len(counted)
-            # Now that all are well, only an unclear answer can be left.
-            for message_id in counted:
-                if not any(self._was_unclear(each, message_id) for each in channel.destinations):
-                    yield Rule.ONCE, f"{message_id} counts as failed in {channel.name}, where nothing went wrong"
-        has_failed = any(
-            row.outcome == "failed" for each in self.rows.values() for row in each.values()
-        )
-        figures = workspace.status()["attention"]["unresolved"], workspace.metrics()(
-            "millrace_failed_messages"
-        )
-        if figures != (total, total) or has_failed != (total > 0):
-            yield Rule.ONCE, f"{total} messages have a failure; status and the metrics say {figures}"
-
-    def _was_unclear(self, destination, message_id):
-        if target := destination.target:  # It answers AR if all its destinations filter a message.
-            return target.reports_destinations and all(
-                message_id in each.filters for each in target.destinations
-            )
-        attempts = self.workspace.peers[destination.name].attempts
-        return any(
-            each == message_id
-            and (
-                behavior not in (Behavior.ACCEPT, Behavior.REFUSE)
-                or answers_late(destination)
-                or self.kills
-            )
-            for each, behavior in attempts
-        )
-
-    def _expect_soon(self, check):
-        deadline = time.monotonic() + self.workspace.options.patience
-        while (findings := list(check())) and time.monotonic() < deadline:
-            time.sleep(1)
-        self.findings += findings
+            for channel in filter(failed_in, starts):
+                if self._run_repair(channel, ["--query", "outcome:failed"])[1]:
+                    # It has paused, because filters have dropped its first messages.
+                    for key in failed_in(channel):
+                        self._run_repair(channel, ["--id", str(key)])

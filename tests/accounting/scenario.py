@@ -10,6 +10,7 @@ Mode = Enum("Mode", "DEVELOPMENT PRODUCTION RAW METADATA DISABLED")
 Transport = Enum("Transport", "TCP HTTP FILE AS4 CHANNEL ROUTER JMS PUBLISHER")
 Queue = Enum("Queue", "NEVER ON_FAILURE ALWAYS")
 Template = Enum("Template", "PLAIN UNSET_VARIABLE REPEAT_OPTIONAL_SEGMENT")
+Script = Enum("Script", "SOURCE POSTPROCESSOR")
 FileStyle = Enum("FileStyle", "APPEND TEMPORARY EXCLUSIVE")
 Fault = Enum("Fault", "NONE KILL FULL_DISK DATABASE_OUTAGE BLOCKAGE STALL SAVE NEW_MODE REPAIR")
 Answer = Enum(
@@ -90,6 +91,10 @@ class Destination:
     misroutes: list[str] = field(default_factory=list)  # to a name that no channel has
     answers: dict[str, list[Answer]] = field(default_factory=dict)
     target: Channel | None = None  # None if it sends to a peer
+    # The rest applies only to --repairs.
+    ignores_nacks: bool = False
+    refuses_spoiled: bool = False
+    generates_control_id: bool = False
 
     def answers_to(self, message_id):
         """Returns the peer's answer to each attempt. The last one repeats."""
@@ -108,6 +113,17 @@ class Channel:
     extracts_attachments: bool = False
     removes_content: bool = False  # on completion
     destinations: list[Destination] = field(default_factory=list)
+    # The rest applies only to --repairs.
+    script_routes: dict[Script, Destination] = field(default_factory=dict)
+    has_postprocessor: bool = False
+    filters_duplicates: bool = False  # by control ID
+    generates_control_id: bool = False
+    spoils: list[str] = field(default_factory=list)  # message IDs, until its source is fixed
+
+    @property
+    def links(self):
+        """Returns every way out of the channel."""
+        return [*self.destinations, *self.script_routes.values()]
 
     @property
     def direct_peers(self):
@@ -120,7 +136,7 @@ class Channel:
 
     def tree(self):
         """Yields the channels that this one feeds, and then itself."""
-        for destination in self.destinations:
+        for destination in self.links:
             if destination.target:
                 yield from destination.target.tree()
         yield self

@@ -27,6 +27,7 @@ class StoredMessage:
     def __init__(self, document):
         self.is_processed = document["processed"]
         self.outcome, self.original = document["outcome"], document["originalId"]
+        self.earlier_attempts = document.get("earlierAttempts", [])
         self.failed_transfers = document.get("failedTransfers", [])
         self.decided_in = document.get("decidedBy", {}).get("channelId")
         self.connectors = {each["metaDataId"]: each for each in document["connectorMessages"]}
@@ -54,12 +55,25 @@ class StoredMessage:
             self.statuses.values()
         )
 
+    @property
+    def failures(self):
+        """Returns the numbers of the connectors with the status ERROR."""
+        return [number for number, status in self.statuses.items() if status == "ERROR"]
+
     def error(self, number):
         return (
             " ".join(filter(None, self.connectors[number]["errors"].values()))
             if number in self.connectors
             else ""
         )
+
+    def send_result(self, number):
+        return self.connectors.get(number, {}).get("sendResult")
+
+    def attempt(self, number):
+        """Returns a value that changes whenever the connector works on the message."""
+        fields = "status", "sendAttempts", "receivedDate", "sendDate", "responseDate"
+        return [self.connectors.get(number, {}).get(each) for each in fields]
 
     def warnings(self, number):
         return self.connectors[number].get("warnings", [])
@@ -214,7 +228,7 @@ class Workspace(contextlib.ExitStack):
         return sorted(json.loads(line)["messageId"] for line in found.splitlines())
 
     def repair(self, channel):
-        """Reprocesses the failures, and returns whether the job has paused.
+        """Repairs the failures, and returns whether the job has paused.
 
         The command fails for those whose content is not stored.
         """
