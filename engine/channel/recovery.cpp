@@ -126,9 +126,14 @@ private:
         query.metaDataId = sourceMetaDataId;
         query.status = MessageStatus::Received;
         query.after = after;
+        query.afterPlace = after * queuePlacesPerId;
         query.upTo = m_upTo;
         query.limit = limit;
-        return m_reader->connectorMessages(query);
+        ASSIGN_OR_RETURN(auto page, m_reader->connectorMessages(query));
+        // A repaired message is out of the order of IDs, so the source queue goes on from there.
+        if (!page.empty() && page.front().queuePlace)
+            page.clear();
+        return page;
     }
 
     Result<Message> load(MessageId id)
