@@ -16567,8 +16567,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>und %1 weitere</translation>
     </message>
     <message>
-        <source>Left out because their sender has sent them again: %1.</source>
-        <translation>Ausgelassen, weil ihr Absender sie erneut gesendet hat: %1.</translation>
+        <source>Left out because they have since been sent again: %1.</source>
+        <translation>Ausgelassen, weil sie inzwischen erneut gesendet wurden: %1.</translation>
     </message>
 </context>
 <context>

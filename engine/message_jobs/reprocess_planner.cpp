@@ -157,8 +157,21 @@ bool isStillWantedAt(const Family &family, MetaDataId destination)
             || !listsConnector(source->sourceMap, MapKey::destinationSet, destination));
 }
 
-// Returns whether a later message with the same content has reached a destination, or still owes
-// it that.
+// Returns as much of a message as standsIn() needs.
+Message statusesOf(const MessageSummary &summary)
+{
+    Message message;
+    message.processed = summary.processed;
+    for (const ConnectorSummary &connector : summary.connectors) {
+        ConnectorMessage &row = message.connectorMessages.emplace_back();
+        row.metaDataId = connector.metaDataId;
+        row.status = connector.status;
+    }
+    return message;
+}
+
+// Returns whether a message that was sent in place of another has reached a destination, or still
+// owes it that.
 bool standsIn(const Message &later, MetaDataId destination)
 {
     if (const ConnectorMessage *row = connectorAt(later, destination))
@@ -167,6 +180,16 @@ bool standsIn(const Message &later, MetaDataId destination)
         || std::ranges::count(later.connectorMessages, MessageStatus::Error,
                               &ConnectorMessage::status)
         > 0;
+}
+
+// Returns whether `run` has come to the destination of `failed` after it. It has then not taken the
+// failure over only because that was still waiting in the queue.
+bool hasFollowed(const MessageSummary &run, const ConnectorMessage &failed)
+{
+    return std::ranges::any_of(run.connectors, [&failed](const ConnectorSummary &row) {
+        return row.metaDataId == failed.metaDataId && row.receivedDate > failed.receivedDate
+            && row.status != MessageStatus::Filtered;
+    });
 }
 
 bool mentions(const PropertyTree &tree, const QRegularExpression &pattern)
@@ -402,7 +425,8 @@ struct ReprocessPlanner::Subject
     MessageId original = 0; // The oldest stored message that it is a copy of, or itself.
     Timestamp originalReceived = 0;
     Family retries = {}; // Equal messages from its sender whose failures it takes over.
-    Family later = {}; // Equal messages that its sender has sent since.
+    Family later = {}; // What its sender has sent in its place since: retries, or corrections.
+    std::vector<MessageSummary> otherRuns = {}; // Its originals and copies, for a repair.
     std::set<MetaDataId> passedOn = {}; // The destinations for which a copy answers.
 };
 
@@ -496,6 +520,12 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
     if (!(m_request.isRepair() || isEdited) || !hasUnresolvedFailure(message))
         return subject;
     // A resend upstream has not closed a failure that came later, nor any in version 1.1.
+    if (!isEdited) {
+        ASSIGN_OR_RETURN(subject.otherRuns, otherRunsOf(m_reader, m_channel.id, message.messageId));
+        ASSIGN_OR_RETURN(const auto rerouted,
+                         routedInPlaceOf(m_reader, m_channel.id, message.messageId));
+        std::ranges::transform(rerouted, std::back_inserter(subject.later), statusesOf);
+    }
     ASSIGN_OR_RETURN(const bool wasResent,
                      wasResentUpstream(m_reader, m_channel.id, message.messageId));
     const bool wasAnswered = wasAnsweredWithError(message, m_channel);
@@ -691,15 +721,19 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
     } else {
         return facts;
     }
-    if (std::ranges::any_of(subject.later, [id](const Message &m) { return standsIn(m, id); })) {
+    const Message &message = subject.message;
+    const ConnectorMessage *row = connectorAt(message, id);
+    const auto supersedes = [row](const MessageSummary &run) {
+        return row && hasFollowed(run, *row);
+    };
+    if (std::ranges::any_of(subject.later, [id](const Message &m) { return standsIn(m, id); })
+        || std::ranges::any_of(subject.otherRuns, supersedes)) {
         facts.state = Retransmitted;
         return facts;
     }
     facts.result = std::max(facts.result, resultOfFailures(subject.retries, id));
-    const Message &message = subject.message;
     if (const ConnectorMessage *source = connectorAt(message, sourceMetaDataId))
         facts.hasNewer = m_newer.exist(source->metaData, id, subject.original);
-    const ConnectorMessage *row = connectorAt(message, id);
     if (!row)
         return facts;
     if (row->status == MessageStatus::Error && destination.transportName == "Channel Writer"_L1) {

@@ -19,52 +19,141 @@ Result<std::vector<MessageSummary>> findIn(MessageReader &reader, const ChannelI
     return std::move(page->messages);
 }
 
+Result<std::optional<MessageSummary>> summaryOf(MessageReader &reader, const ChannelId &channel,
+                                                MessageId id)
+{
+    MessageQuery query;
+    query.ids = {id};
+    ASSIGN_OR_RETURN(const auto found, findIn(reader, channel, query));
+    return found.empty() ? std::optional<MessageSummary>() : found.front();
+}
+
 // Returns the oldest stored message that `id` is a copy of, or itself.
 Result<std::optional<MessageSummary>> oldestOriginalOf(MessageReader &reader,
                                                        const ChannelId &channel, MessageId id)
 {
     std::optional<MessageSummary> oldest;
     while (id > 0) {
-        MessageQuery query;
-        query.ids = {id};
-        ASSIGN_OR_RETURN(const auto found, findIn(reader, channel, query));
-        if (found.empty())
+        ASSIGN_OR_RETURN(const auto found, summaryOf(reader, channel, id));
+        if (!found)
             break;
-        oldest = found.front();
+        oldest = found;
         id = oldest->originalId.value_or(id) < id ? *oldest->originalId : 0;
     }
     return oldest;
 }
 
+// Returns when a connector last ran its scripts. What it has routed before is of an earlier run.
+Timestamp startOfLastRun(const MessageSummary &sender, MetaDataId connector)
+{
+    const auto row = std::ranges::find(sender.connectors, connector, &ConnectorSummary::metaDataId);
+    if (row == sender.connectors.end())
+        return sender.receivedDate;
+    // A repair that only repeats the send renews that row alone.
+    return row->routes > 0 ? std::min(row->receivedDate, sender.connectors.front().receivedDate)
+                           : row->receivedDate;
+}
+
+// Returns the messages of `channel` that the connector `origin` has routed, in any of its runs.
+Result<std::vector<MessageSummary>> routedBy(MessageReader &reader, const ChannelId &channel,
+                                             const MessageOrigin &origin)
+{
+    MessageQuery query;
+    query.routedFrom = origin;
+    ASSIGN_OR_RETURN(auto routed, findIn(reader, channel, query));
+    std::erase_if(routed, [&origin](const MessageSummary &each) { return each.origin != origin; });
+    return routed;
+}
+
 // Returns the connectors that are `wanted` of the message `id`, at which the one that is routed in
 // its place must not be filtered. Returns nothing if its sender has split its input, because
-// nothing says which of the new parts that is.
+// nothing says which of the new parts that is, unless all parts have failed at those connectors.
 Result<std::optional<std::vector<MetaDataId>>> connectorsToRepair(
     MessageReader &reader, const ChannelId &channel, MessageId id,
     const std::function<bool(const ConnectorSummary &)> &wanted)
 {
     std::optional<std::vector<MetaDataId>> connectors;
-    MessageQuery query;
-    query.ids = {id};
-    ASSIGN_OR_RETURN(const auto found, findIn(reader, channel, query));
+    ASSIGN_OR_RETURN(const auto found, summaryOf(reader, channel, id));
     ASSIGN_OR_RETURN(const auto routed, oldestOriginalOf(reader, channel, id));
-    if (found.empty() || !routed || !routed->origin)
-        return connectors;
-    query.ids.clear();
-    query.routedFrom = routed->origin;
-    ASSIGN_OR_RETURN(const auto siblings, findIn(reader, channel, query));
-    const auto isOtherPart = [&routed](const MessageSummary &each) {
-        return each.messageId != routed->messageId && each.origin == routed->origin
-            && std::ranges::none_of(each.connectors, isTakenOver, &ConnectorSummary::resolvedBy);
-    };
-    if (std::ranges::any_of(siblings, isOtherPart))
+    if (!found || !routed || !routed->origin)
         return connectors;
     connectors.emplace();
-    for (const ConnectorSummary &row : found.front().connectors) {
+    for (const ConnectorSummary &row : found->connectors) {
         if (wanted(row))
             connectors->push_back(row.metaDataId);
     }
+    const MessageOrigin &origin = *routed->origin;
+    ASSIGN_OR_RETURN(const auto sender, summaryOf(reader, origin.channelId, origin.messageId));
+    ASSIGN_OR_RETURN(const auto siblings, routedBy(reader, channel, origin));
+    const Timestamp start = sender ? startOfLastRun(*sender, origin.metaDataId) : 0;
+    const auto hasFailedAlike = [&connectors](const MessageSummary &part) {
+        std::vector<MetaDataId> failed;
+        for (const ConnectorSummary &row : part.connectors) {
+            if (isOpenFailure(row))
+                failed.push_back(row.metaDataId);
+        }
+        return !failed.empty() && failed == *connectors;
+    };
+    const auto isOtherPart = [&](const MessageSummary &each) {
+        return each.messageId != routed->messageId
+            && (each.receivedDate < start) == (routed->receivedDate < start)
+            && std::ranges::none_of(each.connectors, isTakenOver, &ConnectorSummary::resolvedBy)
+            && !hasFailedAlike(each);
+    };
+    if (std::ranges::any_of(siblings, isOtherPart))
+        connectors.reset();
     return connectors;
+}
+
+// Adds the copies of `messages`, direct or not.
+Result<void> addCopies(MessageReader &reader, const ChannelId &channel,
+                       std::vector<MessageSummary> &messages)
+{
+    for (size_t at = 0; at < messages.size(); ++at) {
+        const MessageId id = messages[at].messageId;
+        MessageQuery query;
+        query.originalId = {id, id};
+        ASSIGN_OR_RETURN(const auto copies, findIn(reader, channel, query));
+        for (const MessageSummary &copy : copies) {
+            // The original of an imported message is elsewhere.
+            if (copy.originalId && copy.messageId > id)
+                messages.push_back(copy);
+        }
+    }
+    return {};
+}
+
+Result<std::vector<MessageSummary>> routedInPlaceOf(MessageReader &reader, const ChannelId &channel,
+                                                    MessageId id, size_t hopsLeft)
+{
+    std::vector<MessageSummary> later;
+    ASSIGN_OR_RETURN(const auto routed, oldestOriginalOf(reader, channel, id));
+    if (!routed || !routed->origin || hopsLeft == 0)
+        return later;
+    const MessageOrigin &origin = *routed->origin;
+    ASSIGN_OR_RETURN(const auto first,
+                     oldestOriginalOf(reader, origin.channelId, origin.messageId));
+    if (!first || first->receivedDate > routed->receivedDate)
+        return later;
+    ASSIGN_OR_RETURN(auto senders,
+                     routedInPlaceOf(reader, origin.channelId, origin.messageId, hopsLeft - 1));
+    senders.push_back(*first);
+    RETURN_IF_ERROR(addCopies(reader, origin.channelId, senders));
+    for (const MessageSummary &sender : senders) {
+        const bool isOwnSender = sender.messageId == origin.messageId;
+        const Timestamp start = isOwnSender ? startOfLastRun(sender, origin.metaDataId)
+                                            : sender.receivedDate;
+        if (isOwnSender && start <= routed->receivedDate)
+            continue; // The rest of that run are other parts of its input.
+        ASSIGN_OR_RETURN(
+            const auto others,
+            routedBy(reader, channel, {origin.channelId, sender.messageId, origin.metaDataId}));
+        for (const MessageSummary &other : others) {
+            if (other.messageId > id && other.receivedDate >= start)
+                later.push_back(other);
+        }
+    }
+    return later;
 }
 
 } // namespace
@@ -101,6 +190,24 @@ Result<bool> areRoutedFromOneOriginal(MessageReader &reader, const ChannelId &ch
         && route.back() == otherRoute.back();
 }
 
+Result<std::vector<MessageSummary>> routedInPlaceOf(MessageReader &reader, const ChannelId &channel,
+                                                    MessageId id)
+{
+    return routedInPlaceOf(reader, channel, id, maxRouteLength);
+}
+
+Result<std::vector<MessageSummary>> otherRunsOf(MessageReader &reader, const ChannelId &channel,
+                                                MessageId id)
+{
+    std::vector<MessageSummary> runs;
+    ASSIGN_OR_RETURN(const auto first, oldestOriginalOf(reader, channel, id));
+    if (first)
+        runs.push_back(*first);
+    RETURN_IF_ERROR(addCopies(reader, channel, runs));
+    std::erase_if(runs, [id](const MessageSummary &run) { return run.messageId == id; });
+    return runs;
+}
+
 Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const ChannelId &channel,
                                                   const std::vector<MessageId> &runs)
 {
@@ -114,8 +221,15 @@ Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const C
                 continue; // A part of the path has been removed.
             const MetaDataId via = start->metaDataId;
             const ChannelId next = start == route.begin() ? failedIn : (start - 1)->channelId;
+            ASSIGN_OR_RETURN(
+                const auto failed,
+                connectorsToRepair(reader, failedIn, id, isOpenFailure<ConnectorSummary>));
             // The next channel closes the failure, so a filter on the way there must fail instead.
-            for (auto place = std::make_reverse_iterator(start); place != route.rend(); ++place) {
+            // If some channel cannot tell which message that applies to, the failure stays open.
+            std::vector<EarlierFailure> path;
+            bool canClose = failed.has_value();
+            for (auto place = std::make_reverse_iterator(start); canClose && place != route.rend();
+                 ++place) {
                 const auto hasRouted = [&place](const ConnectorSummary &row) {
                     return row.metaDataId == place->metaDataId
                         && row.status != MessageStatus::Filtered;
@@ -123,15 +237,14 @@ Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const C
                 ASSIGN_OR_RETURN(
                     const auto passed,
                     connectorsToRepair(reader, place->channelId, place->messageId, hasRouted));
-                if (!passed)
-                    break;
-                failures.push_back({via, next, place->channelId, place->messageId, *passed});
+                canClose = passed.has_value();
+                if (passed)
+                    path.push_back({via, next, place->channelId, place->messageId, *passed});
             }
-            ASSIGN_OR_RETURN(
-                const auto failed,
-                connectorsToRepair(reader, failedIn, id, isOpenFailure<ConnectorSummary>));
-            failures.push_back(
-                {via, next, failedIn, id, failed.value_or(std::vector<MetaDataId>())});
+            if (!canClose)
+                continue;
+            failures.insert(failures.end(), path.begin(), path.end());
+            failures.push_back({via, next, failedIn, id, *failed});
         }
     }
     return failures;

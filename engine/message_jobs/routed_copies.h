@@ -20,8 +20,18 @@ Result<std::vector<MessageOrigin>> routeOf(MessageReader &reader, const ChannelI
 Result<bool> areRoutedFromOneOriginal(MessageReader &reader, const ChannelId &channel,
                                       MessageId first, MessageId second);
 
+/// Returns the newer messages of `channel` that came along the same route as the message `id`, from
+/// another run of a message on that route. Their content may differ.
+Result<std::vector<MessageSummary>> routedInPlaceOf(MessageReader &reader, const ChannelId &channel,
+                                                    MessageId id);
+
+/// Returns the originals of the message `id` and all their other copies, including edited ones.
+Result<std::vector<MessageSummary>> otherRunsOf(MessageReader &reader, const ChannelId &channel,
+                                                MessageId id);
+
 /// Returns the open failures that `runs`, which are messages of `channel`, have led to by routing,
-/// and an entry for each channel on the way to them.
+/// and an entry for each channel on the way to them. Leaves out those for which no new message
+/// could answer, because a sender has split its input.
 Result<std::vector<EarlierFailure>> failuresBelow(MessageReader &reader, const ChannelId &channel,
                                                   const std::vector<MessageId> &runs);
 

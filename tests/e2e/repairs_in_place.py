@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that a repair adds no message, when it runs the scripts again, and which failures it closes."""
 
+import http.client
 import json
 import pathlib
 import sys
+import threading
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from harness import DESTINATION, SOURCE, check, expect, main
+from harness import DESTINATION, SOURCE, check, expect, main, until
 from scripted_peers import Http, Peer, http_sender, reply
 from session import Session
 
@@ -55,6 +57,19 @@ def with_filter(file, connector, script):
     )
     channel.write(file)
     return file
+
+
+def serve_with_queue(box, peer, *others):
+    """Serves "out" with a queue, in which the answer "final" fails a message for good."""
+    queue = {"queueEnabled": True, "retryIntervalMillis": 20}
+    step = "if (typeof responseStatus != 'undefined' && msg == 'final') responseStatus = ERROR;"
+    file = box.channel("out", destination=http_sender(peer, **queue), step=step)
+    channel = ET.parse(file)
+    channel.find(DESTINATION + "responseTransformer/elements").extend(
+        channel.find(SOURCE + "transformer/elements")
+    )
+    channel.write(file)
+    box.serve(file, *others)
 
 
 @check
@@ -132,17 +147,8 @@ def a_failure_whose_repair_is_filtered_stays_open(box):
 
 @check
 def a_repaired_message_joins_the_end_of_its_queue(box):
-    # A response transformer is the simplest way to fail a message of a queue for good.
     peer = Peer(box, Http, reply(400, b"final"))
-    queue = {"queueEnabled": True, "retryIntervalMillis": 20}
-    step = "if (typeof responseStatus != 'undefined' && msg == 'final') responseStatus = ERROR;"
-    file = box.channel("out", destination=http_sender(peer, **queue), step=step)
-    channel = ET.parse(file)
-    channel.find(DESTINATION + "responseTransformer/elements").extend(
-        channel.find(SOURCE + "transformer/elements")
-    )
-    channel.write(file)
-    box.serve(file)
+    serve_with_queue(box, peer)
     box.send_all("out", "ab")
     box.wait_for("out", error=2)
 
@@ -159,6 +165,67 @@ def a_repaired_message_joins_the_end_of_its_queue(box):
     box.wait_for("out", sent=6, queued=0)
     # An attempt that the stop has interrupted may reach the receiver late.
     expect(peer.received[-6:], [b"c", b"d", b"b", b"e", b"a", b"f"])
+
+
+@check
+def recovery_leaves_a_repaired_message_at_the_end_of_the_source_queue(box):
+    arrived, released = threading.Event(), threading.Event()
+    box.callback(released.set)
+
+    class Holding(Http):
+        def finish(self):
+            if self.server.received[-1] == b"b":
+                arrived.set()
+                released.wait()
+            super().finish()
+
+    peer = Peer(box, Holding, reply(400))
+    queued = {SOURCE + "properties/sourceConnectorProperties/respondAfterProcessing": False}
+    box.serve(box.channel("out", destination=http_sender(peer), settings=queued))
+    box.send_all("out", "a")
+    until(lambda: outcomes(box) == ["failed"], "the failure")
+    peer.answer = b""
+    box.send_all("out", "bc")
+    assert arrived.wait(60)
+    expect(reprocess(box, "--id", 1, "--overwrite")["waiting"], 1)
+    box.kill()
+    released.set()
+    peer.answer, peer.received = reply(200), []
+    box.serve()
+    until(lambda: outcomes(box) == ["delivered"] * 3, "the deliveries")
+    expect(peer.received, [b"b", b"c", b"a"])
+
+
+@check
+def content_that_fails_after_its_correction_was_queued_is_left_out(box):
+    class RefusesWrong(Http):
+        def handle(self):
+            self.rfile.readline()
+            body = self.rfile.read(int(http.client.parse_headers(self.rfile)["Content-Length"]))
+            self.server.received.append(body)
+            answer = reply(400, b"final") if body == b"wrong" else reply(200)
+            self.wfile.write(self.server.answer or answer)
+
+    def writer(name, target, text):
+        settings = {"channelId": target, "channelTemplate": text}
+        return box.channel(name, destination=("Channel Writer", "VmDispatcher", settings))
+
+    peer = Peer(box, RefusesWrong, reply(503))
+    middle = writer("middle", "out", "${message.rawData}")
+    serve_with_queue(box, peer, middle, writer("in", "middle", "wrong"))
+    box.send_all("in", "abc")
+    box.serve(writer("in", "middle", "right"))
+    reprocess(box, "--id", 1, "--resend", name="in")
+    reprocess(box, "--id", 2, "--resend", "--overwrite", name="in")
+    box.send_all("out", ["wrong"])
+    reprocess(box, "--id", 6, "--resend")
+    peer.answer = b""
+    box.wait_for("out", sent=2, error=5, queued=0)
+    peer.received = []
+    expect(reprocess(box, "--dry-run")["retransmitted"]["messageIds"], [1, 2, 6])
+    reprocess(box)
+    box.wait_for("out", queued=0)
+    expect(peer.received, [b"wrong"] * 2)  # 3 was not routed again, and 7 is the last copy.
 
 
 @check
@@ -230,6 +297,38 @@ def a_duplicate_filter_on_the_way_to_a_failure_does_not_swallow_it(box):
     peer.answer, peer.received = reply(200), []
     reprocess(box, name="in")
     expect((peer.received, unresolved(box)), ([b"a"], 0))
+
+
+@check
+def a_filter_does_not_swallow_the_failed_part_of_a_split_message(box):
+    split = "router.routeMessage('out', 'a'); router.routeMessage('out', 'b');"
+    peer = Peer(box, Http, reply(200))
+    step = "if (connectorMessage.getRawData() == 'b') throw 'broken';"
+    box.serve(
+        box.channel("in", step=split), box.channel("out", destination=http_sender(peer), step=step)
+    )
+    box.send_all("in", "x")
+    box.serve(
+        with_filter(box.channel("out", destination=http_sender(peer)), SOURCE, "return false;")
+    )
+    reprocess(box, "--resend", name="in")
+    expect((outcomes(box), unresolved(box)), (["delivered", "failed", "filtered", "filtered"], 1))
+    box.serve(box.channel("out", destination=http_sender(peer)))
+    reprocess(box)
+    expect((peer.received, unresolved(box)), ([b"a", b"b"], 0))
+
+
+@check
+def a_filter_does_not_swallow_a_failure_of_a_sender_that_was_overwritten(box):
+    peer = Peer(box, Http, reply(200))
+    file = box.channel("out", destination=http_sender(peer))
+    box.serve(box.channel("in", step="router.routeMessage('out', msg);"), file)
+    box.send_all("in", "a")
+    peer.answer = reply(400)
+    reprocess(box, "--resend", "--overwrite", name="in")
+    box.serve(with_filter(file, SOURCE, "return false;"))
+    reprocess(box, "--resend", "--overwrite", name="in")
+    expect((outcomes(box)[2], unresolved(box)), ("failed", 1))
 
 
 @check

@@ -337,7 +337,7 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
          "route or write is repeated"_s);
     warn(
         plan.retransmitted.count,
-        u"%1 messages are left out because their sender has sent them again; --dry-run lists them"_s);
+        u"%1 messages are left out because they have since been sent again; --dry-run lists them"_s);
     warn(plan.messages == 0 ? plan.delivered + plan.resolved : 0,
          u"%1 messages have no open failure; --resend sends them again"_s);
     warn(plan.imported,

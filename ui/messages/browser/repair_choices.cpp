@@ -226,7 +226,7 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
     m_outdated.show(plans, &ReprocessPlan::outdated, warning.replace(u"%2"_s, columns.join(u'/')));
     m_outdated.toggle->setText(m_leavesOutOutdated ? tr("Send anyway") : tr("Leave out"));
     m_retransmitted.show(plans, &ReprocessPlan::retransmitted,
-                         tr("Left out because their sender has sent them again: %1."));
+                         tr("Left out because they have since been sent again: %1."));
     m_resent.show(plans, &ReprocessPlan::alreadyResent,
                   m_leavesOutResent
                       ? tr("Left out because an unfinished job has sent them: %1.")
