@@ -222,7 +222,6 @@ class RepairTrial:
     def _fix(self):
         """Deploys a source that spoils nothing, and sends again what the old one has spoiled."""
         channel, workspace, oracle = self.spoiler, self.workspace, self.oracle
-        self._set_up(lambda: True)  # Routing again closes failures, but takes nothing from a queue.
         self.history.append(f"fix {channel.name}")
         workspace.save(workspace.channel_xml(dataclasses.replace(channel, spoils=[])))
         workspace.run("deploy", "--channel", channel.name)
@@ -255,7 +254,6 @@ class RepairTrial:
     def _edit(self):
         """Edits a failed message that only its sender's channel can send here again."""
         oracle = self.oracle
-        self._set_up(lambda: True)  # as in _fix()
         editable = [self.entry]
         for channel in editable:
             editable += [d.target for d in channel.destinations if d.target and not is_unstored(d)]
