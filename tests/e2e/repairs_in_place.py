@@ -21,6 +21,7 @@ ANSWERS = {
         "Auto-generate (Destinations completed)"
     )
 }
+SILENT = dict.fromkeys(ANSWERS, "None")
 
 
 def reprocess(box, *options, name="out"):
@@ -333,7 +334,7 @@ def a_filter_does_not_swallow_a_failure_of_a_sender_that_was_overwritten(box):
 
 @check
 def a_failure_that_routing_again_has_left_open_is_not_sent_twice(box):
-    peer = refusing(box, box.channel("in", step="router.routeMessage('out', msg);"), texts="")
+    peer = refusing(box, box.channel("in", step="router.routeMessage('out', msg);"), texts="", settings=SILENT)
     peer.answer = reply(400)
     box.send_all("in", "aba")
     # A failure that is closed during the resend ends up as version 1.1 has left it.
@@ -364,7 +365,7 @@ def the_retries_of_a_sender_count_as_one_message(box):
 
 @check
 def equal_messages_that_were_not_answered_are_all_repaired(box):
-    peer = refusing(box, texts="aa")
+    peer = refusing(box, texts="aa", settings=SILENT)
     reprocess(box)
     expect(peer.received, [b"a"] * 2)
 
