@@ -102,6 +102,17 @@ watch(native.mapPrototype, 'the global maps', {
 watch(native.connectorMessagePrototype, 'connectorMessage',
       {'chainId errorCode getChainId getErrorCode getOrderId getSent orderId sent': 'Remove it'});
 
+const {toLocaleString} = kit.builtIns.Number.prototype;
+define(kit.builtIns.Number.prototype, {
+    toLocaleString(locale) {
+        if (locale !== undefined && isCalledByScript())
+            noteDifference('OIE takes the argument of a number\'s toLocaleString() as a radix, and '
+                           +
+                           'fails on a locale. Use toFixed() or java.text.DecimalFormat.');
+        return apply(toLocaleString, this, []);
+    }
+});
+
 // JSON
 
 // The probe that has seen an XML value last. A message becomes JSON after its script has ended.
