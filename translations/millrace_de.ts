@@ -12464,6 +12464,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>„%1“ ist nicht gestartet: Stellen Sie den Kanal zuerst bereit.</translation>
     </message>
     <message>
+        <source>A later channel repairs what it received. Use Resend to apply a change made here.</source>
+        <translation>Ein späterer Kanal repariert, was er empfangen hat. Eine Änderung hier wirkt nur bei „Erneut senden“.</translation>
+    </message>
+    <message>
         <source>The version that was deployed earlier runs, without the changes.</source>
         <translation>Es läuft die zuvor bereitgestellte Version, ohne die Änderungen.</translation>
     </message>

@@ -334,7 +334,9 @@ def a_filter_does_not_swallow_a_failure_of_a_sender_that_was_overwritten(box):
 
 @check
 def a_failure_that_routing_again_has_left_open_is_not_sent_twice(box):
-    peer = refusing(box, box.channel("in", step="router.routeMessage('out', msg);"), texts="", settings=SILENT)
+    peer = refusing(
+        box, box.channel("in", step="router.routeMessage('out', msg);"), texts="", settings=SILENT
+    )
     peer.answer = reply(400)
     box.send_all("in", "aba")
     # A failure that is closed during the resend ends up as version 1.1 has left it.
@@ -349,6 +351,21 @@ def a_failure_that_routing_again_has_left_open_is_not_sent_twice(box):
         reprocess(box)
     expect(peer.received, [b"a", b"a"])  # The sender has sent it twice.
     expect(outcomes(box), ["resolved", "failed"] + ["delivered"] * 3)
+
+
+@check
+def a_repair_says_if_it_does_not_apply_a_correction(box):
+    peer = refusing(box, box.channel("in", step="router.routeMessage('out', msg);"), texts="")
+    peer.answer = reply(400)
+    box.send_all("in", "a")
+    box.run("import", "--replace", box.channel("out", destination=http_sender(peer), step="2;"))
+    said = box.run("reprocess", "--channel", "in", "--all").stderr.decode()
+    for text in (
+        '"out" has changed since',
+        'have failed in "out"',
+        "1 messages have ended in an error",
+    ):
+        assert text in said, said
 
 
 @check

@@ -205,6 +205,9 @@ Result<ExitCode> finishReprocessing(const std::function<QFuture<Result<JobOutcom
         outcome && !outcome->abortReason.isEmpty()) {
         printError(u"%1; \"reprocess --resume %2\" sends the rest"_s.arg(
             outcome->abortReason, QString::number(outcome->jobId)));
+    } else if (outcome && outcome->endedInError > 0) {
+        printError(u"warning: %1 messages have ended in an error"_s.arg(outcome->endedInError),
+                   LogLevel::Warning);
     }
     return finishJob(job);
 }
@@ -338,10 +341,34 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
     warn(
         plan.retransmitted.count,
         u"%1 messages are left out because they have since been sent again; --dry-run lists them"_s);
-    warn(plan.messages == 0 ? plan.delivered + plan.resolved : 0,
-         u"%1 messages have no open failure; --resend sends them again"_s);
+    warn(
+        plan.messages == 0 ? plan.delivered + plan.resolved : 0,
+        u"%1 messages have no open failure; --resend would send them again, even if they are delivered or queued"_s);
     warn(plan.imported,
          u"%1 imported messages are left out; name them with --id, or pass --resend"_s);
+}
+
+// Says where a job does not run the channel as the user may have just corrected it.
+void warnOfVersions(const ReprocessRequest &request, const std::vector<ReprocessPlan> &plans,
+                    const std::vector<ChannelSnapshot> &channels)
+{
+    for (const ReprocessPlan &plan : plans) {
+        const auto channel = findItemBy(channels, &ChannelSnapshot::id, plan.channelId);
+        if (!channel || plan.messages == 0)
+            continue;
+        if (channel->isChangedSinceDeployed()) {
+            printError(
+                u"warning: \"%1\" has changed since it was deployed, and runs without the changes"_s
+                    .arg(channel->name),
+                LogLevel::Warning);
+        }
+        if (plan.channelId != request.messages.query.channelId) {
+            printError(
+                u"warning: %1 messages have failed in \"%2\", and are repaired there with what it received then; --resend applies a change of this channel"_s
+                    .arg(QString::number(plan.messages), channel->name),
+                LogLevel::Warning);
+        }
+    }
 }
 
 Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
@@ -411,6 +438,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
     ASSIGN_OR_RETURN(const auto plans, awaitResult(services.messages.planReprocess({request})));
     const ReprocessPlan &plan = plans.front();
+    warnOfVersions(request, plans, services.channels.snapshots());
     if (onlyPlans) {
         QJsonObject json = reprocessPlanJson(plan);
         QJsonArray later;

@@ -699,6 +699,15 @@ void JobPanel::showPlans()
         if (const JobChannel channel = m_scope.channel(id); !channel.isRunning)
             lines += tr("“%1” is not started: deploy it first.").arg(channel.config.name);
     }
+    const auto isLaterChannel = [chosen = selections()](const ReprocessPlan &plan) {
+        return plan.messages > 0
+            && std::ranges::none_of(chosen, [&plan](const MessageSelection &each) {
+                   return each.query.channelId == plan.channelId;
+               });
+    };
+    if (m_plans && std::ranges::any_of(*m_plans, isLaterChannel))
+        lines += tr(
+            "A later channel repairs what it received. Use Resend to apply a change made here.");
     if (!changed.empty()) {
         lines += deploys ? tr("The channel has changed since it was deployed. It is deployed and "
                               "started again, so new messages get the changes too.")
