@@ -10543,6 +10543,10 @@
         <translation>Eine Nachricht je Zeile</translation>
     </message>
     <message>
+        <source>All of them: %1</source>
+        <translation>Alle: %1</translation>
+    </message>
+    <message>
         <source>Only this one: %1</source>
         <translation>Nur dieses: %1</translation>
     </message>

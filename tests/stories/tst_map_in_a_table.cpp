@@ -262,6 +262,8 @@ private Q_SLOTS:
         QCOMPARE(output(admitHeader + "PID|1||7||Doe^J~Roe||19440211\r"),
                  "PID|1|Doe^J~Roe|7||Doe^J~Roe||19440211|U\r");
         QCOMPARE(document()->channel().source.transformer.steps.size(), 2u); // No functions.
+        QVERIFY(user->enter(u"PID-3.1\n\"X\" + PID-3.1\n"_s));
+        QCOMPARE(output(admitHeader + "PID|||1^a~2^b\r"), "PID|||X1^a~X2^b|||||U\r");
     }
 
     void twoOrdersToABundle()

@@ -72,7 +72,7 @@ QString resultText(const LineValues &line, const PreviewMask &mask)
         const QJsonValue json = QJsonDocument::fromJson('[' + value.toUtf8() + ']')[0];
         // See Mapping.plain() in functions.js.
         const QString text = json.isString() ? json.toString()
-                                                   .replace(QChar(0xfdd0), u'\n')
+                                                   .replace(QChar(0xfdd0), u'~')
                                                    .replace(QChar(0xfdd1), u'^')
                                                    .replace(QChar(0xfdd2), u'&')
                                                    .replace(QChar(0xfdd3), u'\\')

@@ -319,6 +319,9 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
         const QString segment = hl7.match(text.toUpper()).captured(1);
         return !segment.isEmpty() && !Hl7Names().segment(segment).isEmpty();
     }
+    static const QRegularExpression jsonPath(uR"(^[A-Za-z_]\w*(\.[A-Za-z_]\w*)+$)"_s);
+    if (lookup.format.kind == FormatKind::Json && text.contains(jsonPath))
+        return true;
     const QString first = firstName.match(text).captured();
     return std::ranges::any_of(lookup.fields, [&](const Path &field) {
         return isMisspelling(text, field.back().name)
@@ -495,9 +498,12 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
             else
                 unknown << piece;
         }
-        if (sources.empty() && std::ranges::none_of(unknown, [&](const QString &piece) {
-                return resemblesField(piece, lookup);
-            }))
+        // A field that is edited into a text needs quotation marks.
+        const bool wasField =
+            std::ranges::count(assignment.sources, SourceKind::Field, &mapping::Source::kind) > 0;
+        if (sources.empty() && !wasField
+            && std::ranges::none_of(
+                unknown, [&](const QString &piece) { return resemblesField(piece, lookup); }))
             sources = {{SourceKind::Constant, {}, whole}};
         else if (!unknown.isEmpty())
             return Error{ErrorCode::Invalid,

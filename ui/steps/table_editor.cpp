@@ -417,6 +417,8 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
         assignment.conversions = proposeConversions(
             m_trees.inbound()->fieldAt(onlyField(assignment)), *leaf);
     }
+    if (assignment.sources.size() > 1)
+        keepRepetitions(assignment, table, {0});
     return offer(planTyped(assignment, text), Origin::Typing);
 }
 
@@ -458,6 +460,8 @@ Result<void> TableEditor::addRow(const QString &target, const QString &source)
     RETURN_IF_ERROR(readTarget(target, targetLookup({}), assignment));
     RETURN_IF_ERROR(readSources(source, sourceLookup({}), assignment));
     adaptToFields(assignment);
+    if (assignment.sources.size() > 1 && !target.contains(u'['))
+        keepRepetitions(assignment, m_steps.table(), {0});
     return offer(planTyped(assignment, source), Origin::Typing);
 }
 

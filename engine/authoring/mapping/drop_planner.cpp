@@ -236,6 +236,11 @@ Levels DropPlanner::openTargetLevels(const RowPath &loop, const Assignment &boun
     while (m_table.targetFormat().kind != Format::Kind::Hl7 && levels.size() > 1
            && std::ranges::any_of(rowsIn(m_table, loop), fillsFromElsewhere))
         levels.erase(levels.begin());
+    // Several given names are no reason to repeat a name that has its family name already.
+    if (levels.size() == 1 && list.size() == source.size()
+        && levels.front() + 1 < bound.target.size()
+        && std::ranges::any_of(rowsIn(m_table, loop), fillsFromElsewhere))
+        levels.clear();
     return levels;
 }
 
@@ -265,7 +270,7 @@ LoopLevels DropPlanner::levelsForRecords(const Assignment &bound, Levels source,
     const auto near = std::ranges::find_if(target, [&](size_t level) {
         return level + 2 >= to.size() && (!isWholeField || level == target.back());
     });
-    if (field && near != target.end()
+    if (field && near != target.end() && m_table.targetFormat().kind != Format::Kind::Csv
         && (source.empty() || (!isWholeField && near != target.begin()))) {
         levels.source.push_back(*field);
         levels.target = {*near};
@@ -318,8 +323,7 @@ LoopLevels DropPlanner::loopLevels(const RowPath &loop, const Assignment &bound)
     // A flat list can take the items of nested loops, as a Bundle takes orders and results.
     std::erase_if(source, [&](size_t level) { return isHl7Field(from[level], m_table.inbound); });
     const Format::Kind targetKind = m_table.targetFormat().kind;
-    const bool isFlat = m_fit.second > 0 && !source.empty()
-        && (targetKind == Format::Kind::Json || targetKind == Format::Kind::Xml)
+    const bool isFlat = m_fit.second > 0 && !source.empty() && targetKind != Format::Kind::Hl7
         && (kind == Format::Kind::Hl7 ? from[source.back()].name != u"NTE"
                     && (target.empty() || bound.target[target.back()].name == u"coding")
                                       : target.empty() && isRepeated(source.back()));
@@ -366,7 +370,7 @@ void DropPlanner::addAnswers(const RowPath &loop)
     } else if (several != source.rend() && all.sources != bound.sources) {
         addRow(loop, all,
                m_context.maySplitRows ? DropChoice::Kind::MessageForEachRow
-                                      : DropChoice::Kind::Row);
+                                      : DropChoice::Kind::AllItems);
         addRow(loop, readingAll(siblings, bound, *several + 1), DropChoice::Kind::OneItem);
     } else {
         // A whole copy may be unable to take the other items.

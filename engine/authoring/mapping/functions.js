@@ -198,6 +198,26 @@ Mapping.date = function(text, from, to) {
     });
 };
 
+// A row in a loop without items does not run. This makes the inbound format note what the rows
+// read, so that the last step can call checkRead() for the fields that may be left over.
+Mapping.noteValues = function() {
+    var read = Mapping.inbound.read, values = Object.create(null);
+    Mapping.inbound.read = function(node, path) {
+        var value = read(node, path);
+        value.split('\ufdd0').forEach(function(text) { values['=' + text] = true; });
+        return value;
+    };
+    Mapping.inbound.checkRead = function(row, path) {
+        Mapping.row = row;
+        Mapping.inbound.isUnique = undefined; // This is about the values of all patients.
+        if (Mapping.inbound.texts(msg, path).some(function(text) {
+                return text !== '' && text.indexOf('""') < 0 && !values['=' + text];
+            }))
+            Mapping.warn('A value is not in the output, because its loop had no item for it.');
+        Mapping.row = '';
+    };
+};
+
 // Helpers for E4X elements.
 Mapping.e4x = {
     isRoot: function(node) { return typeof node.parent() != 'xml'; },
@@ -283,10 +303,15 @@ Mapping.paths = function(format) {
         if (found !== undefined)
             format.setText(found, text, path);
     };
-    format.read = function(node, path) {
-        return Mapping.repetitions(format.findAll(node, path).map(function(found) {
+    format.texts = function(node, path) {
+        return format.findAll(node, path).map(function(found) {
             return found === undefined ? '' : format.wholeText(found);
-        }));
+        });
+    };
+    format.read = function(node, path) {
+        if (format.checkRecords)
+            format.checkRecords(node, path);
+        return Mapping.repetitions(format.texts(node, path));
     };
     format.write = function(node, path, value) {
         format.set(node, path, Mapping.plain(value));
@@ -302,6 +327,8 @@ Mapping.paths = function(format) {
     //end
     //if loops
     format.all = function(node, path) {
+        if (format.checkRecords)
+            format.checkRecords(node, path);
         return format.findAll(node, path).filter(function(item) {
             return item !== undefined && !(format.skipsBlank(path[path.length - 1]) && e4x.isBlank(item));
         });
@@ -397,6 +424,16 @@ Mapping.xml = function() {
         },
         firstText: function(node) { return String(node.hasSimpleContent() ? node : node.text()); },
         wholeText: wholeText,
+        // A document that is nothing but a list is often one of patients.
+        checkRecords: function(node, path) {
+            if (typeof path[1] != 'string' || !e4x.isRoot(node) || e4x.named(node, path[0]).length() < 2)
+                return;
+            var isList = e4x.array(node.elements()).every(function(child) {
+                return e4x.nameOf(child) == path[0] || child.hasSimpleContent();
+            });
+            if (isList && String(node.attribute('segmentDelimiter')) === '')
+                Mapping.warn('The message has several ' + path[0] + ' elements, whose values were merged.');
+        },
         setText: function(node, text) { node.setChildren(text); },
         skipsBlank: function() { return false; }
     });
@@ -516,7 +553,11 @@ Mapping.csv = function(options) {
     }
     // Returns the column's position from 0, which may be beyond the end of a short row.
     function position(row, name) {
-        var at = titles(row.parent()).indexOf(name), numbered = /^column(\d+)$/.exec(name);
+        var known = titles(row.parent()), width = known.length || options.names.length;
+        var at = known.indexOf(name), numbered = /^column(\d+)$/.exec(name);
+        if (width > 0 && !numbered && row.child(width).length() > 0
+            && !e4x.array(row.children()).slice(width).every(e4x.isBlank, e4x))
+            Mapping.warn('A row has more columns than the header, so a value may be cut or shifted.');
         if (at >= 0 || numbered)
             return at >= 0 ? at : numbered[1] - 1;
         if (options.header)
@@ -633,6 +674,17 @@ Mapping.json = function() {
         });
         return found.length > 0 ? found : [undefined];
     }
+    // A document that is nothing but a list is often one of patients.
+    function checkRecords(node, path) {
+        var isArray = Array.isArray(node), list = isArray ? node : isObject(node) && node[path[0]];
+        var inner = path[isArray ? 0 : 1];
+        if (typeof inner == 'string' && Array.isArray(list) && list.length > 1
+            && (isArray || Object.keys(node).every(function(key) {
+                return key == path[0] || Object(node[key]) !== node[key];
+            })))
+            Mapping.warn('The message is a list of several items, whose values were merged.');
+    }
+    function texts(node, path) { return findAll(node, path).map(textOf); }
     // Returns the place of `item` in the text of the message, parsed with numbers as strings.
     var parsed;
     function inText(item) {
@@ -674,7 +726,11 @@ Mapping.json = function() {
                                                            : Mapping.text(value);
         },
         set: set,
-        read: function(node, path) { return Mapping.repetitions(findAll(node, path).map(textOf)); },
+        texts: texts,
+        read: function(node, path) {
+            checkRecords(node, path);
+            return Mapping.repetitions(texts(node, path));
+        },
         write: function(node, path, value) {
             set(node, path, Mapping.plain(value));
             Mapping.row = '';
@@ -697,6 +753,7 @@ Mapping.json = function() {
     //end
     //if loops
         all: function(node, path) {
+            checkRecords(node, path);
             return findAll(node, path).filter(function(item) {
                 return item !== undefined && (typeof item.key == 'number' || !isNothing(valueOf(item)));
             });

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/functions_text.h"
 #include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/base/literals.h"
@@ -20,8 +21,7 @@ namespace {
 const char functionsTitle[] = "// Functions for the steps of the mapping table. Checksum: ";
 const char functionsRemark[] = "// Do not edit this step. Millrace writes it for the steps below, "
                                "which are the rows of a table.\n";
-const char digitsRemark[] =
-    "// Keep this step last. It writes numbers such as 1.50 with all their digits.\n";
+const char lastRemark[] = "// Keep this step last. It checks and finishes the rows of the table.\n";
 // Without a template there is no outbound format, so this line keeps the user's choice.
 const char laterHeaderRemark[] = "// An outbound template will begin with a header row.";
 
@@ -114,6 +114,41 @@ QStringList setupStatements(const Table &table)
     return statements;
 }
 
+// Adds a check for each field that a row reads from outside the items which it fills. In HL7, the
+// loops over a group also miss a segment that is in none, such as an OBX before the first OBR.
+void addReadChecks(const std::vector<Row> &rows, const Scope &scope, QStringList &statements)
+{
+    for (const Row &row : rows) {
+        if (const auto *loop = std::get_if<Loop>(&row.content);
+            loop && row.isEnabled && !loop->condition && row.isGenerated)
+            addReadChecks(row.rows, scope.inside(*loop), statements);
+        const auto *assignment = std::get_if<Assignment>(&row.content);
+        if (!assignment || !row.isEnabled || !row.isGenerated || row.isOutdated
+            || scope.levels.empty() || assignment->copy == Assignment::Copy::Whole)
+            continue;
+        for (const Source &source : assignment->sources) {
+            Path field = source.field;
+            const bool isOwn = std::ranges::all_of(scope.levels,
+                                                   [&field](const Scope::Level &level) {
+                                                       return startsWith(field, level.loop.source);
+                                                   });
+            while (scope.table.inbound.kind == Format::Kind::Hl7 && field.size() > 2
+                   && field[1].index == PathPart::current && !field[1].name.contains(u'.')
+                   && field[1].name != u"NTE")
+                field.erase(field.begin());
+            if (field.empty() || (isOwn && field == source.field))
+                continue;
+            QStringList keys;
+            for (const PathPart &part : field) {
+                keys << (part.name.isEmpty() ? QStringList() : QStringList(literal(part.name)))
+                     << (part.index < 0 ? QStringList() : QStringList(QString::number(part.index)));
+            }
+            statements << u"Mapping.inbound.checkRead(%1, [%2]);"_s.arg(
+                literal(targetText(*assignment, scope.table)), keys.join(u", "_s));
+        }
+    }
+}
+
 // Returns the conditions of the "//if" lines in functions.js that hold.
 QStringList conditionsFor(const QString &code, const Table &table)
 {
@@ -195,20 +230,13 @@ bool hasOtherCsvSettings(const PropertyTree &step, const Table &table)
         && !inbound.startsWith(formatScript(table.inbound));
 }
 
-PropertyTree digitsStep(const Table &table)
+bool isLastStep(const PropertyTree &step)
 {
-    return javaScriptStep(
-        u"Keep the digits of numbers"_s,
-        QLatin1String(digitsRemark)
-            + u"%1 = Mapping.withDigits(%1);"_s.arg(Scope{table}.root(Side::Target)));
-}
-
-bool isDigitsStep(const PropertyTree &step)
-{
+    static const QRegularExpression statements(
+        uR"(\A(\nMapping\.inbound\.checkRead\(.*\]\);)*(\n(msg|tmp) = Mapping\.withDigits\(\3\);)?\z)"_s);
     const QByteArray script = step.value("script");
-    return script.startsWith(digitsRemark) && step.flag("enabled", true)
-        && (script == digitsStep({.inbound = {}, .outbound = {}, .isInPlace = true}).value("script")
-            || script == digitsStep({}).value("script"));
+    return script.startsWith(lastRemark) && step.flag("enabled", true)
+        && QString::fromUtf8(script.mid(qstrlen(lastRemark) - 1)).contains(statements);
 }
 
 void readFormatSettings(const PropertyTree &step, Table &table)
@@ -237,11 +265,19 @@ Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table
 {
     static const QRegularExpression keepsDigits(
         uR"(Mapping\.decimal\(|Mapping\.row = .*\nMapping\.outbound\.paste\()"_s);
+    QStringList last;
+    if (!table.isInPlace)
+        addReadChecks(table.rows, {table}, last);
+    QStringList setup = setupStatements(table) + takeStatements(steps);
+    if (!last.isEmpty())
+        setup << u"Mapping.noteValues();"_s;
     if (table.targetFormat().kind == Format::Kind::Json
         && textOf(steps, StepFilter::All).contains(keepsDigits))
-        steps.push_back(digitsStep(table));
+        last << u"%1 = Mapping.withDigits(%1);"_s.arg(Scope{table}.root(Side::Target));
+    if (!last.isEmpty())
+        steps.push_back(
+            javaScriptStep(u"End of the mapping"_s, QLatin1String(lastRemark) + last.join(u'\n')));
     const auto edited = std::ranges::find_if(steps, hasFunctionsTitle);
-    const QStringList setup = setupStatements(table) + takeStatements(steps);
     QStringList needed = setup;
     QString script = u"var Mapping = {};\n\n"_s;
     for (const Definition &definition :

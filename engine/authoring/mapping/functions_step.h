@@ -20,13 +20,13 @@ bool isFunctionsStep(const PropertyTree &step);
 /// Returns whether `step` defines the functions for other settings of CSV than those of `table`.
 bool hasOtherCsvSettings(const PropertyTree &step, const Table &table);
 
-/// Returns the step that writes JSON numbers with their digits. It has to come last.
-PropertyTree digitsStep(const Table &table);
-bool isDigitsStep(const PropertyTree &step);
+/// Returns whether `step` is the unedited one that has to come last. It looks for values that a
+/// loop has left out, and writes JSON numbers with their digits.
+bool isLastStep(const PropertyTree &step);
 
-/// Puts a step before `steps` that has the functions which they use, and digitsStep() after them if
-/// they need it. If they include an edited copy of the first, keeps that, and fails with Invalid if
-/// it lacks something.
+/// Puts a step before `steps` that has the functions which they use, and the last step after them
+/// if they need it. `table` has their rows, as they are read back. If they include an edited copy
+/// of the first, keeps that, and fails with Invalid if it lacks something.
 Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table);
 
 } // namespace millrace::authoring::mapping

@@ -247,7 +247,7 @@ QByteArray outboundTemplateOf(const PropertyTree &transformer)
 
 bool isHelperStep(const PropertyTree &step)
 {
-    return isFunctionsStep(step) || isDigitsStep(step);
+    return isFunctionsStep(step) || isLastStep(step);
 }
 
 Arrival arrivalAt(const PropertyTree &connector)
@@ -305,8 +305,11 @@ Result<void> writeTable(PropertyTree &transformer, const Table &table)
                                 });
     // Only that step holds these settings.
     if (writer.needsFunctions() || keepsFunctions || !table.inbound.structure.isEmpty()
-        || !table.targetFormat().structure.isEmpty() || table.outbound.hasHeader)
-        RETURN_IF_ERROR(addHelperSteps(steps, table));
+        || !table.targetFormat().structure.isEmpty() || table.outbound.hasHeader) {
+        Table written = table;
+        written.rows = readRows(steps, {table}, {0});
+        RETURN_IF_ERROR(addHelperSteps(steps, written));
+    }
 
     if (table.inbound.kind == Format::Kind::Csv && table.arrival == Arrival::Whole
         && table.inbound.hasHeader != (transformer.number(headerRecordsKey, 0) == 1))

@@ -24,7 +24,7 @@ Table readFormats(const PropertyTree &transformer, Arrival arrival = Arrival::Wh
 QByteArray outboundTemplateOf(const PropertyTree &transformer);
 
 /// Returns whether `step` is one that writeTable() adds for the rows, of any version and unedited:
-/// the first, which defines functions, or the last, which writes JSON numbers with their digits.
+/// the first, which defines functions, or the last, which finishes the message.
 bool isHelperStep(const PropertyTree &step);
 
 /// Replaces the steps, so that readTable() returns `table`. The steps of unchanged rows are kept,

@@ -133,7 +133,7 @@ public:
                               u"the header or the Column names have changed since the steps of the "
                               "table were written. Update the table."_s);
             }
-            if (isDigitsStep(step) && at != order.back()) {
+            if (isLastStep(step) && at != order.back()) {
                 return report(ProblemSeverity::Warning, outdatedTableField,
                               u"the steps after \"%1\" may have no effect. Update the table."_s.arg(
                                   step.string("name")));

@@ -22,8 +22,6 @@ public:
     /// How an input differs from the sample.
     enum class Variation {
         Values, ///< It has the sample's shape.
-        /// Fields and items are missing. Each list keeps one, because a value that is repeated in
-        /// the items of a loop has no place without any.
         Fewer,
         MoreParts, ///< Any field may have further repetitions, components and subcomponents.
         MoreRows, ///< As before, with more rows of CSV and with values that cannot be converted.
@@ -76,6 +74,18 @@ public:
         const bool mayComplain = input.variation == Variation::MoreRows
             || (input.variation == Variation::MoreParts && m_converts)
             || (m_convertsNumbers && m_mostInSample > 1);
+        // With fewer items, a value may have none to go into, or one list may be all that is left.
+        if (input.variation == Variation::Fewer) {
+            complaints.removeIf([&](const QString &text) {
+                return (lost != input.expected.end() && text.endsWith(u"no item for it."))
+                    || text.endsWith(u"merged.") || text.endsWith(u"only blank rows.");
+            });
+        }
+        // In place, a target may have become an array. Nothing says which of its items is meant.
+        if (input.variation == Variation::MoreParts
+            && transformer.value("outboundTemplate").isEmpty())
+            complaints.removeIf(
+                [](const QString &text) { return text.contains(u"cannot be written"); });
         if (!complaints.isEmpty() && !mayComplain)
             problem = u"A needless complaint: %1"_s.arg(complaints.front());
         if (problem.isEmpty())
@@ -231,15 +241,13 @@ private:
         return value;
     }
 
-    int countOf(const Shape &part, const Shape &parent, Variation variation)
+    int countOf(const Shape &part, Variation variation)
     {
         const int inSample = part.repeats ? m_mostInSample : 1;
         if (variation == Variation::Values)
             return inSample;
         if (variation == Variation::Fewer)
-            return part.repeats || !part.children.empty() || &part == &parent.children.front()
-                ? 1
-                : below(2);
+            return below(inSample + 1);
         if (m_inbound.format.kind == Format::Kind::Csv)
             return part.repeats && variation == Variation::MoreRows ? 2 + below(3) : inSample;
         // Senders repeat what the sample has once, but not an attribute, or a part of an HL7 field.
@@ -258,7 +266,7 @@ private:
         if (shape.children.empty())
             node.text = newValue(key, input);
         for (const Shape &part : shape.children) {
-            const int count = countOf(part, shape, input.variation);
+            const int count = countOf(part, input.variation);
             for (int item = 0; item < count; ++item) {
                 fill(*node.append({part.name, part.repeats || count > 1 ? 0 : PathPart::single}),
                      part, key + part.name + u'/', input);

@@ -146,12 +146,12 @@ private Q_SLOTS:
         row("HL7V2", hl7, "OBX/OBX.5", uR"(a^b&c\nd\ne^\n^f)"_s, uR"(a^b&c~d\.br\e\S\~^f)"_s);
         row("HL7V2", hl7, "OBX/OBX.5/OBX.5.2", uR"(b&c\n\nf)"_s, u"b&c~~f"_s);
         row("HL7V2", hl7, "OBX[0]/OBX.5[0]", u"a^b&c"_s, u"a^b&c"_s);
-        row("JSON", uR"({"a":[{"b":[1.50,"c"]},{"b":true}]})"_s, "a/b", uR"(1.5\nc\ntrue)"_s,
+        row("JSON", uR"({"a":[{"b":[1.50,"c"]},{"b":true}],"d":{}})"_s, "a/b", uR"(1.5\nc\ntrue)"_s,
             u"1.5~c~true"_s);
         row("XML", u"<r><a>1<br/>2 <b>3</b></a><a>4</a></r>"_s, "a", uR"(1 2 3\n4)"_s,
             u"1 2 3~4"_s);
-        row("XML", u"<r xmlns:i='u'><a i:type='1' type='x'/><a i:type='2'/></r>"_s, "a/@xsi:type",
-            uR"(1\n2)"_s, u"1~2"_s);
+        row("XML", u"<r xmlns:i='u'><a i:type='1' type='x'/><a i:type='2'/><b><c/></b></r>"_s,
+            "a/@xsi:type", uR"(1\n2)"_s, u"1~2"_s);
         row("EDI/X12", u"HI*a:b~HI*c~"_s, "HI/HI.01", uR"(a:b\nc)"_s, u"a:b~c"_s);
         row("HL7V2", header + uR"(NTE|\H\a\N\~\E\)"_s, "NTE/NTE.1", uR"(\\H\\a\\N\\\n\\)"_s,
             uR"(\H\a\N\~\E\)"_s);
@@ -232,6 +232,41 @@ private Q_SLOTS:
         QCOMPARE(answers(copy("OBR[0]/OBR.7", "OBR[0]/OBX[0]/OBX.14")),
                  u"For each OBR, For each OBX, OBX-14 ← OBR-7 | OBR[1]/OBX[1]-14 ← OBR[1]-7"_s);
         QCOMPARE(answers(copy("NK1[0]/NK1.2", "GT1[0]/GT1.3")), u"GT1[1]-3 ← NK1-2"_s);
+    }
+
+    void warnsOfValuesThatALoopLeavesOut()
+    {
+        start("HL7V2", "DELIMITED", u"-"_s);
+        QVERIFY(!drop(copy("PID/PID.5[0]", "row[0]/column1")));
+        QVERIFY(drop(copy("OBR[0]/OBX[0]/OBX.1", "row[0]/column2")));
+        QCOMPARE(run(header + u"PID|||||Doe\rOBR|\rOBX|a\rOBR|\rOBR|\rOBX|b\r"_s),
+                 u"Doe,a\nDoe,b\n"_s);
+        const QString leftOut =
+            u": A value is not in the output, because its loop had no item for it."_s;
+        QCOMPARE(run(header + u"PID|||||Doe\rOBR|\r"_s), u"column1"_s + leftOut);
+        QCOMPARE(run(header + u"OBX|a\rOBR|\rOBX|b\r"_s), u"column2"_s + leftOut);
+
+        start("JSON", "HL7V2", header);
+        QVERIFY(!drop(copy("last", "PID/PID.5[0]/PID.5.1")));
+        QVERIFY(!drop(copy("given[0]", "PID/PID.5[0]/PID.5.2")));
+        QCOMPARE(run(uR"({"last":"Doe","given":[]})"_s), header + u"PID|||||Doe\r"_s);
+    }
+
+    void warnsOfMergedRecords()
+    {
+        start("JSON", "JSON", u"{}"_s);
+        drop(copy("patient/id", "id"));
+        for (const QString &input : {uR"([{"patient":{"id":1}},{"patient":{"id":2}}])"_s,
+                                     uR"({"n":2,"patient":[{"id":1},{"id":2}]})"_s})
+            QVERIFY(run(input).endsWith(u"whose values were merged."));
+        start("XML", "JSON", u"{}"_s);
+        drop(copy("patient/@id", "id"));
+        QVERIFY(run(u"<a><patient id='1'/><patient id='2'/></a>"_s).endsWith(u"were merged."));
+        start("DELIMITED", "JSON", u"{}"_s);
+        table.inbound.hasHeader = true;
+        drop(copy("row[0]/b", "b"));
+        QCOMPARE(run(u"a,b\n1,2,\n"_s), uR"({"b":"2"})"_s);
+        QVERIFY(run(u"a,b\n1,high, repeat\n"_s).contains(u"more columns than the header"));
     }
 
     void makesAMessageOfEachRow()
