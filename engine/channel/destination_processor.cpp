@@ -104,10 +104,12 @@ QString checkSegmentsIn(const PropertyTree &setting, const FilterTransformer &tr
     return warning;
 }
 
-// Such a line, like a separator between the messages in a file, is there on purpose.
+// Such a line, like a separator between the messages in a file, is there on purpose. It may
+// follow the message directly, which ends with a line break.
 bool hasLineOfOtherText(const QByteArray &contentTemplate)
 {
-    static const QRegularExpression line(uR"([\r\n][ \t]*+(?![$#]|[A-Z][A-Z0-9]{2}\W)\S)"_s);
+    static const QRegularExpression line(
+        uR"((?:[\r\n]|\{message\.\w+Data\})[ \t]*+(?![$#]|[A-Z][A-Z0-9]{2}\W)\S)"_s);
     return QString::fromUtf8(contentTemplate).contains(line);
 }
 
