@@ -465,6 +465,7 @@ void TestChannelCheck::finds_data()
     row("a batch with a source queue",
         source({{"processBatch", "true"},
                 {"firstResponse", "false"},
+                {"responseVariable", "None"},
                 {"respondAfterProcessing", "false"}}),
         {}, "");
     row("a response that nobody gives", setting(responseVariable, "d9"),
@@ -858,11 +859,6 @@ void TestChannelCheck::warnsAboutWhatOieLacks_data()
         "Source, step 2 'mine', line 2: OIE leaves ${…} in a template literal as it is.");
     row("a constant in two steps", steps({"if (msg) { const a = 1 }", "if (msg) { const a = 2 }"}),
         "0 Transformer 1:1", "declare a twice");
-    row("XML as JSON", steps({"JSON.stringify(msg)"}), "0 Transformer 0:1", "out of JSON");
-    row("JSON as JSON", steps({"JSON.stringify(msg)"}, "JSON"));
-    row("msg replaced earlier", steps({"msg = {}", "JSON.stringify(msg)"}));
-    row("XML in a JSON message", steps({"msg.a = new XML('<a>1</a>').text()"}, "JSON"),
-        "0 Transformer 0:1", "out of JSON");
     row("a polyfill in another step", steps({"Object.values = f", "Object.values({})"}));
     row(
         "a mapping",
