@@ -7,7 +7,6 @@
 #include "engine/db/sqlite_connection.h"
 
 #include <QSqlDriver>
-#include <QThread>
 #include <QVariant>
 
 namespace millrace {
@@ -50,7 +49,8 @@ void SqlConnection::leaveThread()
 
 void SqlConnection::joinThread()
 {
-    m_database.driver()->moveToThread(QThread::currentThread());
+    const QObject onThisThread;
+    m_database.driver()->moveToThread(onThisThread.thread());
 }
 
 Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &values)
