@@ -12524,6 +12524,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Erneut senden</translation>
     </message>
     <message>
+        <source>The one that matches</source>
+        <translation>Der einzige Treffer</translation>
+    </message>
+    <message>
         <source>These %1</source>
         <translation>Diese %1</translation>
     </message>

@@ -137,7 +137,7 @@ private Q_SLOTS:
                                   u"150 messages repaired."_s, pollTimeoutMs);
         expectEachSentOnce();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, Column::Outcome), u"Delivered"_s, pollTimeoutMs);
-        QCOMPARE(list()->rowCount(), 6);
+        QTRY_COMPARE_WITH_TIMEOUT(list()->rowCount(), 6, pollTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_person->find<QToolButton>("statusFailed")->text(),
                                   u"0 failed"_s, pollTimeoutMs);
         m_person->keepScreen("incident-3-repaired");

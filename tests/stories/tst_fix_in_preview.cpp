@@ -129,7 +129,7 @@ void tst_FixInPreview::deployAndReprocess()
     m_person->press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY(m_person->click("jobStart"));
     QVERIFY(waitForIdle());
-    const Result<Message> again = await(engine().messages().loadMessage(m_channel, 2));
+    const Result<Message> again = await(engine().messages().loadMessage(m_channel, 1));
     QVERIFY(again.ok());
     QCOMPARE(again->connectorMessages.front().status, MessageStatus::Transformed);
     QCOMPARE(again->connectorMessages.front().channelMap.value(u"age"_s).toText(), u"26.0"_s);

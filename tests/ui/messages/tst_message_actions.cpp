@@ -703,8 +703,7 @@ void tst_MessageActions::deletesAllThatMatch()
     focusTable();
     press(Qt::Key_Delete, Qt::ControlModifier);
     click("which1");
-    QVERIFY2(find<QRadioButton>("which1")->text().contains(u"raw:FAM3 (1)"_s),
-             qPrintable(find<QRadioButton>("which1")->text()));
+    QCOMPARE(find<QRadioButton>("which1")->text(), u"The one that matches"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(),

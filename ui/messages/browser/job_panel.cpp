@@ -272,8 +272,9 @@ void JobPanel::addScope()
     const QString all = m_scope.filter.isEmpty()
         ? (m_scope.hasSeveralChannels ? tr("All messages of these channels")
                                       : tr("All messages of the channel"))
-        : m_scope.isCounted ? tr("These %1").arg(grouped(m_scope.found))
-                            : tr("All that match");
+        : !m_scope.isCounted ? tr("All that match")
+        : m_scope.found == 1 ? tr("The one that matches")
+                             : tr("These %1").arg(grouped(m_scope.found));
     m_which = addChoices(tr("Scope"), u"which"_s, {selected, all, tr("All that failed this way")});
     const bool repairs = reprocesses() || m_job == Job::Resolve;
     m_which->button(Selected)->setHidden(count == 0);
