@@ -431,7 +431,11 @@ private Q_SLOTS:
         inFirst.wait();
         std::thread stopping([&] { b.h.channel().stop(); });
         QVERIFY(b.h.waitForState(ChannelState::Stopping));
-        QCOMPARE(b.dispatch(three).error().code, ErrorCode::Stopped); // a new one is refused
+        // A new batch is refused, unless the source has already read it.
+        RawMessage routed;
+        routed.content = three;
+        QCOMPARE(b.h.channel().dispatchPayload(routed, Channel::Admission::Normal).error().code,
+                 ErrorCode::Stopped);
         goOn.count_down();
         batch.join();
         stopping.join();
