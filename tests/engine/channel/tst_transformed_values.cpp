@@ -106,15 +106,19 @@ private Q_SLOTS:
         };
         const QByteArray pid = "PID|1||1||a^b||19700101|F";
         const QByteArray nte = "NTE|1||n\r";
+        const auto noSegment = [](int line) -> QByteArray {
+            return "<Script: Line " + QByteArray::number(line)
+                + " of the HL7 message is not a segment. A value may contain a line break.>";
+        };
         // These follow OIE's results for the seeds of tests/tools/generated_steps.
         row("component as the last field, seed 1942", "p['PID.8'] = p['PID.3']['PID.3.1']",
             "PID|1||1||a^b||19700101|1\r" + nte);
         row("field as a segment, seed 1413", "p['PID.5'].setName('ZPI')",
-            "PID|1||1||ZPI|a^b\r||||||19700101|F\r" + nte);
+            "PID|1||1||ZPI|a^b\r||||||19700101|F\r" + nte + noSegment(3));
         row("segment after a field, seed 800", "p[0].appendChild(createSegment('ZPI'))",
             pid + "|ZPI\r\r" + nte);
         row("field after the last segment, seed 722", "msg.appendChild(p['PID.5'])",
-            pid + '\r' + nte + "|a^b|");
+            pid + '\r' + nte + "|a^b|" + noSegment(4));
         // Here OIE moves the later values, or joins the next segment to the field.
         row("component as a field", "p['PID.5'] = p['PID.5']['PID.5.1']",
             "PID|1||1||a||19700101|F\r" + nte);
@@ -128,7 +132,7 @@ private Q_SLOTS:
         row("subcomponent as a component", "p['PID.5']['PID.5.2'] = <PID.5.2.1>c</PID.5.2.1>",
             "PID|1||1||a^c||19700101|F\r" + nte);
         row("field between segments", "msg.insertChildAfter(p[0], <PID.9>x</PID.9>)",
-            pid + "\rx\r" + nte);
+            pid + "\rx\r" + nte + noSegment(3));
     }
     void hl7ElementsAtTheWrongLevel()
     {
