@@ -66,7 +66,7 @@ void TestNameUses::uses_data()
     row("$('a' + b); channelMap.get(name);", {}); // computed
     row("globalMap.get('x'); $g('x'); $gc('y'); $s('z');", {}); // filled from elsewhere too
     row("// $('no')\n/* $('no') */ var s = \"$('no')\";", {});
-    row("var r = /$('no')/; var t = `${$('no')}`;", {});
+    row("var r = /$('no')/; var t = `$('no') ${$('yes')}`;", {"all yes 1"});
     row("var x = <a b='it'>it's $('no') {1}</a>; $('yes');", {"all yes 1"});
     row("var x = <a/>; var y = <><b/></>; $('yes');", {"all yes 1"});
     row("if (a < b && c > d) $('yes');", {"all yes 1"});
