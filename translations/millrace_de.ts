@@ -13950,7 +13950,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Rese&amp;nd…</source>
-        <translation>Er&amp;neut senden…</translation>
+        <translation>&amp;Neu senden…</translation>
     </message>
     <message>
         <source>Run copies of messages through the channel, whether or not they have failed</source>
