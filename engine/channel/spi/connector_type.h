@@ -61,6 +61,11 @@ struct ConnectorType : ConnectorTypeInfo
     bool runsInPreview = false;
     /// Set for a destination whose peer acknowledges messages even without Validate Response.
     bool awaitsReply = false;
+    /// Whether a source's sender waits for a reply.
+    enum class Replies { Never, Always, IfResponseIsSet };
+    Replies replies = Replies::Never;
+    /// Set for a source that reads a message again if it was interrupted while dispatching it.
+    bool readsAgain = false;
     /// Returns the property of a destination in which the tokens of streamed attachments are left
     /// for OutgoingMessage::splitAtAttachments, or an empty key. May be null.
     std::function<QByteArray(const PropertyTree &)> streamedKey = {};

@@ -316,15 +316,14 @@ void checkContentTypes(const ChannelConfig &config, ProblemReport &report)
 }
 
 // Returns whether a sender can have to wait for a reply until a whole batch has been processed.
-bool repliesAfterBatches(const ChannelConfig &config, const SourceSettings &settings,
-                         const StorageSettings &storage)
+bool repliesAfterBatches(const ChannelConfig &config, const ConnectorType &source,
+                         const SourceSettings &settings, const StorageSettings &storage)
 {
-    const QString &transport = config.source.transportName;
     if (!settings.processBatch)
         return false;
-    if (transport == u"HTTP Listener" || transport == u"Web Service Listener")
+    if (source.replies == ConnectorType::Replies::Always)
         return true;
-    return transport == u"TCP Listener" && sendsResponses(settings)
+    return source.replies == ConnectorType::Replies::IfResponseIsSet && sendsResponses(settings)
         && (!settings.firstResponse || !storage.allowsSourceQueue()
             || responseKind(settings) > ResponseKind::SourceStatus
             || config.attachmentHandler.type == u"JavaScript"
@@ -345,20 +344,20 @@ QString responseWithSourceQueue(const SourceSettings &settings)
 }
 
 // The source queue changes the response, so only the user can decide to turn it on.
-void checkSourceQueue(const ChannelConfig &config, ProblemReport &report)
+void checkSourceQueue(const ChannelConfig &config, const ConnectorRegistry &connectors,
+                      ProblemReport &report)
 {
     const auto settings = SourceSettings::from(config.source.properties);
-    if (!settings.respondAfterProcessing)
+    const ConnectorType *source = connectors.find(config.source.transportName,
+                                                  ConnectorMode::Source);
+    if (!source || !settings.respondAfterProcessing)
         return;
     const auto storage = StorageSettings::forMode(config.storageMode);
-    const QString &transport = config.source.transportName;
-    const bool readsAgain = transport == u"File Reader" || transport == u"Database Reader"
-        || transport == u"JMS Listener";
     QString risk;
-    if (repliesAfterBatches(config, settings, storage)) {
+    if (repliesAfterBatches(config, *source, settings, storage)) {
         risk = u"a reply can wait until a whole batch has been processed. A sender with a shorter "
                "timeout then sends again, and each copy is delivered."_s;
-    } else if (readsAgain && config.storageMode == StorageMode::Raw) {
+    } else if (source->readsAgain && config.storageMode == StorageMode::Raw) {
         risk = u"in Raw mode, a halt or crash during the source transformer delivers a message "
                "twice: it is recovered, and read again."_s;
     } else {
@@ -463,7 +462,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     checkExternalResources(config, services.connectors, validation, outside);
     checkDataTypePairs(config, outside);
     checkContentTypes(config, outside);
-    checkSourceQueue(config, outside);
+    checkSourceQueue(config, services.connectors, outside);
     for (std::vector<ChannelProblem> more :
          {checkChannelConflicts(config, services.connectors, validation), outside.take(),
           checkUsedNames(config, services, validation)})

@@ -148,6 +148,7 @@ ConnectorType DatabaseReader::descriptor()
 {
     ConnectorType type;
     type.transportName = u"Database Reader"_s;
+    type.readsAgain = true;
     type.mode = ConnectorMode::Source;
     type.propertiesClass = "com.mirth.connect.connectors.jdbc.DatabaseReceiverProperties";
     type.properties = joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(),

@@ -223,6 +223,7 @@ ConnectorType FileReader::descriptor()
 {
     ConnectorType type;
     type.transportName = u"File Reader"_s;
+    type.readsAgain = true;
     type.mode = ConnectorMode::Source;
     type.propertiesClass = "com.mirth.connect.connectors.file.FileReceiverProperties";
     type.properties = propertySpecs();

@@ -166,6 +166,7 @@ ConnectorType HttpListener::descriptor()
     ConnectorType type = describe(
         "80", joinSpecs({listenerMessageSpecs(), listenerResponseSpecs(), listenerPathSpecs()}));
     type.transportName = u"HTTP Listener"_s;
+    type.replies = ConnectorType::Replies::Always;
     type.propertiesClass = "com.mirth.connect.connectors.http.HttpReceiverProperties";
     type.elementClasses["responseHeaders"] = "linked-hash-map";
     // OIE takes these from the resource's context path, whatever the file says.

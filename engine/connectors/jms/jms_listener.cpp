@@ -80,6 +80,7 @@ ConnectorType JmsListener::descriptor(const amqp::ConnectLocally &connectLocally
                                        joinSpecs({sourceConnectorSpecs(), jmsListenerSpecs()}),
                                        connectLocally);
     type.transportName = u"JMS Listener"_s;
+    type.readsAgain = true;
     type.propertiesClass = "com.mirth.connect.connectors.jms.JmsReceiverProperties";
     type.sourceMapKeys = QStringList();
     type.createSource =

@@ -103,6 +103,7 @@ ConnectorType TcpListener::descriptor()
 {
     ConnectorType type;
     type.transportName = u"TCP Listener"_s;
+    type.replies = ConnectorType::Replies::IfResponseIsSet;
     type.mode = ConnectorMode::Source;
     type.propertiesClass = "com.mirth.connect.connectors.tcp.TcpReceiverProperties";
     type.properties = propertySpecs();

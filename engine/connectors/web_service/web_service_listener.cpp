@@ -51,6 +51,7 @@ ConnectorType WebServiceListener::descriptor()
 {
     ConnectorType type = describe("8081", serviceSpecs());
     type.transportName = u"Web Service Listener"_s;
+    type.replies = ConnectorType::Replies::Always;
     type.propertiesClass = "com.mirth.connect.connectors.ws.WebServiceReceiverProperties";
     type.createSource = create;
     return type;
