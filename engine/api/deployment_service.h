@@ -15,6 +15,10 @@ namespace millrace {
 /// order of the calls. Operations on several channels run one at a time and return the channels
 /// that failed. A deployed channel whose saved version is invalid fails to redeploy and keeps
 /// running.
+///
+/// The engine checks each deployment, whoever asks for it. It fails with Conflict if the review
+/// would have DeploymentReview::endangeredQueues other than the `acceptedQueues`. The version that
+/// was deployed then keeps running or, at startup, is restored.
 class DeploymentService
 {
 public:
@@ -23,18 +27,22 @@ public:
     /// Reads the linked folder, and returns what the user should know before deploying these
     /// channels. Show it first, because deploying uses the workspace's version and trusts it.
     virtual QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) = 0;
+    /// Like review(), but does not read the linked folder.
+    virtual QFuture<Result<DeploymentReview>> reviewSaved(const std::vector<ChannelId> &ids) = 0;
 
     /// Applies `action` to one channel, ignoring dependencies. Start also deploys an undeployed
-    /// channel and resumes a paused one. Halt interrupts processing without waiting for its turn.
-    /// If a thread cannot be woken, Halt succeeds with the channel STOPPING and names the thread in
-    /// the channel's problem.
-    /// Fails with NotFound, Stopped (not deployed), Invalid (the channel has errors), or the error
-    /// of its deploy script or a connector.
-    virtual QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) = 0;
+    /// channel, unless it needs review, and resumes a paused one. Halt interrupts processing
+    /// without waiting for its turn. If a thread cannot be woken, Halt succeeds with the channel
+    /// STOPPING and names the thread in the channel's problem. Fails with NotFound, Stopped (not
+    /// deployed), Invalid (the channel has errors), or the error of its deploy script or a
+    /// connector.
+    virtual QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id,
+                                        const QStringList &acceptedQueues = {}) = 0;
     /// Applies `action` to exactly these channels: in dependency order, and otherwise in parallel.
     /// The global deploy and undeploy scripts run once.
-    virtual QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
-                                                            const std::vector<ChannelId> &ids) = 0;
+    virtual QFuture<std::vector<ChannelFailure>> applyToSet(
+        ChannelAction action, const std::vector<ChannelId> &ids,
+        const QStringList &acceptedQueues = {}) = 0;
 
     /// Starts one connector. Starting the source resumes the channel. Fails like apply().
     virtual QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) = 0;
@@ -55,7 +63,8 @@ public:
     virtual QFuture<std::vector<ChannelFailure>> deployAll() = 0;
     /// Undeploys all channels, clears the global map if the settings ask for it, and deploys the
     /// enabled channels.
-    virtual QFuture<std::vector<ChannelFailure>> redeployAll() = 0;
+    virtual QFuture<std::vector<ChannelFailure>> redeployAll(
+        const QStringList &acceptedQueues = {}) = 0;
     /// Cancels other operations on several channels and undeploys all, for shutdown:
     /// deployAtStartup() will restore them. Returns the first error.
     virtual QFuture<Result<void>> undeployAll() = 0;

@@ -202,14 +202,20 @@ public:
     {
         return call(__func__, ids);
     }
-    QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) override
+    QFuture<Result<DeploymentReview>> reviewSaved(const std::vector<ChannelId> &ids) override
     {
-        return call(__func__, action, id);
+        return call(__func__, ids);
+    }
+    QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id,
+                                const QStringList &acceptedQueues) override
+    {
+        return call(__func__, action, id, acceptedQueues);
     }
     QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
-                                                    const std::vector<ChannelId> &ids) override
+                                                    const std::vector<ChannelId> &ids,
+                                                    const QStringList &acceptedQueues) override
     {
-        return call(__func__, action, ids);
+        return call(__func__, action, ids, acceptedQueues);
     }
     QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) override
     {
@@ -229,7 +235,10 @@ public:
         return call(__func__, groups);
     }
     QFuture<std::vector<ChannelFailure>> deployAll() override { return call(__func__); }
-    QFuture<std::vector<ChannelFailure>> redeployAll() override { return call(__func__); }
+    QFuture<std::vector<ChannelFailure>> redeployAll(const QStringList &acceptedQueues) override
+    {
+        return call(__func__, acceptedQueues);
+    }
     QFuture<Result<void>> undeployAll() override { return call(__func__); }
     void interruptAll() override { notify(__func__); }
 };

@@ -464,7 +464,7 @@ STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace,
        changedTests, canKeepWorkspace, canTakeFiles, changedFiles, channels);
 STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust);
 STRUCT(PendingChange, name, before, after);
-STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes);
+STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes, endangeredQueues);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
 STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned, waitingLater, failedLater);
 STRUCT(UndeliveredWork, items, problem, channels);

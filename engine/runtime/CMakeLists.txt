@@ -19,6 +19,7 @@ millrace_add_module(millrace_runtime UNITY_PER_FOLDER
         channel_transitions.cpp
         connection_log.cpp
         deployed_versions.cpp
+        deployment_checks.cpp
         deployment_record.cpp
         deployment_registry.cpp
         destination_check.cpp

@@ -8,6 +8,7 @@
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_transitions.h"
 #include "engine/runtime/connection_log.h"
+#include "engine/runtime/deployment_checks.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/global_scripts.h"
@@ -85,13 +86,13 @@ struct ChannelDeployer::Worker
 
 ChannelDeployer::ChannelDeployer(ChannelRepository &repository, DeploymentRegistry &deployments,
                                  DeploymentRecord &record, const ChannelCompiler &compiler,
-                                 GlobalScripts &globalScripts, ConnectionLog &connections,
-                                 MessageStore &store, EventBus &events,
+                                 const DeploymentChecks &checks, GlobalScripts &globalScripts,
+                                 ConnectionLog &connections, MessageStore &store, EventBus &events,
                                  ChannelTransitions &transitions,
                                  std::chrono::milliseconds haltTimeout)
     : m_repository(repository), m_deployments(deployments), m_record(record), m_compiler(compiler),
-      m_globalScripts(globalScripts), m_connections(connections), m_store(store), m_events(events),
-      m_transitions(transitions), m_haltTimeout(haltTimeout)
+      m_checks(checks), m_globalScripts(globalScripts), m_connections(connections), m_store(store),
+      m_events(events), m_transitions(transitions), m_haltTimeout(haltTimeout)
 {}
 
 ChannelDeployer::~ChannelDeployer()
@@ -161,19 +162,19 @@ void ChannelDeployer::enqueue(const ChannelId &id, const QString &name, const Wo
 }
 
 void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Done &done,
-                           MetaDataId connector)
+                           MetaDataId connector, const DeploymentRequest &request)
 {
     if (task == Task::Halt)
         interrupt({id});
     ChannelTransitions::Guard starting;
     if (task == Task::Deploy || task == Task::Restore || task == Task::Start)
         starting = m_transitions.begin(ChannelTransitions::Kind::Starting, {id});
-    const auto work = [this, task, scope, connector, starting,
+    const auto work = [this, task, scope, connector, request, starting,
                        actor = Actor::current()](const ChannelConfig &config) {
         const ActorScope requester(actor);
         m_deployments.beginTask(config.id, taskInfo(task).transition);
         recordRequest(config.id, task, scope, connector);
-        Result<void> outcome = run(config, task, scope, connector);
+        Result<void> outcome = run(config, task, scope, connector, request);
         m_deployments.endTask(config.id, outcome ? QString() : outcome.error().message);
         if (task != Task::Drain)
             report(config, task, outcome);
@@ -232,17 +233,17 @@ Result<void> ChannelDeployer::runJob(const ChannelId &id, const QString &name, c
 }
 
 Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope scope,
-                                  MetaDataId connector)
+                                  MetaDataId connector, const DeploymentRequest &request)
 {
     const std::shared_ptr<Channel> channel = m_deployments.channel(config.id);
     switch (task) {
-    case Task::Deploy: return deploy({config, m_compiler.savedCode(config.id)}, task, scope);
+    case Task::Deploy: return deploySaved(config, task, scope, request);
     case Task::Restore: return restore(config.id, scope);
     case Task::Undeploy: undeploy(config.id, scope); return {};
     case Task::Remove: return remove(config.id);
     case Task::Start:
         if (!channel)
-            return run(config, Task::Deploy, scope, connector);
+            return deploySaved(config, task, scope, request);
         if (channel->state() == ChannelState::Paused)
             RETURN_IF_ERROR(channel->resume());
         return channel->state() == ChannelState::Started ? checkSourceRuns(*channel)
@@ -324,13 +325,51 @@ void ChannelDeployer::runGlobalDeployScript(Task task)
                            + recorded.error().message);
         }
     }
-    const WorkspaceCode code = m_globalScripts.savedDeployCode();
+    const WorkspaceCode code = m_checks.withoutUnreviewedCode(m_globalScripts.savedDeployCode());
     m_record.setGlobalDeployCode(code);
     m_globalScripts.runDeploy(code);
 }
 
-// `task` is Restore if `version` is in the record already.
-Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, Scope scope)
+// `task` is Deploy or Start.
+Result<void> ChannelDeployer::deploySaved(const ChannelConfig &requested, Task task, Scope scope,
+                                          const DeploymentRequest &request)
+{
+    const ChannelId &id = requested.id;
+    const bool isByScript = request.requester == DeploymentRequest::Requester::Script;
+    if (isByScript)
+        m_checks.readFolder(requested);
+    ASSIGN_OR_RETURN(const ChannelConfig config, m_repository.config(id));
+    // Deploying approves an import, so it takes a user who has asked for just that.
+    if (m_repository.needsReview(id) && (isByScript || task == Task::Start)) {
+        return Error{ErrorCode::Invalid,
+                     isByScript
+                         ? u"A script can't deploy an imported channel before a user has"_s
+                         : u"Channel \"%1\" was only imported; review it, then use deploy"_s.arg(
+                               config.name)};
+    }
+    if (scope == Scope::Alone)
+        m_checks.warnOfLostRoutes({id});
+    // The first check spares a running channel. Only the second one sees all that it has queued.
+    if (isDeployed(id))
+        RETURN_IF_ERROR(m_checks.checkQueues(config, request.acceptedQueues));
+    Result<void> checked;
+    Result<void> outcome = deploy({config, m_compiler.savedCode(id)}, Task::Deploy, scope, [&] {
+        checked = m_checks.checkQueues(config, request.acceptedQueues);
+        return checked;
+    });
+    if (checked)
+        return outcome;
+    if (const auto recorded = m_record.versions().find(id); recorded && *recorded) {
+        if (const Result<void> restored = restore(id, scope); !restored)
+            return Error{restored.error().code,
+                         u"%1 %2"_s.arg(checked.error().message, restored.error().message)};
+    }
+    return outcome;
+}
+
+// `task` is Restore if `version` is in the record already. `onceStopped` can refuse the deployment.
+Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, Scope scope,
+                                     const std::function<Result<void>()> &onceStopped)
 {
     const ChannelConfig &config = version.channel;
     const auto fail = [this, &config](const Error &error) {
@@ -343,6 +382,8 @@ Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, 
     if (const auto *problem = firstError(output.build.problems); problem && isDeployed(config.id))
         return redeployError(config, *problem);
     undeploy(config.id, scope);
+    if (onceStopped)
+        RETURN_IF_ERROR(onceStopped());
     if (scope == Scope::Alone)
         runGlobalDeployScript(task);
     publishState(config, ChannelState::Deploying);
@@ -479,18 +520,26 @@ Error ChannelDeployer::skip(const ChannelId &id, Task task, const ChannelId &cau
 
 std::optional<Error> ChannelDeployer::checkRedeploy(const ChannelId &id,
                                                     const std::vector<ChannelId> &undeployed,
-                                                    const std::vector<ChannelId> &deployed)
+                                                    const std::vector<ChannelId> &deployed,
+                                                    const QStringList &acceptedQueues)
 {
     const auto config = m_repository.find(id);
     if (!config || !isDeployed(id))
         return std::nullopt;
     const auto problem = m_compiler.checkRedeploy(*config, undeployed, deployed);
-    if (!problem)
+    const Result<void> checked = problem ? Result<void>(redeployError(*config, *problem))
+                                         : m_checks.checkQueues(*config, acceptedQueues);
+    if (checked)
         return std::nullopt;
-    const Error error = redeployError(*config, *problem);
+    const Error error = checked.error();
     m_deployments.setProblem(id, error.message);
     report(*config, Task::Deploy, error);
     return error;
+}
+
+void ChannelDeployer::warnOfLostRoutes(const std::vector<ChannelId> &ids) const
+{
+    m_checks.warnOfLostRoutes(ids);
 }
 
 void ChannelDeployer::reportStrandedMessages()

@@ -22,6 +22,7 @@ class ChannelCompiler;
 class ChannelRepository;
 class ChannelTransitions;
 class ConnectionLog;
+class DeploymentChecks;
 class DeploymentRecord;
 class DeploymentRegistry;
 class EventBus;
@@ -29,6 +30,14 @@ class GlobalScripts;
 class MessageStore;
 class SharedMap;
 struct DeployedVersion;
+
+/// Who has asked for a deployment, and what they have agreed to.
+struct DeploymentRequest
+{
+    enum class Requester { User, Script };
+    Requester requester = Requester::User;
+    QStringList acceptedQueues = {}; ///< Of DeploymentReview::endangeredQueues.
+};
 
 /// Runs the lifecycle tasks of individual channels, from deployment to removal.
 ///
@@ -60,9 +69,9 @@ public:
     /// The arguments must outlive this object. See EngineOptions for `haltTimeout`.
     ChannelDeployer(ChannelRepository &repository, DeploymentRegistry &deployments,
                     DeploymentRecord &record, const ChannelCompiler &compiler,
-                    GlobalScripts &globalScripts, ConnectionLog &connections, MessageStore &store,
-                    EventBus &events, ChannelTransitions &transitions,
-                    std::chrono::milliseconds haltTimeout);
+                    const DeploymentChecks &checks, GlobalScripts &globalScripts,
+                    ConnectionLog &connections, MessageStore &store, EventBus &events,
+                    ChannelTransitions &transitions, std::chrono::milliseconds haltTimeout);
     /// Rejects new tasks, waits for the queued ones and undeploys all channels.
     ~ChannelDeployer();
 
@@ -70,9 +79,11 @@ public:
 
     /// Queues a task and calls `done` on the channel's thread afterward. For an unknown channel
     /// (NotFound) or during shutdown (Stopped), `done` is called at once. Halt interrupts the
-    /// channel before it is queued. `connector` applies to StartConnector and StopConnector.
+    /// channel before it is queued. `connector` applies to StartConnector and StopConnector, and
+    /// `request` to Deploy and Start. A saved version is deployed only if it passes the
+    /// DeploymentChecks. Otherwise the version that was deployed keeps running, or is restored.
     void post(const ChannelId &id, Task task, Scope scope, const Done &done,
-              MetaDataId connector = sourceMetaDataId);
+              MetaDataId connector = sourceMetaDataId, const DeploymentRequest &request = {});
     /// Runs `job` between the channel's tasks, so that its state cannot change, and waits for the
     /// result. Is rejected like post(). Must not be called from a task.
     Result<void> runJob(const ChannelId &id, const QString &name, const Job &job);
@@ -86,10 +97,13 @@ public:
     /// Records and returns the error for a task that is skipped because the channel `cause` failed.
     Error skip(const ChannelId &id, Task task, const ChannelId &cause);
     /// Records and returns an error if the channel is deployed and its saved version could not
-    /// replace it. See ChannelCompiler::checkRedeploy() for the arguments.
+    /// replace it. See ChannelCompiler::checkRedeploy() for the first three arguments.
     std::optional<Error> checkRedeploy(const ChannelId &id,
                                        const std::vector<ChannelId> &undeployed,
-                                       const std::vector<ChannelId> &deployed);
+                                       const std::vector<ChannelId> &deployed,
+                                       const QStringList &acceptedQueues);
+    /// Logs the scripts that route to a name that one of these channels is about to lose.
+    void warnOfLostRoutes(const std::vector<ChannelId> &ids) const;
     /// Runs the saved global deploy script, or for Restore the one that ran last.
     void runGlobalDeployScript(Task task);
     /// Warns, in the log and as the channel's problem, of undeployed channels with waiting
@@ -117,8 +131,12 @@ private:
 
     Worker &workerFor(const ChannelId &id) const;
     void enqueue(const ChannelId &id, const QString &name, const Work &work, const Done &done);
-    Result<void> run(const ChannelConfig &config, Task task, Scope scope, MetaDataId connector);
-    Result<void> deploy(const DeployedVersion &version, Task task, Scope scope);
+    Result<void> run(const ChannelConfig &config, Task task, Scope scope, MetaDataId connector,
+                     const DeploymentRequest &request);
+    Result<void> deploySaved(const ChannelConfig &requested, Task task, Scope scope,
+                             const DeploymentRequest &request);
+    Result<void> deploy(const DeployedVersion &version, Task task, Scope scope,
+                        const std::function<Result<void>()> &onceStopped = {});
     Result<void> restore(const ChannelId &id, Scope scope);
     void recordRequest(const ChannelId &id, Task task, Scope scope, MetaDataId connector);
     void undeploy(const ChannelId &id, Scope scope);
@@ -132,6 +150,7 @@ private:
     DeploymentRegistry &m_deployments;
     DeploymentRecord &m_record;
     const ChannelCompiler &m_compiler;
+    const DeploymentChecks &m_checks;
     GlobalScripts &m_globalScripts;
     ConnectionLog &m_connections;
     MessageStore &m_store;

@@ -77,13 +77,14 @@ void ChannelOperations::post(std::function<Failures(const std::stop_token &)> op
                  });
 }
 
-void ChannelOperations::run(ChannelAction action, std::vector<ChannelId> ids, Done done)
+void ChannelOperations::run(ChannelAction action, std::vector<ChannelId> ids,
+                            const QStringList &acceptedQueues, Done done)
 {
     // The operation ahead in the queue may be waiting for the very channels to be halted.
     if (action == ChannelAction::Halt)
         return halt(ids, done);
-    post([this, action, ids = std::move(ids)](
-             const std::stop_token &stop) { return runAction(action, ids, stop); },
+    post([this, action, acceptedQueues, ids = std::move(ids)](
+             const std::stop_token &stop) { return runAction(action, ids, acceptedQueues, stop); },
          std::move(done));
 }
 
@@ -137,7 +138,7 @@ void ChannelOperations::deployAtStartup(std::vector<std::vector<ChannelId>> grou
         return bringUp(all, stop, [&] {
             Failures failures;
             for (const auto &group : groups)
-                std::ranges::move(deploy(group, stop), std::back_inserter(failures));
+                std::ranges::move(deploy(group, {}, stop), std::back_inserter(failures));
             std::ranges::move(restore(restored, stop), std::back_inserter(failures));
             m_deployer.reportStrandedMessages();
             return failures;
@@ -150,17 +151,17 @@ void ChannelOperations::deployAll(Done done)
 {
     post(
         [this](const std::stop_token &stop) {
-            return runAction(ChannelAction::Deploy, m_repository.enabledIds(), stop);
+            return runAction(ChannelAction::Deploy, m_repository.enabledIds(), {}, stop);
         },
         std::move(done));
 }
 
-void ChannelOperations::redeployAll(GlobalMap map, Done done)
+void ChannelOperations::redeployAll(GlobalMap map, const QStringList &acceptedQueues, Done done)
 {
     post(
-        [this, map](const std::stop_token &stop) {
+        [this, map, acceptedQueues](const std::stop_token &stop) {
             std::vector<ChannelId> enabled = m_repository.enabledIds();
-            Failures failures = takeRefused(enabled, m_repository.ids());
+            Failures failures = takeRefused(enabled, m_repository.ids(), acceptedQueues);
             std::vector<ChannelId> deployed = m_deployer.activeIds();
             std::erase_if(deployed, [&failures](const ChannelId &id) {
                 return std::any_of(
@@ -176,7 +177,7 @@ void ChannelOperations::redeployAll(GlobalMap map, Done done)
                 // Channels that keep running still use the map.
                 if (map == GlobalMap::Clear && failures.empty())
                     m_globalMap.clear();
-                return deploy(enabled, stop);
+                return deploy(enabled, acceptedQueues, stop);
             });
             failures.insert(failures.end(), others.begin(), others.end());
             return failures;
@@ -210,12 +211,13 @@ void ChannelOperations::undeployAll(Done done)
 
 ChannelOperations::Failures ChannelOperations::runAction(ChannelAction action,
                                                          const std::vector<ChannelId> &ids,
+                                                         const QStringList &acceptedQueues,
                                                          const std::stop_token &stop)
 {
     if (action == ChannelAction::Deploy)
-        return bringUp(ids, stop, [&] { return deploy(ids, stop); });
+        return bringUp(ids, stop, [&] { return deploy(ids, acceptedQueues, stop); });
     if (action == ChannelAction::Start)
-        return bringUp(ids, stop, [&] { return runTiers(Task::Start, ids, stop); });
+        return bringUp(ids, stop, [&] { return runTiers(Task::Start, ids, stop, acceptedQueues); });
     if (action == ChannelAction::Undeploy) {
         for (const ChannelId &id : ids)
             m_record.remove(id);
@@ -311,18 +313,20 @@ ChannelOperations::Failures ChannelOperations::drainAndRun(Task task,
     return runTiers(task, ids, stop);
 }
 
-// Removes from `ids` the deployed channels whose saved version is invalid, and returns their
+// Removes from `ids` the deployed channels whose saved version is refused, and returns their
 // errors. `along` lists all channels being redeployed. A rejected channel keeps its port, so the
 // others are checked again.
 ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId> &ids,
-                                                           std::vector<ChannelId> along)
+                                                           std::vector<ChannelId> along,
+                                                           const QStringList &acceptedQueues)
 {
     Failures refused;
     for (size_t known = 0;; known = refused.size()) {
         std::vector<ChannelId> others;
         for (const ChannelId &id : ids) {
             const bool isDeployed = m_deployer.isDeployed(id);
-            if (const std::optional<Error> error = m_deployer.checkRedeploy(id, along, others)) {
+            if (const std::optional<Error> error = m_deployer.checkRedeploy(id, along, others,
+                                                                            acceptedQueues)) {
                 refused.push_back({id, *error});
                 std::erase(along, id);
             } else if (isDeployed) {
@@ -340,9 +344,11 @@ ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId
 
 // Channels that are already deployed are undeployed first.
 ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids,
+                                                      const QStringList &acceptedQueues,
                                                       const std::stop_token &stop)
 {
-    Failures failures = takeRefused(ids, ids);
+    Failures failures = takeRefused(ids, ids, acceptedQueues);
+    m_deployer.warnOfLostRoutes(ids);
     std::vector<ChannelId> deployed;
     for (const ChannelId &id : ids) {
         if (m_deployer.isDeployed(id))
@@ -352,7 +358,7 @@ ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids
     if (ids.empty() || stop.stop_requested())
         return failures;
     m_deployer.runGlobalDeployScript(Task::Deploy);
-    const Failures others = runTiers(Task::Deploy, ids, stop);
+    const Failures others = runTiers(Task::Deploy, ids, stop, acceptedQueues);
     failures.insert(failures.end(), others.begin(), others.end());
     return failures;
 }
@@ -378,7 +384,8 @@ ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<Channe
 
 ChannelOperations::Failures ChannelOperations::runTiers(Task task,
                                                         const std::vector<ChannelId> &ids,
-                                                        const std::stop_token &stop)
+                                                        const std::stop_token &stop,
+                                                        const QStringList &acceptedQueues)
 {
     const ChannelDependencies dependencies = task == Task::Restore
         ? recordedDependencies(m_repository, m_record)
@@ -400,7 +407,8 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
             const auto done = std::make_shared<std::promise<Result<void>>>();
             running.emplace_back(id, done->get_future());
             m_deployer.post(id, task, ChannelDeployer::Scope::PartOfSet,
-                            [done](Result<void> outcome) { done->set_value(std::move(outcome)); });
+                            [done](Result<void> outcome) { done->set_value(std::move(outcome)); },
+                            sourceMetaDataId, {.acceptedQueues = acceptedQueues});
         }
         return running;
     };
@@ -412,6 +420,10 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
             if (ended)
                 continue;
             failures.push_back({id, ended.error()});
+            // A refusal for the sake of a queue must not take down the channels that ran beside it.
+            if (isStartup(task) && ended.error().code == ErrorCode::Conflict
+                && (m_deployer.isDeployed(id) || m_deployer.isInitialDeploy()))
+                continue;
             for (const ChannelId &other : blockedBy(id, task, dependencies))
                 blocked.emplace(other, id);
         }

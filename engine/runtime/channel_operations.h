@@ -44,7 +44,8 @@ public:
     /// Applies an action to exactly these channels. If a channel fails to deploy or start, its
     /// dependents are skipped. If it fails to stop or pause, its dependencies keep running.
     /// Halt does not wait for earlier operations.
-    void run(ChannelAction action, std::vector<ChannelId> ids, Done done);
+    void run(ChannelAction action, std::vector<ChannelId> ids, const QStringList &acceptedQueues,
+             Done done);
     /// What to do with the deployments of the last run.
     enum class Previous { Restore, Forget };
     /// Implements DeploymentService::deployAtStartup().
@@ -53,7 +54,7 @@ public:
     void deployAll(Done done);
     enum class GlobalMap { Keep, Clear };
     /// Undeploys all channels, optionally clears the global map, and deploys the enabled ones.
-    void redeployAll(GlobalMap map, Done done);
+    void redeployAll(GlobalMap map, const QStringList &acceptedQueues, Done done);
     /// Undeploys all channels. Earlier operations skip the tiers that they have not started.
     void undeployAll(Done done);
 
@@ -65,10 +66,12 @@ private:
 
     void post(std::function<Failures(const std::stop_token &)> operation, Done done);
     Failures runAction(ChannelAction action, const std::vector<ChannelId> &ids,
-                       const std::stop_token &stop);
-    Failures deploy(std::vector<ChannelId> ids, const std::stop_token &stop);
+                       const QStringList &acceptedQueues, const std::stop_token &stop);
+    Failures deploy(std::vector<ChannelId> ids, const QStringList &acceptedQueues,
+                    const std::stop_token &stop);
     Failures restore(const std::vector<ChannelId> &ids, const std::stop_token &stop);
-    Failures takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along);
+    Failures takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along,
+                         const QStringList &acceptedQueues);
     Failures undeploy(const std::vector<ChannelId> &ids, const std::stop_token &stop);
     void halt(const std::vector<ChannelId> &ids, const Done &done);
     Failures drainAndRun(Task task, const std::vector<ChannelId> &ids, const std::stop_token &stop);
@@ -77,7 +80,8 @@ private:
     bool isRecoveryStuck(const ChannelId &id, Clock::time_point notBefore = {}) const;
     void reportStuckRecovery(const ChannelId &id);
     bool waitForStart(const ChannelId &id, std::future<Result<void>> &outcome);
-    Failures runTiers(Task task, const std::vector<ChannelId> &ids, const std::stop_token &stop);
+    Failures runTiers(Task task, const std::vector<ChannelId> &ids, const std::stop_token &stop,
+                      const QStringList &acceptedQueues = {});
 
     const ChannelRepository &m_repository;
     ChannelDeployer &m_deployer;

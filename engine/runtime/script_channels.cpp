@@ -8,7 +8,6 @@
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/store/message_store.h"
-#include "engine/workspace/channel_repository.h"
 
 namespace millrace {
 
@@ -55,14 +54,6 @@ std::future<Result<void>> WorkspaceScriptChannels::operate(const ChannelId &chan
 {
     const auto promise = std::make_shared<std::promise<Result<void>>>();
     std::future<Result<void>> outcome = promise->get_future();
-    const bool deploys = operation == Operation::Deploy
-        || (taskOf(operation) == ChannelDeployer::Task::Start && !m_deployer.isDeployed(channel));
-    if (deploys && m_repository.find(channel) && m_repository.needsReview(channel)) {
-        const QString refusal = u"A script can't deploy an imported channel before a user has"_s;
-        Log::warning("engine", refusal, {{"channelId", channel}});
-        promise->set_value(Error{ErrorCode::Invalid, refusal});
-        return outcome;
-    }
     const auto done = [promise, onFailure](const Result<void> &result) {
         if (!result) {
             Log::warning("engine",
@@ -72,7 +63,8 @@ std::future<Result<void>> WorkspaceScriptChannels::operate(const ChannelId &chan
         }
         promise->set_value(result);
     };
-    m_deployer.post(channel, taskOf(operation), ChannelDeployer::Scope::Alone, done, connector);
+    m_deployer.post(channel, taskOf(operation), ChannelDeployer::Scope::Alone, done, connector,
+                    {DeploymentRequest::Requester::Script});
     return outcome;
 }
 

@@ -6,7 +6,6 @@
 namespace millrace {
 
 class ChannelDeployer;
-class ChannelRepository;
 class DeploymentRegistry;
 class MessageStore;
 class StatusReporter;
@@ -16,11 +15,9 @@ class WorkspaceScriptChannels final : public ScriptChannels
 {
 public:
     /// The arguments must be valid whenever a script runs. The constructor does not use them.
-    WorkspaceScriptChannels(const ChannelRepository &repository,
-                            const DeploymentRegistry &deployments, const StatusReporter &status,
+    WorkspaceScriptChannels(const DeploymentRegistry &deployments, const StatusReporter &status,
                             ChannelDeployer &deployer, MessageStore &store)
-        : m_repository(repository), m_deployments(deployments), m_status(status),
-          m_deployer(deployer), m_store(store)
+        : m_deployments(deployments), m_status(status), m_deployer(deployer), m_store(store)
     {}
 
     std::vector<ChannelSnapshot> channels() const override;
@@ -32,7 +29,6 @@ public:
     Result<void> resetStatistics(const ClearStatisticsRequest &request) override;
 
 private:
-    const ChannelRepository &m_repository;
     const DeploymentRegistry &m_deployments;
     const StatusReporter &m_status;
     ChannelDeployer &m_deployer;

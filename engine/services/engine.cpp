@@ -21,6 +21,7 @@
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/channel_operations.h"
 #include "engine/runtime/connection_log.h"
+#include "engine/runtime/deployment_checks.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/global_scripts.h"
@@ -325,7 +326,7 @@ struct Engine::Components
 
     const RegistryDataTypes scriptDataTypes{dataTypes};
     // Refers to a later member. Channels run scripts only while the deployer exists.
-    WorkspaceScriptChannels scriptChannels{repository, deployments, status, deployer, *store};
+    WorkspaceScriptChannels scriptChannels{deployments, status, deployer, *store};
     SqlScriptDatabases scriptDatabases;
     WorkspaceKeys scriptKeys{store->configuration()};
     WorkspaceMailer mailer{workspace, globalMap};
@@ -333,9 +334,13 @@ struct Engine::Components
 
     ChannelCompiler compiler{commonChannelServices(), repository, deployments, workspace,
                              globalScripts};
-    ChannelDeployer deployer{repository,    deployments,        deploymentRecord, compiler,
-                             globalScripts, connections,        *store,           events,
-                             transitions,   options.haltTimeout};
+    const PendingChanges pendingChanges{repository, deploymentRecord, compiler,
+                                        store->configuration()};
+    DeploymentChecks deploymentChecks{repository, workspace, deploymentRecord, pendingChanges,
+                                      *store};
+    ChannelDeployer deployer{repository,       deployments,   deploymentRecord,   compiler,
+                             deploymentChecks, globalScripts, connections,        *store,
+                             events,           transitions,   options.haltTimeout};
     const PreviewRunner previews{compiler,       workspace, repository,
                                  testRepository, deployer,  scriptKeys};
     AlertManager alerts{store->configuration(), router, mailer, events,
@@ -365,15 +370,13 @@ struct Engine::Components
                                volumeRecorder};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
-    const PendingChanges pendingChanges{repository, deploymentRecord, compiler,
-                                        store->configuration()};
-
     // These two refer to a later member, which only the runner's threads use.
     LocalChannelService channelService{
         runner,         repository, status, compiler,      deployer,
         workspaceFiles, connectors, pruner, folderService, options.lowestSuggestedPort};
-    LocalDeploymentService deploymentService{deployer,       operations,    workspace, compiler,
-                                             pendingChanges, folderService, runner};
+    LocalDeploymentService deploymentService{deployer,      operations,     workspace,
+                                             compiler,      pendingChanges, deploymentChecks,
+                                             folderService, runner};
     LocalMessageService messageService{runner, reader,       audit,        repository, router,
                                        jobs,   reprocessing, messageFiles, pruner,     *store};
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
@@ -403,7 +406,6 @@ struct Engine::Components
          channelService,
          deploymentService,
          undelivered,
-         *store,
          {documents, publisherService, as4Handler.configuration(), as4Handler.msh(), as4Service}},
         events,
         options.dataDir};
@@ -514,6 +516,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                                             components->events);
         }
         components->folderService.start(options.folderPollInterval);
+        components->deploymentChecks.setFolder(&components->folderService);
         components->lateFailures.start(components->repository, components->router);
         components->notifier.start();
         if (options.lifetime == EngineOptions::Lifetime::Session) {
@@ -612,6 +615,7 @@ Engine::~Engine()
     d->attention.stop();
     d->folderService.stop();
     deployment().undeployAll().waitForFinished();
+    d->deploymentChecks.setFolder(nullptr);
     d->volumeRecorder.stop();
     d->as4Handler.msh().stop();
     d->documents.stop();

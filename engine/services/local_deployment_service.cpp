@@ -5,6 +5,7 @@
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/channel_operations.h"
+#include "engine/runtime/deployment_checks.h"
 #include "engine/runtime/pending_changes.h"
 #include "engine/services/local_folder_service.h"
 #include "engine/services/request_runner.h"
@@ -15,44 +16,56 @@ namespace millrace {
 namespace {
 
 QFuture<Result<void>> postTask(ChannelDeployer &deployer, const ChannelId &id,
-                               ChannelDeployer::Task task, MetaDataId connector)
+                               ChannelDeployer::Task task, MetaDataId connector,
+                               const DeploymentRequest &request = {})
 {
     const SharedPromise<Result<void>> promise;
-    deployer.post(id, task, ChannelDeployer::Scope::Alone, promise, connector);
+    deployer.post(id, task, ChannelDeployer::Scope::Alone, promise, connector, request);
     return promise.future();
 }
 
 } // namespace
 
-LocalDeploymentService::LocalDeploymentService(ChannelDeployer &deployer,
-                                               ChannelOperations &operations,
-                                               const WorkspaceRepository &workspace,
-                                               const ChannelCompiler &compiler,
-                                               const PendingChanges &changes,
-                                               LocalFolderService &folder, RequestRunner &runner)
+LocalDeploymentService::LocalDeploymentService(
+    ChannelDeployer &deployer, ChannelOperations &operations, const WorkspaceRepository &workspace,
+    const ChannelCompiler &compiler, const PendingChanges &changes, const DeploymentChecks &checks,
+    LocalFolderService &folder, RequestRunner &runner)
     : m_deployer(deployer), m_operations(operations), m_workspace(workspace), m_compiler(compiler),
-      m_changes(changes), m_folder(folder), m_runner(runner)
+      m_changes(changes), m_checks(checks), m_folder(folder), m_runner(runner)
 {}
 
 QFuture<Result<DeploymentReview>> LocalDeploymentService::review(const std::vector<ChannelId> &ids)
 {
     return m_runner.run([this, ids]() -> Result<DeploymentReview> {
-        const QStringList differences = m_folder.checkBeforeDeploying(ids);
-        return DeploymentReview{differences, m_compiler.review(ids), m_changes.find(ids),
-                                m_changes.lostRoutes(ids)};
+        return reviewWith(m_folder.readDifferences(ids), ids);
     });
 }
 
-QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id)
+QFuture<Result<DeploymentReview>> LocalDeploymentService::reviewSaved(
+    const std::vector<ChannelId> &ids)
 {
-    return postTask(m_deployer, id, ChannelDeployer::taskFor(action), sourceMetaDataId);
+    return m_runner.run([this, ids]() -> Result<DeploymentReview> { return reviewWith({}, ids); });
+}
+
+DeploymentReview LocalDeploymentService::reviewWith(const QStringList &fileDifferences,
+                                                    const std::vector<ChannelId> &ids) const
+{
+    return {fileDifferences, m_compiler.review(ids), m_changes.find(ids), m_changes.lostRoutes(ids),
+            m_checks.endangeredQueues(ids)};
+}
+
+QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id,
+                                                    const QStringList &acceptedQueues)
+{
+    return postTask(m_deployer, id, ChannelDeployer::taskFor(action), sourceMetaDataId,
+                    {.acceptedQueues = acceptedQueues});
 }
 
 QFuture<std::vector<ChannelFailure>> LocalDeploymentService::applyToSet(
-    ChannelAction action, const std::vector<ChannelId> &ids)
+    ChannelAction action, const std::vector<ChannelId> &ids, const QStringList &acceptedQueues)
 {
     const SharedPromise<std::vector<ChannelFailure>> promise;
-    m_operations.run(action, ids, promise);
+    m_operations.run(action, ids, acceptedQueues, promise);
     return promise.future();
 }
 
@@ -93,12 +106,13 @@ QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAll()
     return promise.future();
 }
 
-QFuture<std::vector<ChannelFailure>> LocalDeploymentService::redeployAll()
+QFuture<std::vector<ChannelFailure>> LocalDeploymentService::redeployAll(
+    const QStringList &acceptedQueues)
 {
     using enum ChannelOperations::GlobalMap;
     const SharedPromise<std::vector<ChannelFailure>> promise;
     m_operations.redeployAll(m_workspace.settings().clearGlobalMapAtRedeploy ? Clear : Keep,
-                             promise);
+                             acceptedQueues, promise);
     return promise.future();
 }
 

@@ -10,6 +10,7 @@ namespace millrace {
 class ChannelCompiler;
 class ChannelDeployer;
 class ChannelOperations;
+class DeploymentChecks;
 class LocalFolderService;
 class PendingChanges;
 class RequestRunner;
@@ -24,20 +25,23 @@ public:
     /// The arguments must outlive this object.
     LocalDeploymentService(ChannelDeployer &deployer, ChannelOperations &operations,
                            const WorkspaceRepository &workspace, const ChannelCompiler &compiler,
-                           const PendingChanges &changes, LocalFolderService &folder,
-                           RequestRunner &runner);
+                           const PendingChanges &changes, const DeploymentChecks &checks,
+                           LocalFolderService &folder, RequestRunner &runner);
 
     QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) override;
-    QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) override;
+    QFuture<Result<DeploymentReview>> reviewSaved(const std::vector<ChannelId> &ids) override;
+    QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id,
+                                const QStringList &acceptedQueues) override;
     QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
-                                                    const std::vector<ChannelId> &ids) override;
+                                                    const std::vector<ChannelId> &ids,
+                                                    const QStringList &acceptedQueues) override;
     QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) override;
     QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) override;
     QFuture<Result<void>> retryQueue(const ChannelId &id, MetaDataId destination) override;
     QFuture<std::vector<ChannelFailure>> deployAtStartup(
         const std::vector<std::vector<ChannelId>> &groups) override;
     QFuture<std::vector<ChannelFailure>> deployAll() override;
-    QFuture<std::vector<ChannelFailure>> redeployAll() override;
+    QFuture<std::vector<ChannelFailure>> redeployAll(const QStringList &acceptedQueues) override;
     QFuture<Result<void>> undeployAll() override;
     void interruptAll() override;
 
@@ -45,11 +49,15 @@ public:
     void alwaysRestore() { m_alwaysRestores = true; }
 
 private:
+    DeploymentReview reviewWith(const QStringList &fileDifferences,
+                                const std::vector<ChannelId> &ids) const;
+
     ChannelDeployer &m_deployer;
     ChannelOperations &m_operations;
     const WorkspaceRepository &m_workspace;
     const ChannelCompiler &m_compiler;
     const PendingChanges &m_changes;
+    const DeploymentChecks &m_checks;
     LocalFolderService &m_folder;
     RequestRunner &m_runner;
     std::atomic<bool> m_alwaysRestores = false;

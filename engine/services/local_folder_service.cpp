@@ -219,10 +219,12 @@ QFuture<Result<QStringList>> LocalFolderService::differences(const std::vector<C
     return m_runner.run([this, ids]() -> Result<QStringList> { return readDifferences(ids); });
 }
 
-QStringList LocalFolderService::checkBeforeDeploying(const std::vector<ChannelId> &ids)
+// This runs between the tasks of a channel, which the holder of the mutex may be waiting for.
+QStringList LocalFolderService::readForScript(const ChannelId &id)
 {
-    const QStringList differences = readDifferences(ids);
-    return status().folder.isEmpty() ? differences : m_items.endangeredQueues(ids) + differences;
+    if (const std::unique_lock syncing(m_syncMutex, std::chrono::seconds(5)); syncing.owns_lock())
+        synchronizeNow();
+    return knownDifferences({id});
 }
 
 QStringList LocalFolderService::readDifferences(const std::vector<ChannelId> &ids)
@@ -271,6 +273,12 @@ QFuture<Result<void>> LocalFolderService::setTrust(FolderTrust trust)
             if (isTrusted && !key.id.isEmpty() && knownDifferences({key.id}).isEmpty())
                 RETURN_IF_ERROR(m_items.approve(key.id));
         }
+        const FolderStatus now = status();
+        const bool hasSameCode = now.error.isEmpty()
+            && std::ranges::count(now.issues, FolderItemKind::CodeTemplates, &FolderIssue::itemKind)
+                == 0;
+        if (isTrusted && hasSameCode)
+            RETURN_IF_ERROR(m_items.approveCode());
         return {};
     };
     return m_runner.change(folderChangeKey,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/folder_service.h"
+#include "engine/runtime/deployment_checks.h"
 #include "engine/workspace_files/folder_sync.h"
 
 #include <atomic>
@@ -18,7 +19,7 @@ class RequestRunner;
 /// polls both sides for changes.
 ///
 /// Thread-safe. Errors are returned in the results, as the interface documents.
-class LocalFolderService final : public FolderService
+class LocalFolderService final : public FolderService, public FolderLink
 {
 public:
     /// The objects referred to must outlive this one.
@@ -43,9 +44,11 @@ public:
     QFuture<Result<void>> setAside(const QString &item) override;
     QFuture<Result<void>> load(const QString &folder) override;
 
-    /// Like differences(), but blocks. If a folder is linked, the result begins with
-    /// FolderItems::endangeredQueues(), because branches give their destinations the same numbers.
-    QStringList checkBeforeDeploying(const std::vector<ChannelId> &ids);
+    bool isLinked() const override { return !status().folder.isEmpty(); }
+    QStringList readForScript(const ChannelId &id) override;
+
+    /// Like differences(), but blocks.
+    QStringList readDifferences(const std::vector<ChannelId> &ids);
     /// Like differences(), as of the last synchronization.
     QStringList knownDifferences(const std::vector<ChannelId> &ids) const;
     /// Returns a counter that increases whenever knownDifferences() may have changed.
@@ -54,7 +57,6 @@ public:
 private:
     using Decision = std::function<Result<void>(FolderIssue)>;
     Result<void> decide(const QString &item, const Decision &decision);
-    QStringList readDifferences(const std::vector<ChannelId> &ids);
 
     // These methods require m_syncMutex.
     Result<void> saveLink(const QString &folder);
@@ -72,7 +74,7 @@ private:
 
     /// Held while synchronizing, and guards the members up to m_mutex. Locked before the mutexes of
     /// the repositories.
-    std::mutex m_syncMutex;
+    std::timed_mutex m_syncMutex;
     std::unique_ptr<FolderSync> m_sync; ///< Null unless a folder is linked.
     std::chrono::milliseconds m_pollInterval{0};
     QByteArray m_polledFingerprint;

@@ -179,6 +179,12 @@ public:
     /// Counts the messages that connectorMessages() would return without a limit.
     virtual Result<QueueExtent> queueExtent(const ChannelId &channelId, MetaDataId metaDataId,
                                             MessageStatus status) = 0;
+    /// Returns the names that a destination had when its QUEUED messages were stored, sorted. Takes
+    /// time proportional to their number.
+    virtual Result<QStringList> namesInQueue(const ChannelId &, MetaDataId)
+    {
+        return QStringList();
+    }
     /// Returns up to `limit` IDs in (`after`, `upTo`], ascending, of this server's unprocessed
     /// messages whose source is past RECEIVED.
     virtual Result<std::vector<MessageId>> unfinishedIds(const ChannelId &channelId,

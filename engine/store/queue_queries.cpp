@@ -250,6 +250,22 @@ Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataI
                        row.value(2).toLongLong(), last.place};
 }
 
+Result<QStringList> namesInQueue(const ChannelRows &channel, MetaDataId metaDataId)
+{
+    const ConnectorMessageQuery query{.channelId = channel.id, .metaDataId = metaDataId};
+    const QueueRows wanted = queueRowsOf(channel.local, query, channel.serverId);
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT DISTINCT c.connector_name FROM %1 WHERE %2"_s.arg(wanted.from, wanted.where),
+            wanted.values));
+    QStringList names;
+    while (rows.next())
+        names << rows.value(0).toString();
+    names.sort();
+    return names;
+}
+
 Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, MessageId after,
                                              MessageId upTo, int limit)
 {

@@ -19,6 +19,8 @@ Result<std::vector<ConnectorMessage>> connectorMessages(const ChannelRows &chann
 /// Returns the size and ID range of a queue.
 Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataId,
                                 MessageStatus status);
+/// Returns the distinct connector names of the messages in a queue, sorted.
+Result<QStringList> namesInQueue(const ChannelRows &channel, MetaDataId metaDataId);
 /// Returns the unprocessed messages in (`after`, `upTo`] whose source is past RECEIVED. The result
 /// is the first `limit` IDs in ascending order.
 Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, MessageId after,

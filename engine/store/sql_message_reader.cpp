@@ -119,6 +119,13 @@ Result<QueueExtent> SqlMessageReader::queueExtent(const ChannelId &channelId, Me
     return QueueQueries::queueExtent(channel, metaDataId, status);
 }
 
+Result<QStringList> SqlMessageReader::namesInQueue(const ChannelId &channelId,
+                                                   MetaDataId metaDataId)
+{
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
+    return QueueQueries::namesInQueue(channel, metaDataId);
+}
+
 Result<std::vector<MessageId>> SqlMessageReader::unfinishedIds(const ChannelId &channelId,
                                                                MessageId after, MessageId upTo,
                                                                int limit)

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include <QCryptographicHash>
+
 namespace millrace {
 
 namespace {
@@ -52,6 +54,12 @@ QStringList SharedCode::changesTo(const SharedCode &newer) const
     }
     changed.sort();
     return changed;
+}
+
+QString codeDigest(const CodeTemplate &codeTemplate)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(codeTemplate.code, QCryptographicHash::Sha256).toHex());
 }
 
 } // namespace millrace

@@ -40,4 +40,8 @@ private:
     std::map<QString, Part> m_parts; ///< By template ID or script name.
 };
 
+/// Returns what identifies a template among WorkspaceRepository::unreviewedCode(). It depends only
+/// on the code, because a file can claim any ID and revision.
+QString codeDigest(const CodeTemplate &codeTemplate);
+
 } // namespace millrace

@@ -11,7 +11,6 @@
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
 #include "engine/runtime/monitoring/undelivered_account.h"
-#include "engine/store/message_store.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
@@ -127,34 +126,6 @@ bool usesLookupTables(const ChannelConfig &channel,
     return code.contains("LookupHelper");
 }
 
-// Returns the names under which the oldest and the newest message of a queue were stored.
-Result<QStringList> namesInQueue(MessageReader &reader, const ChannelId &id, MetaDataId connector)
-{
-    ASSIGN_OR_RETURN(const QueueExtent extent,
-                     reader.queueExtent(id, connector, MessageStatus::Queued));
-    QStringList names;
-    for (const MessageId message : {extent.lowest, extent.highest}) {
-        const ConnectorMessageQuery query{
-            .channelId = id, .metaDataId = connector, .after = message - 1, .limit = 1};
-        ASSIGN_OR_RETURN(const auto found, reader.connectorMessages(query));
-        if (!found.empty() && !names.contains(found.front().connectorName))
-            names << found.front().connectorName;
-    }
-    return names;
-}
-
-// Returns what `destination`, which may be null, does wrong with messages queued for `name`.
-QString dangerToQueue(const QString &name, const ConnectorConfig *destination)
-{
-    if (!destination)
-        return u"would stay unsent, because that destination is missing"_s;
-    const bool hasQueue = destination->enabled
-        && DestinationSettings::from(destination->properties).queueEnabled;
-    if (!hasQueue)
-        return u"would stay unsent, because \"%1\" or its queue is off"_s.arg(destination->name);
-    return destination->name == name ? QString() : u"would go to \"%1\""_s.arg(destination->name);
-}
-
 } // namespace
 
 size_t FolderItems::version() const
@@ -220,36 +191,6 @@ std::vector<ChannelId> FolderItems::channelsAffectedBy(
             ids.push_back(channel->id);
     }
     return ids;
-}
-
-// The sentences have no counts, because an accepted review is compared with the next one.
-QStringList FolderItems::endangeredQueues(const std::vector<ChannelId> &ids) const
-{
-    const std::unique_ptr<MessageReader> reader = m_sources.messages.openReader();
-    QStringList sentences;
-    for (const ChannelRepository::ConfigPtr &channel : m_sources.channels.all()) {
-        if (ids.empty() ? !channel->enabled : std::ranges::count(ids, channel->id) == 0)
-            continue;
-        const ChannelStatistics statistics = m_sources.messages.statistics(channel->id);
-        for (const auto &[connector, counts] : statistics.connectors) {
-            if (connector == sourceMetaDataId || counts.current.queued == 0)
-                continue;
-            const Result<QStringList> names = namesInQueue(*reader, channel->id, connector);
-            if (!names) {
-                sentences << u"%1: a queue cannot be read. %2"_s.arg(channel->name,
-                                                                     names.error().message);
-                continue;
-            }
-            for (const QString &name : *names) {
-                const QString danger = dangerToQueue(name, channel->connector(connector));
-                if (!danger.isEmpty()) {
-                    sentences << u"%1: the messages queued for \"%2\" %3"_s.arg(channel->name, name,
-                                                                                danger);
-                }
-            }
-        }
-    }
-    return sentences;
 }
 
 // Only libraries keep their order, because it decides which of two equally named functions is used.
@@ -383,6 +324,11 @@ Result<void> FolderItems::approve(const ChannelId &id)
     if (!saved || actsBeforeDeployment(m_sources.channels.trusted(id), *saved))
         return {};
     return m_sources.channels.approve(*saved);
+}
+
+Result<void> FolderItems::approveCode()
+{
+    return m_sources.workspace.saveUnreviewedCode({});
 }
 
 // After a checkout of another branch and back, only an earlier revision may have a secret.

@@ -12,7 +12,6 @@ class ChannelRepository;
 class ChannelService;
 class DeploymentService;
 class GlobalScripts;
-class MessageStore;
 class TestRepository;
 class UndeliveredAccount;
 class WorkspaceFiles;
@@ -39,7 +38,6 @@ public:
         ChannelService &channelService;
         DeploymentService &deployment;
         UndeliveredAccount &undelivered;
-        MessageStore &messages;
         MessagingItems messaging;
     };
     /// Whether the user has agreed to a change that can affect trusted channels.
@@ -60,10 +58,6 @@ public:
     std::vector<ChannelId> channelsAffectedBy(const FolderKey &key,
                                               const Result<const FolderItem *> &proposed) const;
 
-    /// Returns a sentence for each queue whose messages the saved version of one of these channels
-    /// would give to a destination of another name, or leave behind. No IDs means the enabled ones.
-    QStringList endangeredQueues(const std::vector<ChannelId> &ids) const;
-
     /// Replaces `current`, which is a result of find(), with `proposed`, and updates it, also after
     /// a partial failure. A changed channel needs review, unless `trust` says otherwise, and keeps
     /// the secrets that `proposed` lacks. Fails with Conflict if `current` is outdated, or with
@@ -75,6 +69,8 @@ public:
     Result<void> importSettings(const PropertyTree &settings, Consent consent);
     /// Ends a channel's need for review, unless that would change its pruning or disable it.
     Result<void> approve(const ChannelId &id);
+    /// Ends the need for review of all code templates.
+    Result<void> approveCode();
     /// Deletes an item. A channel is undeployed and loses its messages. Fails with Conflict if
     /// `undelivered` forbids that.
     Result<void> remove(const FolderKey &key, UndeliveredMessages undelivered);

@@ -12,10 +12,10 @@
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
 #include "engine/workspace/channel_repository.h"
+#include "engine/workspace/shared_code.h"
 #include "engine/workspace/workspace_repository.h"
 #include "engine/workspace_files/import_screen.h"
 
-#include <QCryptographicHash>
 #include <QDateTime>
 #include <QSet>
 
@@ -113,13 +113,6 @@ ChannelConfig withSecretsOf(const ChannelRepository::ConfigPtr &saved, const Cha
     restoreSecrets(document, saved->document);
     const Result<ReadChannel> read = readChannel(std::move(document));
     return read ? read->channel : config;
-}
-
-// Code is identified by its text, because a file can claim any ID and revision.
-QString codeDigest(const CodeTemplate &codeTemplate)
-{
-    return QString::fromLatin1(
-        QCryptographicHash::hash(codeTemplate.code, QCryptographicHash::Sha256).toHex());
 }
 
 QSet<QString> codeDigests(const std::vector<CodeTemplate> &templates)

@@ -11,9 +11,10 @@ import tarfile
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from as4_partner import Partner
-from driver import TESTS, StartupError
+from driver import TESTS, StartupError, until
 from git_folders import TEMPLATE, GitSandbox, commit, dose, git
 from harness import check, expect, main
+from import_sandbox import channel, libraries
 
 LAB = ["--channel", "lab"]
 
@@ -222,9 +223,109 @@ def another_branch_does_not_take_over_a_queue(w):
 
     queue_messages(w, 1)
     git(w.repo, "switch", "insurer")
-    w.run("deploy", *LAB, "--ignore-files")
+    w.run("deploy", *LAB, "--accept-queues")
     w.wait_until_sent("lab", 3)
     w.run("deploy", *LAB)
+
+
+def serve_stuck_queue(w, step="1;", *others):
+    """Runs lab, whose destination "first" never gets rid of a message."""
+    stuck = ("JavaScript Writer", "JavaScriptDispatcher", {"script": "return QUEUED;"})
+    xml = w.channel_xml("lab", [("step", step)], destination=stuck)
+    w.create(xml.replace("<name>none<", "<name>first<"), *others)
+    w.run("folder", "--trust")
+    w.serve(options=["--deploy-all"])
+
+
+def rename(w, old, new):
+    replace_in(w.repo / "channels/lab/channel.xml", f"<name>{old}<", f"<name>{new}<")
+
+
+def expect_queued_for(w, name):
+    """Expects lab to run with a destination of this name."""
+    expect(w.states()["lab"], "STARTED")
+    sent = json.loads(w.run("send", *LAB, "-", stdin="x").stdout)
+    (message,) = w.messages("lab", "--id", sent["messageId"])
+    expect(message["connectorMessages"][1]["connectorName"], name)
+
+
+@check
+def every_caller_gets_the_check_of_queues(w):
+    deploy = "try { ChannelUtil.deployChannel('lab').get(); } catch (e) {}"
+    serve_stuck_queue(w, "1;", w.channel_xml("watchdog", [("deploy", deploy)]))
+    log = w.data / "serve.log"
+    danger = 'queued for "first" would go to "second"'
+    expect_queued_for(w, "first")
+    rename(w, "first", "second")
+    w.result("watchdog")  # Nothing else has had to read the folder.
+    until(lambda: danger in log.read_text(), "the refusal")
+    for command in ["deploy", *LAB], ["redeploy"]:
+        assert danger in w.run(*command, "--ignore-files", code=1).stderr
+    expect_queued_for(w, "first")
+    w.serve(w.file(w.run("export", *LAB).stdout))
+    expect_queued_for(w, "first")
+    w.serve(options=["--deploy-all"])
+    expect_queued_for(w, "first")
+
+    # What the user has accepted does not hold up a restart.
+    w.run("deploy", *LAB, "--accept-queues")
+    w.serve(options=["--deploy-all"])
+    expect_queued_for(w, "second")
+
+    # The oldest and the newest message have the right name.
+    rename(w, "second", "first")
+    w.run("deploy", *LAB, "--accept-queues")
+    expect_queued_for(w, "first")
+    w.run("undeploy", *LAB)
+    assert 'queued for "second" would go to "first"' in w.run("deploy", *LAB, code=1).stderr
+
+
+@check
+def a_message_that_is_queued_during_a_deployment_counts(w):
+    wait = "while (ChannelUtil.getChannelState('lab') == 'STARTED') java.lang.Thread.sleep(20);"
+    serve_stuck_queue(w, f"if (msg == 'slow') {{ {w.mark('busy')} {wait} }}")
+    w.spawn("send", *LAB, *w.files(["slow"]))
+    until(w.take_marks, "the message")
+    rename(w, "first", "second")
+    assert 'would go to "second"' in w.run("deploy", *LAB, code=1).stderr
+    expect_queued_for(w, "first")
+
+
+@check
+def a_lost_route_is_named_without_reading_the_files(w):
+    router = w.channel_xml("feed", [("route", "router.routeMessage('lab', msg);")])
+    w.create(w.channel_xml("lab", []), router)
+    w.serve(options=["--deploy-all"])
+    rename(w, "lab", "laboratory")
+    w.run("folder")
+    said = w.run("deploy", "--channel", "laboratory", "--ignore-files").stderr
+    assert 'routes to "lab", which is renamed' in said, said
+
+
+@check
+def previews_and_checks_read_the_folder(w):
+    dosing(w)
+    w.step_file("lab", "dose").write_text("msg = 'from the files';")
+    assert "from the files" in w.run("preview", *LAB, *w.files(["x"])).stdout
+    (w.repo / "channels/lab/channel.xml").write_text("<channel")
+    for command in ["preview", *LAB, *w.files(["x"])], ["check-history", *LAB]:
+        assert "differs from its linked folder" in w.run(*command, code=1).stderr
+
+
+@check
+def a_first_global_script_loads_no_unreviewed_library(w):
+    w.serve(w.file(channel("ours")))
+    theirs = channel("theirs", export=libraries("extra", w.mark("library"), "GLOBAL_DEPLOY"))
+    w.imports(theirs)
+    w.run("folder", "--link", w.repo)
+    write_global_script(w, "deploy", w.mark("script"))
+    w.attempt("folder")
+    w.run("folder", "--take", "global-scripts")
+    w.run("deploy", "--channel", "ours")
+    expect(w.take_marks(), {"script"})
+    w.imports(theirs, "--replace", "--accept", "code-templates")
+    w.run("deploy", "--channel", "ours")
+    expect(w.take_marks(), {"script", "library"})
 
 
 @check

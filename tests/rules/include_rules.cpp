@@ -147,7 +147,7 @@ const std::vector<Module> modules = {
              "theme widgets core review document commands code forms problems viewer "
              "preview scripts"),
     uiModule("dashboard", "theme widgets core commands viewer"),
-    uiModule("settings", "theme widgets core code forms"),
+    uiModule("settings", "theme widgets core review code forms"),
     uiModule("alerts", "theme widgets core forms"),
     uiModule("monitor", "theme widgets core commands messages/filter viewer messages/browser"),
     uiModule("test_peer", "theme widgets core commands viewer"),

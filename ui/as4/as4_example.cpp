@@ -130,15 +130,17 @@ void As4Example::deploy(const std::function<void()> &next)
     }
     if (ids.empty())
         return next();
-    whenReviewed(m_services.deployment, ids, this, [this, ids, next] {
-        whenReady(this, m_services.deployment.applyToSet(ChannelAction::Deploy, ids),
-                  [this, next](const std::vector<ChannelFailure> &failures) {
-                      if (failures.empty())
-                          next();
-                      else
-                          fail(failures.front().error.message);
-                  });
-    });
+    whenReviewed(
+        m_services.deployment, ids, this, [this, ids, next](const QStringList &acceptedQueues) {
+            whenReady(this,
+                      m_services.deployment.applyToSet(ChannelAction::Deploy, ids, acceptedQueues),
+                      [this, next](const std::vector<ChannelFailure> &failures) {
+                          if (failures.empty())
+                              next();
+                          else
+                              fail(failures.front().error.message);
+                      });
+        });
 }
 
 void As4Example::sendFile()
@@ -155,15 +157,18 @@ void As4Example::sendFile()
 
 void As4Example::switchReceiver(ChannelAction action)
 {
-    whenReviewed(m_services.deployment, {example::receiverId}, this, [this, action] {
-        whenReady(this, m_services.deployment.apply(action, example::receiverId),
-                  [this](const Result<void> &switched) {
-                      if (switched)
-                          showNotice();
-                      else
-                          m_bar.show(MessageBar::Kind::Error, switched.error().message);
-                  });
-    });
+    whenReviewed(m_services.deployment, {example::receiverId}, this,
+                 [this, action](const QStringList &acceptedQueues) {
+                     whenReady(
+                         this,
+                         m_services.deployment.apply(action, example::receiverId, acceptedQueues),
+                         [this](const Result<void> &switched) {
+                             if (switched)
+                                 showNotice();
+                             else
+                                 m_bar.show(MessageBar::Kind::Error, switched.error().message);
+                         });
+                 });
 }
 
 void As4Example::showNotice()

@@ -210,13 +210,14 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
         return;
     }
     const auto runAction = [this,
-                            action = channelAction->second](const std::vector<ChannelId> &fit) {
-        reportSet(m_deploymentService.applyToSet(action, fit), action, fit);
+                            action = channelAction->second](const std::vector<ChannelId> &fit,
+                                                            const QStringList &acceptedQueues) {
+        reportSet(m_deploymentService.applyToSet(action, fit, acceptedQueues), action, fit);
     };
     if (command == Command::Deploy)
         whenSaved(ids, runAction);
     else
-        runAction(ids);
+        runAction(ids, {});
 }
 
 void ChannelCommands::deployAll(Command command)
@@ -226,10 +227,12 @@ void ChannelCommands::deployAll(Command command)
         runForAll(Command::Deploy, ids);
         return;
     }
-    whenSaved(ids, [this, ids](const std::vector<ChannelId> &saved) {
-        if (saved == ids) // Otherwise a failed save has been reported.
-            reportSet(m_deploymentService.redeployAll(), ChannelAction::Deploy, ids);
-    });
+    whenSaved(ids,
+              [this, ids](const std::vector<ChannelId> &saved, const QStringList &acceptedQueues) {
+                  if (saved == ids) // Otherwise a failed save has been reported.
+                      reportSet(m_deploymentService.redeployAll(acceptedQueues),
+                                ChannelAction::Deploy, ids);
+              });
 }
 
 void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done,
@@ -254,9 +257,7 @@ void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done
 
 // Saves the channels in order, then has imported ones reviewed. One that fails to save is reported
 // and skipped.
-void ChannelCommands::whenSaved(
-    std::vector<ChannelId> ids,
-    const std::function<void(const std::vector<ChannelId> &saved)> &then)
+void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const Deployment &then)
 {
     for (const auto &document :
          m_documents ? m_documents->all() : std::vector<std::shared_ptr<ChannelDocument>>()) {
@@ -285,7 +286,8 @@ void ChannelCommands::whenSaved(
         return;
     }
     const auto review = [this, ids, then] {
-        whenReviewed(m_deploymentService, ids, this, [ids, then] { then(ids); });
+        whenReviewed(m_deploymentService, ids, this,
+                     [ids, then](const QStringList &acceptedQueues) { then(ids, acceptedQueues); });
     };
     if (m_deployGuard)
         m_deployGuard(ids, review);
@@ -295,11 +297,12 @@ void ChannelCommands::whenSaved(
 
 void ChannelCommands::deploy(const ChannelId &id)
 {
-    whenSaved({id}, [this](const std::vector<ChannelId> &saved) {
+    whenSaved({id}, [this](const std::vector<ChannelId> &saved, const QStringList &acceptedQueues) {
         for (const ChannelId &channel : saved) {
             const ChannelSnapshot *snapshot = m_channels.find(channel);
             const bool wasReported = snapshot && reportQueuedMessages(*snapshot);
-            whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, channel),
+            whenReady(this,
+                      m_deploymentService.apply(ChannelAction::Deploy, channel, acceptedQueues),
                       [this, channel, wasReported,
                        name = m_channels.name(channel)](const Result<void> &done) {
                           if (!done)

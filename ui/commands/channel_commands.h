@@ -123,8 +123,9 @@ private:
     std::vector<ChannelId> targetsOf(Command command, size_t limit = SIZE_MAX) const;
     void updateActions();
     void trigger(Command command);
-    void whenSaved(std::vector<ChannelId> ids,
-                   const std::function<void(const std::vector<ChannelId> &saved)> &then);
+    using Deployment =
+        std::function<void(const std::vector<ChannelId> &saved, const QStringList &acceptedQueues)>;
+    void whenSaved(std::vector<ChannelId> ids, const Deployment &then);
     void deploy(const ChannelId &id);
     void reportSet(const QFuture<std::vector<ChannelFailure>> &done, ChannelAction action,
                    const std::vector<ChannelId> &ids);

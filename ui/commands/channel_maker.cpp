@@ -47,7 +47,9 @@ void ChannelMaker::installExample(Example example, const QString &folder)
         const bool isDeployed = existing->state != ChannelState::Undeployed;
         Q_EMIT made(id);
         const auto deployExample = [this, id] {
-            whenReviewed(m_deploymentService, {id}, this, [this, id] { deploy(id, {}); });
+            whenReviewed(
+                m_deploymentService, {id}, this,
+                [this, id](const QStringList &acceptedQueues) { deploy(id, {}, acceptedQueues); });
         };
         if (!isDeployed && example == Example::Admissions && m_channels.find(exampleLabId()))
             prepareReceiver(exampleLabId(), exampleLabChannel(), deployExample);
@@ -106,12 +108,14 @@ void ChannelMaker::prepareReceiver(const ChannelId &id, const QByteArray &xml,
                 Q_EMIT failed(tr("The channel could not be created."), result.error().message);
         };
     };
-    const auto deployReceiver = [this, id, then, next] {
-        whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id), then(next));
+    const auto deployReceiver = [this, id, then, next](const QStringList &acceptedQueues) {
+        whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id, acceptedQueues),
+                  then(next));
     };
     const ChannelSnapshot *receiver = m_channels.find(id);
     if (!receiver)
-        whenReady(this, m_channelService.importXml(xml), then(deployReceiver));
+        whenReady(this, m_channelService.importXml(xml),
+                  then([deployReceiver] { deployReceiver({}); }));
     else if (receiver->state == ChannelState::Undeployed)
         whenReviewed(m_deploymentService, {id}, this, deployReceiver);
     else
@@ -208,9 +212,10 @@ void ChannelMaker::make(const QByteArray &xml, std::deque<QByteArray> messages)
               });
 }
 
-void ChannelMaker::deploy(const ChannelId &id, std::deque<QByteArray> messages)
+void ChannelMaker::deploy(const ChannelId &id, std::deque<QByteArray> messages,
+                          const QStringList &acceptedQueues)
 {
-    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id),
+    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id, acceptedQueues),
               [this, id, messages = std::move(messages)](const Result<void> &result) {
                   if (!result.ok())
                       Q_EMIT failed(tr("The channel was created but could not be deployed."),

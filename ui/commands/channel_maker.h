@@ -64,7 +64,8 @@ private:
     void installExample(Example example, const QString &folder);
     void storeCopy(const Result<QByteArray> &file);
     void openWhenStored(const QFuture<Result<ImportOutcome>> &stored);
-    void deploy(const ChannelId &id, std::deque<QByteArray> messages);
+    void deploy(const ChannelId &id, std::deque<QByteArray> messages,
+                const QStringList &acceptedQueues = {});
     void sendNext(const ChannelId &id, std::deque<QByteArray> messages);
 
     ChannelService &m_channelService;

@@ -34,13 +34,15 @@ public:
     {
         setObjectName(u"deployReview"_s);
         const bool hasImports = review && !review->imports.empty();
-        const bool differs = review && !review->fileDifferences.isEmpty();
+        const QStringList differences = review ? review->endangeredQueues + review->fileDifferences
+                                               : QStringList();
+        const bool differs = !differences.isEmpty();
         setWindowTitle(hasImports ? tr("Deploy imported channels") : tr("Review before deploying"));
         auto *column = new QVBoxLayout(this);
         if (!review)
             column->addWidget(makeText(review.error().message));
         if (differs)
-            column->addWidget(makeFileDifferencesNotice(review->fileDifferences, this));
+            column->addWidget(makeFileDifferencesNotice(differences, this));
         const bool losesRoutes = review && !review->lostRoutes.isEmpty();
         if (losesRoutes) {
             column->addWidget(makeText(
@@ -170,7 +172,7 @@ private:
 
 // The files can change while the dialog is open, so what the user has accepted is checked again.
 void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<ChannelId> &ids,
-                          QObject *context, const std::function<void()> &deploy,
+                          QObject *context, const ReviewedDeployment &deploy,
                           const DeploymentReview &accepted, const QPointer<QWidget> &window)
 {
     whenReady(context, deployment.review(ids), [=, &deployment](const Review &review) {
@@ -178,8 +180,9 @@ void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<Chann
             && (review->isEmpty()
                 || (review->fileDifferences == accepted.fileDifferences
                     && review->changes == accepted.changes
-                    && review->lostRoutes == accepted.lostRoutes))) {
-            deploy();
+                    && review->lostRoutes == accepted.lostRoutes
+                    && review->endangeredQueues == accepted.endangeredQueues))) {
+            deploy(review->endangeredQueues);
             return;
         }
         // The active window may still be the previous dialog, which is about to be deleted.
@@ -198,7 +201,7 @@ void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<Chann
 } // namespace
 
 void whenReviewed(DeploymentService &deployment, const std::vector<ChannelId> &ids,
-                  QObject *context, const std::function<void()> &deploy)
+                  QObject *context, const ReviewedDeployment &deploy)
 {
     reviewUnlessAccepted(deployment, ids, context, deploy, {}, {});
 }

@@ -14,6 +14,7 @@
 #include "ui/core/write_file.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/script_workbench.h"
+#include "ui/review/file_differences.h"
 #include "ui/review/import_review_dialog.h"
 #include "ui/scripts/code_library_form.h"
 #include "ui/scripts/code_template_form.h"
@@ -522,12 +523,16 @@ void CodeTemplatesPage::chooseExport()
 
 void CodeTemplatesPage::exportTo(const QString &path)
 {
-    whenSaved(tr("There are unsaved changes."), tr("Save and export"),
-              [this, path, id = currentLibraryId()] {
-                  whenReady(
-                      this, m_configurationService.exportCodeTemplateLibrary(id),
-                      [this, path](const Result<QByteArray> &xml) { writeExport(path, xml); });
-              });
+    const auto write = [this, path, id = currentLibraryId()] {
+        whenReady(this, m_configurationService.exportCodeTemplateLibrary(id),
+                  [this, path](const Result<QByteArray> &xml) { writeExport(path, xml); });
+    };
+    whenSaved(tr("There are unsaved changes."), tr("Save and export"), [this, write] {
+        if (m_folder)
+            whenSameAsFiles(*m_folder, {}, this, write);
+        else
+            write();
+    });
 }
 
 void CodeTemplatesPage::writeExport(const QString &path, const Result<QByteArray> &xml)

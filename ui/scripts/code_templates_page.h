@@ -11,6 +11,10 @@ class QStackedWidget;
 class QToolButton;
 class QTreeView;
 
+namespace millrace {
+class FolderService;
+}
+
 namespace millrace::ui {
 
 class ChannelList;
@@ -36,6 +40,8 @@ public:
                       const ChannelList &channels, QWidget *parent = nullptr);
     ~CodeTemplatesPage() override;
 
+    /// Makes an export of a library read the linked folder first. `folder` must outlive the page.
+    void setFolder(FolderService &folder) { m_folder = &folder; }
     /// Adds a preview, and makes all previews use the unsaved edits while the page is open.
     /// `previews` must outlive the page.
     void enablePreview(Previews &previews);
@@ -89,6 +95,7 @@ private:
 
     ChannelService &m_channelService;
     ConfigurationService &m_configurationService;
+    FolderService *m_folder = nullptr;
     mutable CodeLibraries m_libraries;
     MessageBar *m_bar;
     CodeTemplateTree *m_model;

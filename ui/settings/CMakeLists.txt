@@ -7,6 +7,7 @@ millrace_add_module(millrace_ui_settings AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
+        millrace_ui_review
         millrace_ui_code
         millrace_ui_forms
     SOURCES

@@ -7,6 +7,7 @@
 #include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
 #include "ui/forms/metadata_columns.h"
+#include "ui/review/file_differences.h"
 #include "ui/settings/editor_settings_form.h"
 #include "ui/settings/search_index_panel.h"
 #include "ui/settings/storage_panel.h"
@@ -814,6 +815,14 @@ void SettingsPage::showReports(const Result<std::vector<PruneReport>> &reports)
 }
 
 void SettingsPage::chooseBackup()
+{
+    if (m_folder)
+        whenSameAsFiles(*m_folder, {}, this, [this] { chooseBackupFile(); });
+    else
+        chooseBackupFile();
+}
+
+void SettingsPage::chooseBackupFile()
 {
     const QString fileName = QFileDialog::getSaveFileName(
         this, tr("Export workspace"), u"workspace.xml"_s, tr("Backups (*.xml)"));

@@ -19,6 +19,10 @@ class QScrollArea;
 class QSpinBox;
 class QVBoxLayout;
 
+namespace millrace {
+class FolderService;
+}
+
 namespace millrace::ui {
 
 class ErrorLine;
@@ -41,6 +45,9 @@ public:
                  StorageService &storageService, QWidget *parent = nullptr);
     ~SettingsPage() override;
 
+    /// Makes an export of the workspace read the linked folder first. `folder` must outlive the
+    /// page.
+    void setFolder(FolderService &folder) { m_folder = &folder; }
     NavigationTarget location() const override;
     void goTo(const NavigationTarget &location) override;
     QString title() const override;
@@ -108,10 +115,12 @@ private:
     void runPruner();
     void showReports(const Result<std::vector<PruneReport>> &reports);
     void chooseBackup();
+    void chooseBackupFile();
     void refresh();
 
     MessageService &m_messageService;
     ConfigurationService &m_configurationService;
+    FolderService *m_folder = nullptr;
     QUndoStack *m_undo;
     State m_state; ///< The values currently shown.
     bool m_showing = false;

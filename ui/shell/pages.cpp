@@ -221,10 +221,10 @@ Page *makeLookupTables(const NavigationTarget &, const PageContext &context, QWi
 
 Page *makeCodeTemplates(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return withPreview(new CodeTemplatesPage(context.services.channels,
-                                             context.services.configuration, context.channels,
-                                             parent),
-                       context);
+    auto *page = new CodeTemplatesPage(context.services.channels, context.services.configuration,
+                                       context.channels, parent);
+    page->setFolder(context.services.folder);
+    return withPreview(page, context);
 }
 
 Page *makeScriptReference(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -381,8 +381,10 @@ Page *makeSearch(const NavigationTarget &, const PageContext &context, QWidget *
 
 Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new SettingsPage(context.services.messages, context.services.configuration,
-                            context.services.storage, parent);
+    auto *page = new SettingsPage(context.services.messages, context.services.configuration,
+                                  context.services.storage, parent);
+    page->setFolder(context.services.folder);
+    return page;
 }
 
 Page *makeSteps(const NavigationTarget &location, const PageContext &context, QWidget *parent)

@@ -20,6 +20,8 @@ namespace millrace::commands {
 
 namespace {
 
+constexpr char acceptQueuesHelp[] = "Deploy even if queued messages do not match this version";
+
 // Until it is destroyed, the thread tells the user whenever the channels wait for something else.
 std::jthread reportWaiting(const EngineAccess &engine, const ChannelService &channels,
                            const std::vector<ChannelId> &ids)
@@ -147,8 +149,24 @@ ExitCode reportOutcomes(const EngineAccess &engine, ChannelAction action,
         {ErrorCode::Invalid, u"%1, %2 failed"_s.arg(summary, QString::number(failedIds.size()))});
 }
 
+// Prints the warnings of the review, and returns the endangered queues that the user accepts.
+Result<QStringList> reviewDeployment(const CommandLine &line, const EngineServices &services,
+                                     const std::vector<ChannelId> &ids)
+{
+    if (ids.empty())
+        return QStringList();
+    ASSIGN_OR_RETURN(const DeploymentReview review,
+                     awaitResult(services.deployment.reviewSaved(ids)));
+    const QStringList accepted = line.has(u"--accept-queues"_s) ? review.endangeredQueues
+                                                                : QStringList();
+    for (const QString &sentence : review.lostRoutes + accepted)
+        printError(u"warning: "_s + sentence, LogLevel::Warning);
+    return accepted;
+}
+
 Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction action,
-                                 const std::vector<ChannelId> &ids)
+                                 const std::vector<ChannelId> &ids,
+                                 const QStringList &acceptedQueues = {})
 {
     const EngineServices &services = engine.services();
     std::vector<ChannelFailure> failures;
@@ -157,9 +175,11 @@ Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction actio
         if (action != ChannelAction::Halt)
             reporter = reportWaiting(engine, services.channels, ids);
         if (ids.size() == 1) {
-            RETURN_IF_ERROR(awaitResult(services.deployment.apply(action, ids.front())));
+            RETURN_IF_ERROR(
+                awaitResult(services.deployment.apply(action, ids.front(), acceptedQueues)));
         } else {
-            ASSIGN_OR_RETURN(failures, awaitResult(services.deployment.applyToSet(action, ids)));
+            ASSIGN_OR_RETURN(
+                failures, awaitResult(services.deployment.applyToSet(action, ids, acceptedQueues)));
         }
     }
     return reportOutcomes(engine, action, ids, failures);
@@ -168,9 +188,11 @@ Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction actio
 Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
-    RETURN_IF_ERROR(checkBeforeDeploying(line, services));
+    RETURN_IF_ERROR(checkLinkedFolder(line, services));
     ASSIGN_OR_RETURN(const auto ids, selectedChannels(line, services, DisabledMembers::Skipped));
-    ASSIGN_OR_RETURN(const ExitCode code, applyToChannels(engine, ChannelAction::Deploy, ids));
+    ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, ids));
+    ASSIGN_OR_RETURN(const ExitCode code,
+                     applyToChannels(engine, ChannelAction::Deploy, ids, accepted));
     for (const ChannelId &id : ids) {
         ASSIGN_OR_RETURN(const ChannelConfig config, services.channels.channelConfig(id));
         ASSIGN_OR_RETURN(const auto problems, awaitResult(services.channels.checkChannel(config)));
@@ -188,39 +210,23 @@ Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
 Result<ExitCode> redeploy(const CommandLine &line, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
-    RETURN_IF_ERROR(checkBeforeDeploying(line, services));
+    RETURN_IF_ERROR(checkLinkedFolder(line, services));
     std::vector<ChannelId> enabled;
     for (const ChannelSnapshot &channel : services.channels.snapshots()) {
         if (channel.enabled)
             enabled.push_back(channel.id);
     }
-    ASSIGN_OR_RETURN(const auto failures, awaitResult(services.deployment.redeployAll()));
+    ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, enabled));
+    ASSIGN_OR_RETURN(const auto failures, awaitResult(services.deployment.redeployAll(accepted)));
     return reportOutcomes(engine, ChannelAction::Deploy, enabled, failures);
 }
 
 // Starting a channel that is not deployed deploys it.
-Result<void> checkStartMayDeploy(const CommandLine &line, const EngineServices &services,
-                                 const std::vector<ChannelId> &ids)
+bool isAnyUndeployed(const ChannelService &channels, const std::vector<ChannelId> &ids)
 {
-    const auto undeployed = [&] {
-        std::vector<ChannelSnapshot> channels = services.channels.snapshots();
-        std::erase_if(channels, [&ids](const ChannelSnapshot &channel) {
-            return channel.state != ChannelState::Undeployed
-                || std::ranges::count(ids, channel.id) == 0;
-        });
-        return channels;
-    };
-    if (undeployed().empty())
-        return {};
-    RETURN_IF_ERROR(checkBeforeDeploying(line, services));
-    for (const ChannelSnapshot &channel : undeployed()) {
-        if (channel.needsReview) {
-            return Error{ErrorCode::Invalid,
-                         u"channel \"%1\" was only imported; review it, then use deploy"_s.arg(
-                             channel.name)};
-        }
-    }
-    return {};
+    return std::ranges::any_of(channels.snapshots(), [&ids](const ChannelSnapshot &channel) {
+        return channel.state == ChannelState::Undeployed && std::ranges::count(ids, channel.id) > 0;
+    });
 }
 
 template<ChannelAction action>
@@ -241,8 +247,8 @@ Result<ExitCode> applyAction(const CommandLine &line, EngineAccess &engine)
         std::vector<ChannelId> ids,
         selectedChannels(line, services,
                          mayDeploy ? DisabledMembers::Skipped : DisabledMembers::Included));
-    if (mayDeploy)
-        RETURN_IF_ERROR(checkStartMayDeploy(line, services, ids));
+    if (mayDeploy && isAnyUndeployed(services.channels, ids))
+        RETURN_IF_ERROR(checkLinkedFolder(line, services));
     if (hasSeveral && !mayDeploy) { // Otherwise one that is not deployed would count as a failure.
         for (const ChannelSnapshot &channel : services.channels.snapshots()) {
             if (channel.state == ChannelState::Undeployed)
@@ -313,6 +319,7 @@ void addChannelControlCommands(CommandList &list)
     list.add(Topic::Channel, "deploy", deploy, "Deploy channels")
         .channels()
         .ignoreFiles()
+        .flag("--accept-queues", acceptQueuesHelp)
         .example("deploy --channel ADT --channel Results")
         .example("deploy --group Laboratory");
     list.add(Topic::Channel, "undeploy", applyAction<ChannelAction::Undeploy>, "Undeploy channels")
@@ -321,6 +328,7 @@ void addChannelControlCommands(CommandList &list)
     list.add(Topic::Channel, "redeploy", redeploy,
              "Undeploy all channels and deploy the enabled ones")
         .ignoreFiles()
+        .flag("--accept-queues", acceptQueuesHelp)
         .example("redeploy");
     list.add(Topic::Channel, "start", applyAction<ChannelAction::Start>,
              "Start channels or a destination")

@@ -50,16 +50,6 @@ QString describeDifferences(const FolderStatus &status, const QStringList &diffe
     return text.arg(differences.join(u"\n  "_s));
 }
 
-Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine)
-{
-    ASSIGN_OR_RETURN(const EngineServices readable, engine.open(Need::Read));
-    if (line.has(u"--ignore-files"_s) || readable.folder.status().folder.isEmpty())
-        return readable;
-    ASSIGN_OR_RETURN(const EngineServices writable, engine.open(Need::Write));
-    RETURN_IF_ERROR(checkLinkedFolder(line, writable));
-    return engine.open(Need::Read);
-}
-
 Result<void> loadConfigurationMap(const QString &path, const EngineServices &services)
 {
     ASSIGN_OR_RETURN(const QByteArray content, readInput(path));
@@ -84,29 +74,14 @@ Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &se
     return Error{ErrorCode::Conflict, describeDifferences(services.folder.status(), differences)};
 }
 
-Result<void> checkBeforeDeploying(const CommandLine &line, const EngineServices &services)
+Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine)
 {
-    if (line.has(u"--ignore-files"_s))
-        return {};
-    ASSIGN_OR_RETURN(const auto ids, channelsToCheck(line, services));
-    ASSIGN_OR_RETURN(const DeploymentReview review, awaitResult(services.deployment.review(ids)));
-    for (const QString &sentence : review.lostRoutes)
-        printError(u"warning: "_s + sentence);
-    if (review.fileDifferences.isEmpty())
-        return {};
-    // One option overrides both kinds of findings, so both are reported together.
-    ASSIGN_OR_RETURN(const QStringList files, awaitResult(services.folder.differences(ids)));
-    QStringList queues = review.fileDifferences;
-    queues.removeIf([&files](const QString &sentence) { return files.contains(sentence); });
-    QStringList parts;
-    if (!queues.isEmpty()) {
-        parts
-            << u"queued messages do not match this version\n  %1\nDeliver them with the version that queued them, or remove them. To deploy anyway, add --ignore-files"_s
-                   .arg(queues.join(u"\n  "_s));
-    }
-    if (!files.isEmpty())
-        parts << describeDifferences(services.folder.status(), files);
-    return Error{ErrorCode::Conflict, parts.join(u'\n')};
+    ASSIGN_OR_RETURN(const EngineServices readable, engine.open(Need::Read));
+    if (line.has(u"--ignore-files"_s) || readable.folder.status().folder.isEmpty())
+        return readable;
+    ASSIGN_OR_RETURN(const EngineServices writable, engine.open(Need::Write));
+    RETURN_IF_ERROR(checkLinkedFolder(line, writable));
+    return engine.open(Need::Read);
 }
 
 QString projectFolderFor(const CommandLine &line)

@@ -19,10 +19,8 @@ struct OpenedWorkspace
 /// naming the files, if a selected channel, or without a selection any, still differs from them.
 /// `services` must be writable and subscribed to everything. Main thread only.
 Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services);
-/// Like checkLinkedFolder(), but also fails for each queue whose messages the deployment would give
-/// to a destination of another name, or leave behind. Warns of scripts that route to the old name
-/// of a renamed channel.
-Result<void> checkBeforeDeploying(const CommandLine &line, const EngineServices &services);
+/// Opens the workspace read-only, once it has passed checkLinkedFolder(). Main thread only.
+Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine);
 
 /// Returns the folder of plain files that a command uses instead of the workspace, or an empty
 /// string. That is the one that `--folder` is in, or else the one that the current directory is in,

@@ -2,6 +2,7 @@
 // The command that works with OIE servers.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/progress_line.h"
@@ -391,12 +392,18 @@ Result<ExitCode> workWithOie(const CommandLine &line, EngineAccess &engine)
     if (line.files.size() != words(action->usage).size())
         return misused(
             {ErrorCode::Invalid, u"usage: millrace oie "_s + QLatin1String(action->usage)});
+    const bool readsFolder = line.files.first() == u"push" || line.files.first() == u"prove";
+    QStringList options = words(action->options)
+        + words("--data-dir --key-file --ssh --remote-program");
+    if (readsFolder)
+        options << u"--ignore-files"_s;
     for (const auto &[option, values] : line.options) {
-        if (!(words(action->options) + words("--data-dir --key-file --ssh --remote-program"))
-                 .contains(option))
+        if (!options.contains(option))
             return misused(
                 {ErrorCode::Invalid, u"oie %1 does not take %2"_s.arg(line.files.first(), option)});
     }
+    if (readsFolder)
+        RETURN_IF_ERROR(openCheckedWorkspace(line, engine));
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(action->need));
     const Result<ExitCode> code = action->run({line, services});
     engine.flushEvents();
@@ -431,6 +438,7 @@ void addOieCommands(CommandList &list)
         .allow()
         .flag("--yes", "push: really push. deploy: accept the warnings")
         .option("--id", "N", "reprocess: the ID of a message on the server (repeatable)")
+        .ignoreFiles()
         .footer(actions.toStdString())
         .example("oie add prod --url https://host:8443 --user me --password-file -")
         .example("oie pull prod --channel ADT --messages 200")

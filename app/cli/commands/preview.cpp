@@ -137,7 +137,7 @@ Result<OpenedWorkspace> openForPreview(const CommandLine &line, EngineAccess &en
 {
     if (!line.has(u"--channel-file"_s) || line.has(u"--data-dir"_s) || line.has(u"--ssh"_s)
         || line.has(u"--configuration-map"_s) || !projectFolderFor(line).isEmpty())
-        return openWorkspaceOrFolder(line, engine, LinkedFolder::Ignore);
+        return openWorkspaceOrFolder(line, engine);
     ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
     return OpenedWorkspace{services};
 }
@@ -196,6 +196,7 @@ void addPreviewCommands(CommandList &list)
         .exclusive("--channel", "--channel-file")
         .folder()
         .configurationMap()
+        .ignoreFiles()
         .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)")
         .option("--reply", "N=REPLY",
                 "How destination N is answered: ack, nack, timeout or @FILE (repeatable)")

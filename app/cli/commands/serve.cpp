@@ -76,10 +76,9 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
     std::vector<std::vector<ChannelId>> groups(imported.files.size() + 1);
     bool deploysAll = line.has(u"--deploy-all"_s);
     const EngineServices &services = engine.services();
-    const Result<void> checked = deploysAll ? checkBeforeDeploying(line, services) : Result<void>();
-    // A lost folder or a waiting message must not keep a service from starting.
-    const bool filesDiffer = !checked && services.folder.status().error.isEmpty()
-        && !checkLinkedFolder(line, services);
+    const Result<void> checked = deploysAll ? checkLinkedFolder(line, services) : Result<void>();
+    // A lost folder must not keep a service from starting.
+    const bool filesDiffer = !checked && services.folder.status().error.isEmpty();
     if (filesDiffer) {
         printError(checked.error().message);
         if (!line.has(u"--keep-going"_s))
@@ -99,9 +98,17 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
     }
     const std::vector<ChannelFailure> failures =
         engine.deployment().deployAtStartup(groups).result();
-    for (const ChannelFailure &failure : failures)
-        printError(failure.error.message);
-    return !filesDiffer && failures.empty();
+    bool hasFailed = filesDiffer;
+    for (const ChannelFailure &failure : failures) {
+        // Neither must a waiting message. The engine has restored what ran before.
+        if (failure.error.code == ErrorCode::Conflict) {
+            printError(u"warning: "_s + failure.error.message, LogLevel::Warning);
+        } else {
+            printError(failure.error.message);
+            hasFailed = true;
+        }
+    }
+    return !hasFailed;
 }
 
 Result<void> applyLogFormat(const CommandLine &line)

@@ -368,7 +368,7 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
     if (!line.has(u"--channel"_s) && !line.has(u"--channel-file"_s))
         return misused(
             {ErrorCode::Invalid, u"check-history needs --channel-file FILE or --channel NAME"_s});
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const EngineServices services, openCheckedWorkspace(line, engine));
     const Result<ChannelConfig> channel = channelToPreview(line, services);
     if (!channel)
         return failed(channel.error());
@@ -446,6 +446,7 @@ void addTestingCommands(CommandList &list)
         .allow()
         .option("--calls", "FILE", "Replay these recorded calls before the saved ones")
         .flag("--record-calls", recordCallsHelp)
+        .ignoreFiles()
         .example("check-history --channel-file adt.xml --last 200 --ignore MSH-7");
 }
 

@@ -238,7 +238,9 @@ void MessageActions::deployThen(const std::vector<ChannelId> &channels,
     const auto deploy = [self = QPointer(this), channels, next] {
         if (self) {
             whenReviewed(self->m_deploymentService, channels, self,
-                         [self, channels, next] { self->deployInTurn(channels, next); });
+                         [self, channels, next](const QStringList &acceptedQueues) {
+                             self->deployInTurn(channels, acceptedQueues, next);
+                         });
         }
     };
     if (m_unsaved.saveThen)
@@ -248,6 +250,7 @@ void MessageActions::deployThen(const std::vector<ChannelId> &channels,
 }
 
 void MessageActions::deployInTurn(std::vector<ChannelId> channels,
+                                  const QStringList &acceptedQueues,
                                   const std::function<void()> &next)
 {
     if (channels.empty())
@@ -255,10 +258,10 @@ void MessageActions::deployInTurn(std::vector<ChannelId> channels,
     const ChannelId id = channels.back();
     channels.pop_back();
     m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
-    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id),
-              [this, channels, next](const Result<void> &result) {
+    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id, acceptedQueues),
+              [this, channels, acceptedQueues, next](const Result<void> &result) {
                   if (result)
-                      deployInTurn(channels, next);
+                      deployInTurn(channels, acceptedQueues, next);
                   else
                       m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
                                   result.error().message);

@@ -115,7 +115,8 @@ private:
     void showOutcome(const QString &done, const JobOutcome &outcome);
     void showReprocessed(std::optional<Command> command, const JobOutcome &outcome);
     void deployThen(const std::vector<ChannelId> &channels, const std::function<void()> &next);
-    void deployInTurn(std::vector<ChannelId> channels, const std::function<void()> &next);
+    void deployInTurn(std::vector<ChannelId> channels, const QStringList &acceptedQueues,
+                      const std::function<void()> &next);
     void showFailure(const Error &error);
 
     DeploymentService &m_deploymentService;
