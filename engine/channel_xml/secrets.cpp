@@ -113,11 +113,15 @@ void addServerSettings(const PropertyTree &parent, const QByteArray &path, QByte
 {
     static const QRegularExpression serverName(
         uR"((?:host|hostname|url|uri|address|addresslist|port|server|scheme|region|endpoint)"
-        uR"(|^driver|^secure|^encryption)$)"_s,
+        uR"(|^driver|^secure|^encryption|^tls|^ssl\w*|^useSTARTTLS)$)"_s,
         QRegularExpression::CaseInsensitiveOption);
     // In other forms, such as JDBC and failover URLs, any part can name a server.
     static const QRegularExpression origin(
         uR"(^(?:https?://[^/?#$]+|[\w.@-]*(?::\d+)?)(?=[/?]))"_s);
+    // Whoever may pose as the server receives them too.
+    static const QRegularExpression trustName(
+        u"trust|verif|tlsManager|hostKeyChecking|knownHosts|subjectDn|serverSslCert"_s,
+        QRegularExpression::CaseInsensitiveOption);
     for (const PropertyTree &child : parent.children) {
         if (child.name == "listenerConnectorProperties" || child.name.startsWith("local"))
             continue;
@@ -128,9 +132,44 @@ void addServerSettings(const PropertyTree &parent, const QByteArray &path, QByte
         if (QString::fromUtf8(name).contains(serverName)) {
             const QRegularExpressionMatch match = origin.match(text);
             settings += path + name + '=' + (match.hasMatch() ? match.captured() : text).toUtf8();
+        } else if (!text.isEmpty()
+                   && QString::fromUtf8(QByteArray(path + name)).contains(trustName)) {
+            settings += path + name + '=' + text.toUtf8();
         }
         addServerSettings(child, path + child.name + '/', settings);
     }
+}
+
+// Collects what a channel runs: its scripts, and the settings of its rules and steps.
+void addCode(const PropertyTree &parent, SecretFinder::Context context, QByteArray &code)
+{
+    using enum SecretFinder::Context;
+    for (const PropertyTree &child : parent.children) {
+        const bool isStepSetting = context == Step && child.name != "sequenceNumber"
+            && child.name != "name";
+        if (child.children.empty() && (isStepSetting || isScriptElement(parent, child)))
+            code += child.name + '=' + child.text.trimmed() + '\n';
+        addCode(child, isStepList(child) ? Step : context, code);
+    }
+}
+
+// Returns whether `code` may set a variable in `settings`, with a Mapper or in a map. Any map
+// counts, because a template prefers them all to the configuration map.
+bool maySetVariableIn(const QByteArrayList &settings, const QByteArray &code)
+{
+    static const QRegularExpression variable(uR"(\$!?\{?([A-Za-z_][\w-]*))"_s);
+    // The second form, as in $c('host', value), reads the variable if it has only one argument.
+    static const QString setter =
+        uR"((?m)^variable=%1$|(?:Map\s*\.\s*put\w*\s*\(|\$(?:c|co|g|gc|r|s)\s*\((?=[^()]*,))\s*+)"
+        uR"((?:['"]%1['"]|(?!['"][^'"]*['"]\s*,)))"_s;
+    const QString text = QString::fromUtf8(code);
+    for (auto names = variable.globalMatch(QString::fromUtf8(settings.join('\n')));
+         names.hasNext();) {
+        const QString name = QRegularExpression::escape(names.next().captured(1));
+        if (text.contains(QRegularExpression(setter.arg(name))))
+            return true;
+    }
+    return false;
 }
 
 std::map<std::optional<MetaDataId>, QByteArrayList> serversByConnector(const PropertyTree &document)
@@ -149,6 +188,12 @@ std::map<std::optional<MetaDataId>, QByteArrayList> serversByConnector(const Pro
             add(child);
         else if (child.name == "destinationConnectors")
             std::ranges::for_each(child.children, add);
+    }
+    QByteArray code;
+    addCode(masked, SecretFinder::Context::Setting, code);
+    for (auto &[connector, settings] : servers) {
+        if (maySetVariableIn(settings, code)) // Any other step may supply its value.
+            settings += code;
     }
     return servers;
 }

@@ -33,7 +33,8 @@ std::vector<ChannelSecret> findSecrets(const PropertyTree &document);
 /// Returns `document` with secretPlaceholder in place of each secret.
 PropertyTree withoutSecrets(PropertyTree document);
 /// Replaces placeholders with the secrets that `source` has in the same settings, in connectors
-/// that still name the same servers. Returns whether no placeholder is left.
+/// that still name and trust the same servers. If the channel's code may set the server, that code
+/// must be the same too. Returns whether no placeholder is left.
 bool restoreSecrets(PropertyTree &document, const PropertyTree &source);
 /// Returns `masked`, which may have been edited, with the secrets of `source` in place of its
 /// masks. Returns nothing unless both have their secrets in the same parts of a URL.

@@ -313,6 +313,17 @@ def previews_and_checks_read_the_folder(w):
 
 
 @check
+def a_secret_does_not_follow_a_script_to_another_server(w):
+    settings = {"host": "https://${site}/in", "useAuthentication": True, "password": "s3cret-1"}
+    sender = ("HTTP Sender", "HttpDispatcher", settings)
+    w.create(w.channel_xml("lab", [("where", "$c('site');")], destination=sender))
+    w.step_file("lab", "where").write_text("channelMap.put('other', $c('site'));")
+    assert "s3cret-1" in w.run("export", *LAB).stdout
+    w.step_file("lab", "where").write_text("channelMap.put('site', 'elsewhere.example');")
+    assert "s3cret-1" not in w.run("export", *LAB).stdout
+
+
+@check
 def a_first_global_script_loads_no_unreviewed_library(w):
     w.serve(w.file(channel("ours")))
     theirs = channel("theirs", export=libraries("extra", w.mark("library"), "GLOBAL_DEPLOY"))
