@@ -83,6 +83,7 @@ struct FolderStatus
     /// written one, as "path:line" relative to `folder`.
     QStringList possibleSecrets = {};
     FolderTrust trust = FolderTrust::Untrusted;
+    QStringList omissions = {}; ///< Warnings of what the files have, but is not taken.
 
     /// Returns whether the user has something to decide or to correct.
     bool needsAttention() const

@@ -462,7 +462,7 @@ STRUCT(RevisionCause, kind, revertedTo);
 STRUCT(Revision, number, time, name, cause, needsReview);
 STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace, files,
        changedTests, canKeepWorkspace, canTakeFiles, changedFiles, channels);
-STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust);
+STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust, omissions);
 STRUCT(PendingChange, name, before, after);
 STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes, endangeredQueues);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);

@@ -141,6 +141,10 @@ void LocalFolderService::setStatus(FolderStatus status)
             && std::ranges::count(old.issues, issue.item, &FolderIssue::item) == 0)
             Log::warning("engine", u"The workspace and its files differ in "_s + issue.path);
     }
+    for (const QString &omission : status.omissions) {
+        if (!old.omissions.contains(omission))
+            Log::warning("engine", omission);
+    }
     for (const QString &place : status.possibleSecrets) {
         if (!old.possibleSecrets.contains(place))
             Log::warning("engine", u"The workspace's files may contain a secret in "_s + place);
@@ -191,6 +195,7 @@ QFuture<Result<void>> LocalFolderService::link(const QString &folder)
             !taken)
             Log::warning("engine",
                          u"The folder's settings were not read. "_s + taken.error().message);
+        RETURN_IF_ERROR(m_sync->keepSettings());
         synchronizeNow();
         return {};
     };

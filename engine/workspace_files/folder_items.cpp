@@ -7,6 +7,7 @@
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/secrets.h"
 #include "engine/channel_xml/workspace_parts.h"
+#include "engine/channel_xml/workspace_xml.h"
 #include "engine/model/script_text.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
@@ -15,6 +16,7 @@
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
 #include "engine/workspace_files/lookup_items.h"
+#include "engine/workspace_files/mirth_sync_format.h"
 #include "engine/workspace_files/workspace_files.h"
 
 #include <algorithm>
@@ -191,6 +193,31 @@ std::vector<ChannelId> FolderItems::channelsAffectedBy(
             ids.push_back(channel->id);
     }
     return ids;
+}
+
+std::vector<FolderItems::Setting> FolderItems::settingsIn(const PropertyTree &settings) const
+{
+    std::vector<Setting> all;
+    if (const PropertyTree *map = settings.child("configurationMap")) {
+        const ConfigurationMap ours = m_sources.workspace.configurationMap();
+        for (const ConfigurationEntry &entry :
+             readConfigurationMap(*map).value_or(ConfigurationMap())) {
+            const auto known = findItemBy(ours, &ConfigurationEntry::key, entry.key);
+            all.push_back({mirth_sync::configurationMapFile, entry.key, entry.value,
+                           known && known->value == entry.value});
+        }
+    }
+    if (const PropertyTree *list = settings.find("resourceProperties/list")) {
+        const std::vector<LibraryResource> ours = m_sources.workspace.resources();
+        for (const PropertyTree &element : list->children) {
+            if (const Result<LibraryResource> resource = readResource(element)) {
+                const LibraryResource *known = findResource(ours, resource->id, resource->name);
+                all.push_back({mirth_sync::resourcesFile, resource->name, resource->directory,
+                               known && known->directory == resource->directory});
+            }
+        }
+    }
+    return all;
 }
 
 // Only libraries keep their order, because it decides which of two equally named functions is used.

@@ -58,6 +58,17 @@ public:
     std::vector<ChannelId> channelsAffectedBy(const FolderKey &key,
                                               const Result<const FolderItem *> &proposed) const;
 
+    /// An entry of the configuration map, or a resource, in the files.
+    struct Setting
+    {
+        QString path;
+        QString key;
+        QString value;
+        bool isSameInWorkspace = false;
+    };
+    /// Lists a result of FolderLayout::readSettings().
+    std::vector<Setting> settingsIn(const PropertyTree &settings) const;
+
     /// Replaces `current`, which is a result of find(), with `proposed`, and updates it, also after
     /// a partial failure. A changed channel needs review, unless `trust` says otherwise, and keeps
     /// the secrets that `proposed` lacks. Fails with Conflict if `current` is outdated, or with

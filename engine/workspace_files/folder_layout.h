@@ -78,6 +78,8 @@ public:
     /// Returns a `<serverConfiguration>` with the configuration map and resources in the folder,
     /// which are not synchronized. It has no children if there are none. Fails with Invalid or Io.
     virtual Result<PropertyTree> readSettings() const = 0;
+    /// Returns a sentence for each thing that the files name, but that reading them leaves out.
+    virtual QStringList omissions() const { return {}; }
 
     /// Returns whether this kind of item has files of its own.
     virtual bool holds(FolderItemKind kind) const = 0;

@@ -27,6 +27,9 @@ namespace {
 const QString agreedItemsCategory = u"folderItems"_s;
 // The documents that both sides last agreed on, under the same names. Read only to combine edits.
 const QString agreedDocumentsCategory = u"folderDocuments"_s;
+// The digests of the settings in the files that the user has last taken or declined.
+const QString seenSettingsCategory = u"folderSettings"_s;
+const QString seenSettingsName = u"seen"_s;
 
 QByteArray contentDigest(const QByteArray &content)
 {
@@ -222,7 +225,8 @@ FolderSync::FolderSync(const QString &folder, FolderItems &items, ConfigurationS
 Result<StoredSettings> FolderSync::resetChanges(ConfigurationStore &store)
 {
     StoredSettings removals;
-    for (const QString &category : {agreedItemsCategory, agreedDocumentsCategory}) {
+    for (const QString &category :
+         {agreedItemsCategory, agreedDocumentsCategory, seenSettingsCategory}) {
         ASSIGN_OR_RETURN(const QStringList names, store.settingNames(category));
         for (const QString &name : names)
             removals.push_back({category, name, std::nullopt});
@@ -321,6 +325,42 @@ Result<void> FolderSync::saveAgreed(const Pairs &pairs)
     return m_store.saveSettings(changes);
 }
 
+Result<void> FolderSync::keepSettings()
+{
+    return m_store.saveSettings({{seenSettingsCategory, seenSettingsName, std::nullopt}});
+}
+
+// Settings differ from server to server, so only a change to the files is reported, and it
+// holds up no deployment.
+Result<void> FolderSync::compareSettings(QStringList &omissions)
+{
+    const Result<PropertyTree> settings = m_layout->readSettings();
+    if (!settings) {
+        omissions << settings.error().message;
+        return {};
+    }
+    ASSIGN_OR_RETURN(const std::optional<QString> stored,
+                     m_store.setting(seenSettingsCategory, seenSettingsName));
+    const QJsonObject before =
+        QJsonDocument::fromJson(stored.value_or(QString()).toUtf8()).object();
+    QJsonObject seen = before;
+    for (const FolderItems::Setting &setting : m_items.settingsIn(*settings)) {
+        const QString name = setting.path + u':' + setting.key;
+        const QString digest = QString::fromLatin1(contentDigest(setting.value.toUtf8()));
+        if (!stored || setting.isSameInWorkspace || before.value(name).toString() == digest) {
+            seen.insert(name, digest);
+            continue;
+        }
+        omissions << u"%1: \"%2\" has changed in the files, but not in the workspace. Import the "
+                     "file to take the change, or link the folder again to ignore it."_s.arg(
+                         setting.path, setting.key);
+    }
+    if (stored && seen == before)
+        return {};
+    return m_store.saveSetting(seenSettingsCategory, seenSettingsName,
+                               QString::fromUtf8(QJsonDocument(seen).toJson()));
+}
+
 FolderStatus FolderSync::synchronize(Direction direction)
 {
     FolderStatus status{m_tree.root(), {}, {}};
@@ -343,6 +383,9 @@ FolderStatus FolderSync::synchronize(Direction direction)
             status.possibleSecrets += possibleSecretsIn(*pair.found, pair.agreed.secrets);
     }
     explainNamesSetAside(status.issues);
+    status.omissions = m_layout->omissions();
+    if (const Result<void> compared = compareSettings(status.omissions); !compared)
+        status.error = compared.error().message;
     if (const Result<void> saved = saveAgreed(*pairs); !saved)
         status.error = saved.error().message;
     return status;

@@ -30,6 +30,8 @@ public:
 
     const FolderTree &tree() const { return m_tree; }
     void setTrust(FolderTrust trust) { m_trust = trust; }
+    /// Keeps the workspace's configuration map and resources, whatever the files now have.
+    Result<void> keepSettings();
     /// Copies the changes of each side and returns what is left.
     FolderStatus synchronize(Direction direction);
     /// Replaces the other side of an issue's item with `side`. Fails with Busy if either side has
@@ -69,6 +71,7 @@ private:
     enum class Overwrite { Unchanged, Changed };
 
     Result<Pairs> readPairs(std::vector<FolderIssue> &strays);
+    Result<void> compareSettings(QStringList &omissions);
     Result<void> saveAgreed(const Pairs &pairs);
     std::optional<FolderIssue> reconcile(const FolderKey &key, Pair &pair, Direction direction);
     std::optional<FolderIssue> combine(const FolderKey &key, Pair &pair);

@@ -264,6 +264,29 @@ Result<PropertyTree> asInWorkspace(const PropertyTree &document)
     return alert.document;
 }
 
+QStringList missingTemplates(const FolderTree &tree)
+{
+    const Result<QStringList> paths = xmlFilesIn(tree, templatesFolder);
+    const std::vector<Document> documents = readDocuments(tree, paths ? *paths : QStringList(),
+                                                          "codeTemplateLibrary", "codeTemplate");
+    QStringList ids;
+    for (const Document &document : documents) {
+        if (!document.tree)
+            return {}; // readItems() reports that.
+        if (!isIndexFile(document.path))
+            ids << document.tree->trimmed("id");
+    }
+    QStringList sentences;
+    for (const Document &document : documents) {
+        for (const PropertyTree &member : membersOf(*document.tree)) {
+            if (const QString id = member.trimmed("id"); !isEmbedded(member) && !ids.contains(id))
+                sentences << u"%1: the code template %2 has no file, and is left out"_s.arg(
+                    document.path, id);
+        }
+    }
+    return sentences;
+}
+
 Result<std::vector<FoundItem>> readItems(const FolderTree &tree)
 {
     using enum FolderItemKind;

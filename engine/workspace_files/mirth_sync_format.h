@@ -13,6 +13,8 @@ inline const QString channelsFolder = QStringLiteral("Channels");
 inline const QString templatesFolder = QStringLiteral("CodeTemplates");
 inline const QString alertsFolder = QStringLiteral("Alerts");
 inline const QString globalScriptsFile = QStringLiteral("GlobalScripts/globalScripts.xml");
+inline const QString configurationMapFile = QStringLiteral("ConfigurationMap.xml");
+inline const QString resourcesFile = QStringLiteral("Resources.xml");
 inline const QString ownFolder = QStringLiteral("Millrace");
 /// The folder of the channels that are in no group.
 inline const QString defaultGroupFolder = QStringLiteral("Channels/Default Group");
@@ -41,6 +43,8 @@ FolderItem channelItem(PropertyTree document);
 /// workspace has it. Fails with Invalid.
 Result<PropertyTree> asInWorkspace(const PropertyTree &document);
 
+/// Returns a sentence for each template that a library lists, but that has no file.
+QStringList missingTemplates(const FolderTree &tree);
 /// Reads the items that OIE has. Fails with Io.
 Result<std::vector<FoundItem>> readItems(const FolderTree &tree);
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/workspace_xml.h"
+#include "engine/channel_xml/xml_tree.h"
 #include "engine/workspace_files/mirth_sync_format.h"
 #include "engine/workspace_files/mirth_sync_writer.h"
 
@@ -10,8 +11,8 @@ namespace millrace {
 
 namespace {
 
-const QString configurationMapFile = u"ConfigurationMap.xml"_s;
-const QString resourcesFile = u"Resources.xml"_s;
+using mirth_sync::configurationMapFile;
+using mirth_sync::resourcesFile;
 
 bool isUnknownToOie(FolderItemKind kind)
 {
@@ -84,12 +85,26 @@ Result<PropertyTree> MirthSyncLayout::readSettings() const
     }
     if (m_tree.exists(resourcesFile)) {
         ASSIGN_OR_RETURN(PropertyTree list, joinDocument(resourcesFile, read));
-        // A plugin's kind of resource must not make the whole folder unusable.
+        // A plugin's kind of resource must not make the whole folder unusable; see omissions().
         std::erase_if(list.children, [](const PropertyTree &each) { return !readResource(each); });
         if (!list.children.empty())
             settings.children.push_back({"resourceProperties", {}, {}, {list}});
     }
     return settings;
+}
+
+QStringList MirthSyncLayout::omissions() const
+{
+    QStringList sentences = mirth_sync::missingTemplates(m_tree);
+    const Result<QByteArray> content = m_tree.read(resourcesFile);
+    const Result<PropertyTree> list = content ? readXml(*content) : content.error();
+    for (const PropertyTree &each : list ? list->children : std::vector<PropertyTree>()) {
+        if (const Result<LibraryResource> resource = readResource(each); !resource) {
+            sentences << u"%1: the resource \"%2\" is left out. %3"_s.arg(
+                resourcesFile, each.trimmed("name"), resource.error().message);
+        }
+    }
+    return sentences;
 }
 
 FolderItem MirthSyncLayout::normalized(FolderItemKind kind, FolderItem item) const

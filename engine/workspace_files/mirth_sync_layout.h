@@ -20,6 +20,7 @@ public:
 
     Result<std::vector<FoundItem>> read() const override;
     Result<PropertyTree> readSettings() const override;
+    QStringList omissions() const override;
     /// Each channel's file has its own tags.
     bool holds(FolderItemKind kind) const override { return kind != FolderItemKind::Tags; }
     bool keepsSecrets() const override { return true; }

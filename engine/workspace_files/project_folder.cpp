@@ -136,6 +136,7 @@ Result<ProjectFolder> ProjectFolder::read(const QString &root)
     ASSIGN_OR_RETURN(std::vector<FoundItem> all, layout->read());
     ProjectFolder project;
     project.m_root = root;
+    project.m_omissions = layout->omissions();
     for (FoundItem &found : all) {
         if (!found.item) {
             project.m_errors.push_back(found.item.error());

@@ -41,6 +41,8 @@ public:
     const std::vector<FoundItem> &items() const { return m_items; }
     /// Returns the reason for each of the others. It starts with the path of a file.
     const std::vector<Error> &errors() const { return m_errors; }
+    /// Returns the result of FolderLayout::omissions().
+    const QStringList &omissions() const { return m_omissions; }
     /// Returns the result of FolderLayout::readSettings().
     const PropertyTree &settings() const { return m_settings; }
     /// Returns the item with this key, or null.
@@ -66,6 +68,7 @@ private:
     QString m_root;
     std::vector<FoundItem> m_items;
     std::vector<Error> m_errors;
+    QStringList m_omissions;
     PropertyTree m_settings;
 };
 

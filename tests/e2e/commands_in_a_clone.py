@@ -150,6 +150,37 @@ def commands_work_in_the_layout_of_mirth_sync(w):
 
 
 @check
+def what_a_folder_leaves_out_is_named(w):
+    clone, _ = mirth_sync_clone(w)
+    (clone / "CodeTemplates/Units/Dose.xml").unlink()
+    write(clone / "Resources.xml", "<list><a.Plugin><id>p</id><name>Vault</name></a.Plugin></list>")
+    for done in (
+        run(w, clone, "export", "--all"),
+        w.run("import", clone),
+        w.attempt("folder", "--link", clone),
+    ):
+        assert "the code template dose has no file" in done.stderr, done
+        assert 'the resource "Vault" is left out' in done.stderr, done
+
+
+@check
+def a_changed_configuration_map_is_noticed(w):
+    clone, _ = mirth_sync_clone(w)
+    w.attempt("folder", "--link", clone)
+    w.run("export", "--channel", "lab")
+    file = clone / "ConfigurationMap.xml"
+    for old, new, settle in [
+        ("North", "South", ["import", file, "--accept", "all"]),
+        ("South", "West", ["folder", "--link", clone]),
+    ]:
+        write(file, file.read_text().replace(old, new))
+        assert '"site" has changed' in w.run("export", "--channel", "lab").stderr
+        w.run(*settle)
+        done = w.run("export", "--all")
+        assert "South" in done.stdout and "has changed" not in done.stderr, done
+
+
+@check
 def a_folder_is_imported_again_after_a_pull(w):
     mirth_sync_clone(w)
     summary = on_terminal(w, "import", "--accept", "all", w.repo)

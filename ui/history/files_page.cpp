@@ -245,6 +245,8 @@ void FilesPage::reload()
     if (!m_status.possibleSecrets.isEmpty())
         m_summary->setText(m_summary->text() + u"\n\n"_s
                            + secretsWarning(m_status.possibleSecrets));
+    if (!m_status.omissions.isEmpty())
+        m_summary->setText(m_summary->text() + u"\n\n"_s + m_status.omissions.join(u'\n'));
 
     m_issues->setVisible(!m_status.issues.empty());
     {

@@ -69,9 +69,12 @@ Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &se
         return {};
     ASSIGN_OR_RETURN(const auto ids, channelsToCheck(line, services));
     ASSIGN_OR_RETURN(const QStringList differences, awaitResult(services.folder.differences(ids)));
+    const FolderStatus status = services.folder.status();
+    for (const QString &omission : status.omissions)
+        printError(u"warning: "_s + omission, LogLevel::Warning);
     if (differences.isEmpty())
         return {};
-    return Error{ErrorCode::Conflict, describeDifferences(services.folder.status(), differences)};
+    return Error{ErrorCode::Conflict, describeDifferences(status, differences)};
 }
 
 Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine)
@@ -121,6 +124,8 @@ Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAcc
         unreadable << error.message;
     if (!unreadable.isEmpty())
         return Error{project.errors().front().code, unreadable.join(u"\n  "_s)};
+    for (const QString &omission : project.omissions())
+        printError(u"warning: "_s + omission, LogLevel::Warning);
     ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
     RETURN_IF_ERROR(services.folder.load(root).result());
     // The files were read twice, and an editor or git may have changed them in between.

@@ -285,6 +285,8 @@ Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
         printError(u"warning: %1: this line may contain a password, token or key; move it to the "
                    "configuration map before you commit"_s.arg(place.toString()));
     }
+    for (const QString &omission : state.omissions)
+        printError(u"warning: "_s + omission, LogLevel::Warning);
     for (const FolderIssue &issue : state.issues) {
         if (issue.kind != FolderIssue::Kind::SetAside)
             printError(adviceOn(issue));

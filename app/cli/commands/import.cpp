@@ -38,6 +38,7 @@ Result<File> readImportedFolder(const QString &name)
         return inFile(name, {ErrorCode::Invalid, reasons.join(u"\n  "_s)});
     }
     File file{name, {}};
+    file.notes = project.omissions();
     ASSIGN_OR_RETURN(file.content, authoring::prepareImport({}, project.toServerConfiguration()));
     const auto hasMore = [](const FoundItem &found) {
         return !found.item->tests.isEmpty() || found.key.kind == FolderItemKind::DocumentTypes
