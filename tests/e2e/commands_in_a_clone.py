@@ -167,7 +167,7 @@ def what_a_folder_leaves_out_is_named(w):
 def a_changed_configuration_map_is_noticed(w):
     clone, _ = mirth_sync_clone(w)
     w.attempt("folder", "--link", clone)
-    w.run("export", "--channel", "lab")
+    w.run("folder", "--trust")
     file = clone / "ConfigurationMap.xml"
     for old, new, settle in [
         ("North", "South", ["import", file, "--accept", "all"]),

@@ -282,7 +282,7 @@ def every_caller_gets_the_check_of_queues(w):
 
 @check
 def a_message_that_is_queued_during_a_deployment_counts(w):
-    wait = "while (ChannelUtil.getChannelState('lab') == 'STARTED') java.lang.Thread.sleep(20);"
+    wait = "while (/STARTED/i.test(ChannelUtil.getChannelState('lab'))) java.lang.Thread.sleep(20);"
     serve_stuck_queue(w, f"if (msg == 'slow') {{ {w.mark('busy')} {wait} }}")
     w.spawn("send", *LAB, *w.files(["slow"]))
     until(w.take_marks, "the message")
