@@ -12284,8 +12284,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>%1 ist eine Datei: Ein Ordner wird gebraucht.</translation>
     </message>
     <message>
-        <source>Writes the stored bytes, one file per message, in ID order. Existing files with the same name are replaced.</source>
-        <translation>Die Bytes, wie sie gespeichert sind, je Nachricht eine Datei, in der Reihenfolge ihrer Nummern. Dateien gleichen Namens werden ersetzt.</translation>
+        <source>Writes the stored bytes, one file per message, in ID order. No existing file is replaced.</source>
+        <translation>Die Bytes, wie sie gespeichert sind, je Nachricht eine Datei, in der Reihenfolge ihrer Nummern. Vorhandene Dateien werden nicht ersetzt.</translation>
     </message>
     <message>
         <source>The file already exists and will be replaced.</source>
@@ -12364,8 +12364,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Schreibt je Nachricht eine Datei in das Archiv und verschlüsselt sie mit AES-256. Die Dateinamen bleiben lesbar.</translation>
     </message>
     <message>
-        <source>Writes to this path on %1. Existing files are replaced.</source>
-        <translation>Schreibt in diesen Pfad auf %1. Vorhandene Dateien werden ersetzt.</translation>
+        <source>Writes to this path on %1. No existing file is replaced.</source>
+        <translation>Schreibt in diesen Pfad auf %1. Vorhandene Dateien werden nicht ersetzt.</translation>
     </message>
     <message>
         <source>Give an absolute path on %1.</source>

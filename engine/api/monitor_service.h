@@ -3,6 +3,7 @@
 
 #include "engine/base/log.h"
 #include "engine/base/result.h"
+#include "engine/base/target_file.h"
 #include "engine/model/attention.h"
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
@@ -57,8 +58,9 @@ public:
     virtual QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) = 0;
     /// Writes all matching events, regardless of the query's limit and order, to a CSV file on the
     /// engine's machine and returns their number. Canceling the future leaves the file unchanged.
-    /// Fails with Invalid for one of the workspace's own files.
-    virtual QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path) = 0;
+    /// Fails like checkTargetFile().
+    virtual QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path,
+                                                 ExistingFile existing = ExistingFile::Keep) = 0;
     /// Stores an event for a client that has read the workspace directly. The engine supplies the
     /// time and the user. The attribute `error` marks a failure.
     virtual QFuture<Result<void>> recordEvent(const QString &name,

@@ -25,6 +25,7 @@ millrace_add_module(millrace_base
         renderer.cpp
         secret_key.cpp
         side_thread.cpp
+        target_file.cpp
         thread_name.cpp
         worker_pool.cpp
 )

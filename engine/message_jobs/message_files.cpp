@@ -159,7 +159,7 @@ public:
     {
         if (!m_request.password.isEmpty() && m_request.archive != Archive::Zip)
             return Error{ErrorCode::Invalid, u"Only a ZIP archive can have a password"_s};
-        RETURN_IF_ERROR(m_reserved.check(QFile::encodeName(m_request.path)));
+        RETURN_IF_ERROR(m_reserved.checkTarget(m_request.path, m_request.existing));
         if (isFolder())
             return createFolders(m_request.path, FileAccess::OwnerOnly);
         if (const auto opened = m_file.open(); !opened || m_request.archive == Archive::None)

@@ -6,6 +6,7 @@
 /// MessageService runs them and documents their errors.
 
 #include "engine/base/literals.h"
+#include "engine/base/target_file.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message_query.h"
 
@@ -236,6 +237,8 @@ struct ExportRequest
     /// The format of complete messages. OIE's lacks the warnings and the send results.
     enum class Format { Millrace, Oie };
     Format format = Format::Millrace;
+    /// Applies to a single file or archive. The files in a directory are never replaced.
+    ExistingFile existing = ExistingFile::Keep;
 };
 
 /// A destination queue whose messages have an address that the deployed channel no longer uses.

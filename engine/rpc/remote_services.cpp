@@ -551,9 +551,10 @@ public:
     {
         return call(__func__, query);
     }
-    QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path) override
+    QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path,
+                                         ExistingFile existing) override
     {
-        return call(__func__, query, path);
+        return call(__func__, query, path, existing);
     }
     QFuture<Result<void>> recordEvent(const QString &name,
                                       const QMap<QString, QString> &attributes) override

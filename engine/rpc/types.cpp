@@ -299,6 +299,7 @@ ENUM(TestReply::Kind, Ack, Nack, Reject, Text, Silence, Drop);
 ENUM(TraceGap::Kind, SenderNotStored, SenderRemoved, TargetNotStored, TargetMissing, ScriptTargets,
      TooMany);
 ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blocked, TimedOut);
+ENUM(ExistingFile, Keep, Replace);
 ENUM(ExportRequest::Format, Millrace, Oie);
 ENUM(Wanted, Present, Absent);
 ENUM(ServerProfile::Access, ReadOnly, ReadWrite);
@@ -421,7 +422,7 @@ STRUCT(FieldStatistics, messages, hasMore, unreadable, types, volume, baselineMe
 STRUCT(DeleteRequest, messages, connectors);
 STRUCT(DeleteAllRequest, channelId, whenRunning, clearStatistics);
 STRUCT(ExportRequest::SingleContent, type, connector, fileName);
-STRUCT(ExportRequest, messages, path, content, credentials, archive, password, format);
+STRUCT(ExportRequest, messages, path, content, credentials, archive, password, format, existing);
 STRUCT(OutdatedQueue, channelId, metaDataId, destinationName, oldAddress, newAddress);
 STRUCT(ClearStatisticsRequest, channelId, statuses, connectors, channelTotals, includeLifetime);
 STRUCT(PrunerSettings, enabled, schedule, blockSize, archives, archiveFolder, eventDays);

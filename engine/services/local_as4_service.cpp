@@ -150,7 +150,7 @@ QFuture<Result<QByteArray>> LocalAs4Service::envelope(as4::TransferId id, qint64
 QFuture<Result<void>> LocalAs4Service::exportSourceMessage(as4::TransferId id, const QString &path)
 {
     const auto work = [this, id, path](const std::stop_token &stop) -> Result<void> {
-        RETURN_IF_ERROR(m_reservedFiles.check(QFile::encodeName(path)));
+        RETURN_IF_ERROR(m_reservedFiles.checkTarget(path, ExistingFile::Keep));
         const Result<as4::Package> package = m_as4.msh().sourceMessage(id);
         return package ? writeMimeFile(*package, path, stop) : package.error();
     };

@@ -4,6 +4,7 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/target_file.h"
 #include "engine/channel/connector_actions.h"
 #include "engine/message_jobs/prune_scheduler.h"
 #include "engine/net/socket.h"
@@ -194,8 +195,10 @@ QFuture<int> LocalChannelService::findFreePort(int first)
 
 QFuture<Result<void>> LocalChannelService::createFolder(const QString &path)
 {
-    return m_runner.runAudited({u"Create folder"_s, {{u"path"_s, path}}},
-                               [path] { return createFolders(path, FileAccess::Default); });
+    return m_runner.runAudited({u"Create folder"_s, {{u"path"_s, path}}}, [path]() -> Result<void> {
+        RETURN_IF_ERROR(checkLocalPath(path));
+        return createFolders(path, FileAccess::Default);
+    });
 }
 
 QFuture<Result<void>> LocalChannelService::createFile(const QString &path,

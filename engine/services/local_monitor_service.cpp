@@ -184,10 +184,11 @@ QFuture<Result<std::vector<ServerEvent>>> LocalMonitorService::serverEvents(cons
 }
 
 QFuture<Result<qint64>> LocalMonitorService::exportEvents(const EventQuery &query,
-                                                          const QString &path)
+                                                          const QString &path,
+                                                          ExistingFile existing)
 {
-    const auto work = [this, query, path](const JobControl &control) -> Result<qint64> {
-        RETURN_IF_ERROR(m_reserved.check(QFile::encodeName(path)));
+    const auto work = [this, query, path, existing](const JobControl &control) -> Result<qint64> {
+        RETURN_IF_ERROR(m_reserved.checkTarget(path, existing));
         return writeEventFile(m_events, query, path, control);
     };
     return m_runner.job(u"Event Export Thread"_s, {u"Export events"_s, {{u"path"_s, path}}}, work);

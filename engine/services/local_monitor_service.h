@@ -47,7 +47,8 @@ public:
     QFuture<Result<std::map<QString, qint64>>> alertCounts() override;
     QFuture<Result<MessageTrace>> trace(const ChannelId &id, MessageId messageId) override;
     QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) override;
-    QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path) override;
+    QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path,
+                                         ExistingFile existing) override;
     QFuture<Result<void>> recordEvent(const QString &name,
                                       const QMap<QString, QString> &attributes) override;
     QFuture<Result<std::vector<ConnectionEvent>>> connectionEvents(qint64 after) override;

@@ -3,6 +3,7 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/base/target_file.h"
 #include "engine/services/request_runner.h"
 #include "engine/store/backup/backup.h"
 #include "engine/store/backup/database_check.h"
@@ -29,6 +30,7 @@ CancellationCheck untilCanceled(const JobControl &control)
 QFuture<Result<BackupReport>> LocalStorageService::backUp(const QString &folder)
 {
     const auto work = [this, folder](const JobControl &control) -> Result<BackupReport> {
+        RETURN_IF_ERROR(checkTargetFile(folder, ExistingFile::Keep));
         RETURN_IF_ERROR(m_store.applyJournal());
         return writeBackup(m_dataDir, m_store.database(), folder, untilCanceled(control));
     };
@@ -38,7 +40,8 @@ QFuture<Result<BackupReport>> LocalStorageService::backUp(const QString &folder)
 QFuture<Result<BackupReport>> LocalStorageService::restore(const QString &backup,
                                                            const QString &folder)
 {
-    const auto work = [backup, folder](const JobControl &control) {
+    const auto work = [backup, folder](const JobControl &control) -> Result<BackupReport> {
+        RETURN_IF_ERROR(checkTargetFile(folder, ExistingFile::Keep));
         return restoreBackup(backup, folder, {}, untilCanceled(control));
     };
     return m_runner.job(u"Restore"_s, {u"Restore backup"_s, {{u"path"_s, folder}}}, work);
@@ -61,6 +64,7 @@ QFuture<Result<void>> LocalStorageService::exportKey(const QString &path)
     const auto work = [this, path]() -> Result<void> {
         if (QFileInfo::exists(path))
             return Error{ErrorCode::Invalid, u"%1 exists; choose a new file name"_s.arg(path)};
+        RETURN_IF_ERROR(checkTargetFile(path, ExistingFile::Keep));
         return writeFileAtomically(path, m_store.key().toText(), FileAccess::OwnerOnly);
     };
     return m_runner.runAudited({u"Export key"_s, {{u"path"_s, path}}}, work);

@@ -35,10 +35,7 @@ ReservedFiles::ReservedFiles(const QString &dataDir, const QString &keyFile)
 {
     m_sandbox.deny(AccessKind::Files);
     const QDir folder(dataDir);
-    for (const QString &name :
-         {u"millrace.db"_s, u"millrace.db-wal"_s, u"millrace.db-shm"_s, u"millrace.db-journal"_s,
-          u"millrace.db-redo"_s, u"millrace.db-busy"_s, u"millrace.lock"_s, u"millrace.log"_s,
-          u"millrace.attempts"_s, u"database"_s, u"known_hosts"_s})
+    for (const QString &name : workspaceFileNames())
         add(folder.filePath(name));
     add(folder.filePath(KeyLocation::defaultFileName));
     add(folder.filePath(KeyLocation::keyringMarkerName));
@@ -60,6 +57,12 @@ Result<void> ReservedFiles::check(const QByteArray &path) const
         return {};
     return Error{ErrorCode::Invalid,
                  u"%1 is one of the workspace's own files"_s.arg(QFile::decodeName(path))};
+}
+
+Result<void> ReservedFiles::checkTarget(const QString &path, ExistingFile existing) const
+{
+    RETURN_IF_ERROR(check(QFile::encodeName(path)));
+    return checkTargetFile(path, existing);
 }
 
 void ReservedFiles::add(const QString &path)

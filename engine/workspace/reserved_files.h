@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/base/target_file.h"
 #include "engine/script/script_access.h"
 
 namespace millrace {
@@ -17,6 +18,8 @@ public:
     /// Fails with Invalid if `path` leads to one of the files, even through a symbolic or hard
     /// link, or into the spool.
     Result<void> check(const QByteArray &path) const;
+    /// Fails like check() and checkTargetFile(), for a file that a user has named.
+    Result<void> checkTarget(const QString &path, ExistingFile existing) const;
 
 private:
     void add(const QString &path);

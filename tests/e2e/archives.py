@@ -79,6 +79,21 @@ def the_pruner_keeps_an_archive_of_the_same_time(box):
 
 
 @check
+def a_named_file_is_replaced_only_on_request(box):
+    box.serve(box.channel("a"))
+    box.send("a", b"one")
+    out, messages = box.folder / "out", ["export-messages", "--channel", "a", "--all"]
+    for command in messages, [*messages, "--archive", "zip"], ["events", "--export"]:
+        out.write_text("precious")
+        box.run(*command, out, code=1)
+        assert out.read_text() == "precious"
+        box.run(*command, out, "--replace")
+        assert out.read_bytes() != b"precious"
+    for command in messages, ["events", "--export"], ["backup"]:
+        assert b"is a Windows path" in box.run(*command, r"C:\out", code=1, cwd=box.folder).stderr
+
+
+@check
 def an_export_replaces_no_file(box):
     box.serve(box.channel("a"), box.channel("b"))
     for channel, content in ("a", b"one"), ("a", b"two"), ("b", b"six"):
@@ -157,7 +172,7 @@ def a_streamed_attachment_is_imported_whole_or_not_at_all(box):
     content, out = os.urandom((2 << 20) + 1), box.folder / "out"
     serve_streamed(box, content)
     for options in ["--archive", "tar.gz"], ["--archive", "zip"], []:
-        run(box, "export-messages", "--channel", "a", "--id", 1, *options, out)
+        run(box, "export-messages", "--channel", "a", "--id", 1, "--replace", *options, out)
         run(box, "import-messages", "--channel", "a", out)
         assert last_attachment(box) == content
         run(box, "delete-messages", "--channel", "a", "--since", 2)  # Or it would be skipped.

@@ -2,6 +2,7 @@
 #include "ui/core/write_file.h"
 
 #include "engine/base/durable_file.h"
+#include "engine/base/target_file.h"
 
 #include <QCoreApplication>
 
@@ -9,7 +10,9 @@ namespace millrace::ui {
 
 QString writeFile(const QString &fileName, const QByteArray &content)
 {
-    const Result<void> written = writeFileAtomically(fileName, content, FileAccess::OwnerOnly);
+    Result<void> written = checkTargetFile(fileName, ExistingFile::Replace);
+    if (written)
+        written = writeFileAtomically(fileName, content, FileAccess::OwnerOnly);
     if (written)
         return {};
     return QCoreApplication::translate("WriteFile", "The file was not saved: %1")

@@ -301,7 +301,9 @@ QString EventsPage::attributeHtml(const ServerEvent &event, const QString &name)
 
 void EventsPage::exportFile(const QString &fileName)
 {
-    const QFuture<Result<qint64>> job = m_monitor.exportEvents(m_model->query(), fileName);
+    // The dialog that chose the file has asked or warned.
+    const QFuture<Result<qint64>> job = m_monitor.exportEvents(m_model->query(), fileName,
+                                                               ExistingFile::Replace);
     m_bar->show(MessageBar::Kind::Info, tr("Exporting…"), {},
                 {{tr("Cancel"), [job] { QFuture<Result<qint64>>(job).cancel(); }}});
     const auto showOutcome = [this, fileName](const Result<qint64> &count) {

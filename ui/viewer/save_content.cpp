@@ -4,6 +4,7 @@
 #include "engine/base/blob.h"
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/base/target_file.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/write_file.h"
 #include "ui/viewer/base64_fold.h"
@@ -43,7 +44,9 @@ void reportSaving(qint64 size, const QString &path, const QString &problem, Mess
 void streamToFile(QPromise<QString> &promise, const Blob &content, const QString &path)
 {
     AtomicFile file(path, FileAccess::OwnerOnly);
-    Result<void> state = file.open();
+    Result<void> state = checkTargetFile(path, ExistingFile::Replace);
+    if (state)
+        state = file.open();
     if (state) {
         state = content.copyTo([&](QByteArrayView bytes) -> Result<void> {
             return promise.isCanceled() ? Error{ErrorCode::Stopped, {}} : file.write(bytes);

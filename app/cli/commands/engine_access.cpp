@@ -4,6 +4,7 @@
 #include "app/cli/control_socket.h"
 #include "app/cli/ssh_dialer.h"
 #include "engine/base/literals.h"
+#include "engine/base/path_map.h"
 
 #include <QFileInfo>
 
@@ -106,6 +107,8 @@ Result<ChannelId> namedChannel(ChannelService &channelService, const QString &na
 
 Result<QString> enginePath(const CommandLine &line, const QString &path)
 {
+    if (PathMap::isForeign(path)) // The engine maps or refuses it.
+        return path;
     if (line.has(u"--ssh"_s) && QFileInfo(path).isRelative())
         return Error{
             ErrorCode::Invalid,

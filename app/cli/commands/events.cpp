@@ -164,8 +164,10 @@ Result<ExitCode> events(const CommandLine &line, EngineAccess &engine)
         const auto path = enginePath(line, line.value(u"--export"_s));
         if (!path)
             return misused(path.error());
+        const ExistingFile existing = line.has(u"--replace"_s) ? ExistingFile::Replace
+                                                               : ExistingFile::Keep;
         const Result<qint64> count = resultWithProgress(
-            "Exporting", services.monitor.exportEvents(*query, *path));
+            "Exporting", services.monitor.exportEvents(*query, *path, existing));
         if (!count)
             return failed(count.error());
         printJson({{u"done"_s, *count}});
@@ -278,6 +280,7 @@ void addEventCommands(CommandList &list)
         .choices("SUCCESS FAILURE")
         .option("--text", "TEXT", "Only events whose name or attributes contain this text")
         .option("--export", "FILE", "Write the events to this CSV file instead")
+        .flag("--replace", "With --export: replace an existing file")
         .example("events --level WARNING --since 2026-11-30T08:00:00Z");
 }
 

@@ -607,6 +607,7 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
     if (!path)
         return misused(path.error());
     request.path = *path;
+    request.existing = line.has(u"--replace"_s) ? ExistingFile::Replace : ExistingFile::Keep;
     const auto content = oneContent(line);
     if (!content)
         return misused(content.error());
@@ -683,6 +684,7 @@ void addMessageJobCommands(CommandList &list)
     list.add(Topic::Message, "export-messages", exportMessages,
              "Export messages to a file, or content to a folder", {" PATH", 1, 1})
         .selection()
+        .flag("--replace", "Replace an existing file or archive")
         .flag("--include-credentials", "Do not mask headers such as Authorization")
         .option("--content", "TYPE", "Export only this content, such as raw, sent or channelMap")
         .choices("raw processedRaw transformed encoded sent response responseTransformed "

@@ -9,6 +9,7 @@
 #include "app/cli/commands/terminal.h"
 #include "engine/api/server_service.h"
 #include "engine/base/durable_file.h"
+#include "engine/base/target_file.h"
 
 namespace millrace::commands {
 namespace {
@@ -225,6 +226,7 @@ Result<ExitCode> proveAgainstOie(const OieCall &call)
                      resultWithProgress("Replaying", call.servers.prove(request)));
 
     const QString path = call.line.value(u"--report"_s, u"proof.html"_s);
+    RETURN_IF_ERROR(checkTargetFile(path, ExistingFile::Replace));
     RETURN_IF_ERROR(writeFileAtomically(path, proof.html, FileAccess::OwnerOnly));
     qint64 checked = 0;
     qint64 changed = 0;

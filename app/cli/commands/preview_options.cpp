@@ -6,6 +6,7 @@
 #include "app/cli/message_selection.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "engine/base/target_file.h"
 #include "engine/model/call_recording.h"
 
 #include <QSaveFile>
@@ -89,6 +90,7 @@ Result<void> saveCallsFile(const CommandLine &line, const PreviewSetup &setup,
     ASSIGN_OR_RETURN(CallRecording all, CallRecording::read(recording));
     ASSIGN_OR_RETURN(const CallRecording older, CallRecording::read(setup.calls));
     all.addOlder(older);
+    RETURN_IF_ERROR(checkTargetFile(line.value(u"--calls"_s), ExistingFile::Replace));
     QSaveFile file(line.value(u"--calls"_s));
     if (!file.open(QIODevice::WriteOnly) || file.write(all.text()) < 0 || !file.commit())
         return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};

@@ -8,6 +8,7 @@
 #include "app/cli/commands/test_report.h"
 #include "app/cli/commands/test_updates.h"
 #include "app/cli/commands/workspace_check.h"
+#include "engine/base/target_file.h"
 #include "engine/model/history_text.h"
 
 #include <QFileInfo>
@@ -189,6 +190,7 @@ Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEff
 
 Result<void> writeJunitFile(const QString &path, const std::vector<ChannelOutcomes> &channels)
 {
+    RETURN_IF_ERROR(checkTargetFile(path, ExistingFile::Replace));
     QSaveFile file(path);
     file.setDirectWriteFallback(true);
     if (file.open(QIODevice::WriteOnly) && file.write(junitReport(channels)) >= 0 && file.commit())

@@ -598,6 +598,8 @@ void TestMessageJobs::exportRoundTrips()
         QCOMPARE(messageToDocument(imported), messageToDocument(original));
     }
     // Of an import, the id it had first is kept.
+    QVERIFY(!m_engine->messages().exportMessages({named({5}), path}).result());
+    QVERIFY(QFile::remove(path));
     QCOMPARE(*m_engine->messages().exportMessages({named({5}), path}).result(), 1);
     QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result()->skipped, 1);
     QCOMPARE(*m_engine->messages().deleteMessages({named({5})}).result(), 1);

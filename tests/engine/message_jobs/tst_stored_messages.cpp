@@ -231,6 +231,7 @@ void TestStoredMessages::exportsAndImportsArchives()
         messages().deleteMessages({earlier}).waitForFinished();
         return *messages().importMessages(m_id, {request.path}, password).result();
     };
+    request.existing = ExistingFile::Replace;
     for (const auto &[archive, magic] :
          {std::pair(Archive::TarGz, "\x1f\x8b"), {Archive::TarBz2, "BZh"}, {Archive::Zip, "PK"}}) {
         request.archive = archive;

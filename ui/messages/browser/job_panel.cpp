@@ -859,11 +859,11 @@ QString JobPanel::describeExport()
         return tr("Give an absolute path on %1.").arg(host);
     }
     if (!host.isEmpty())
-        return tr("Writes to this path on %1. Existing files are replaced.").arg(host);
+        return tr("Writes to this path on %1. No existing file is replaced.").arg(host);
     if (isFolder)
         return target.isFile() ? tr("%1 is a file: a folder is needed.").arg(path)
                                : tr("Writes the stored bytes, one file per message, in ID order. "
-                                    "Existing files with the same name are replaced.");
+                                    "No existing file is replaced.");
     if (target.isDir())
         return tr("%1 is a folder: a file is needed.").arg(path);
     if (target.isFile())
@@ -936,6 +936,8 @@ void JobPanel::start()
     case Job::Export: {
         ExportRequest request{selection(), path};
         request.archive = archive();
+        if (replacesFile() && m_start->text() == tr("Replace file")) // It may have appeared since.
+            request.existing = ExistingFile::Replace;
         if (m_how->checkedId() == OieMessages)
             request.format = ExportRequest::Format::Oie;
         request.password = password;
