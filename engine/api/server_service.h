@@ -57,10 +57,19 @@ public:
     /// refuses. Fails with Invalid if reviewDeployment() has a warning that is not accepted.
     virtual QFuture<Result<QString>> deploy(const QString &name, const ChannelId &id,
                                             const QStringList &acceptedWarnings) = 0;
-    /// Continues an unfinished push, deployment or rollback.
-    virtual QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id) = 0;
+    /// Returns what finishPush() would start that is stopped now.
+    virtual QFuture<Result<QStringList>> reviewFinish(const QString &name, const ChannelId &id) = 0;
+    /// Continues an unfinished push, deployment or rollback. Fails with Invalid if its review has
+    /// warnings other than the accepted ones.
+    virtual QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id,
+                                                const QStringList &acceptedWarnings) = 0;
+    /// Like reviewFinish(), for rollBack().
+    virtual QFuture<Result<QStringList>> reviewRollback(const QString &name,
+                                                        const ChannelId &id) = 0;
     /// Restores the version before the last push, and deploys it if the pushed one was deployed.
-    virtual QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id) = 0;
+    /// Fails like finishPush().
+    virtual QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id,
+                                              const QStringList &acceptedWarnings) = 0;
     /// Has the server send its failed `messages` again, oldest first, to the destinations that lack
     /// them.
     virtual QFuture<Result<std::vector<ServerReprocessing>>> reprocess(

@@ -531,19 +531,60 @@ Result<QString> Push::deploySaved()
                                                                           m_note);
 }
 
-// If the interrupted deployment has not replaced the old one, then someone may have stopped or
-// started that since.
-Result<void> Push::updateStateToKeep()
+// Updates the state to keep, and returns what deploying again would start.
+Result<QStringList> Push::reviewRedeployment(Direction direction)
 {
-    if (m_record.stateToKeep == ChannelState::Undeployed)
-        return {};
-    ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
-    if (status.deployed != 0 && status.deployed == m_record.deployedBefore)
-        m_record.stateToKeep = status.state;
-    return {};
+    const Result<ChannelStatus> status = settledStatus();
+    if (!status)
+        return isUnfinished(m_record.stage) ? unfinished(status.error().message) : status.error();
+    ChannelState &wanted = m_record.stateToKeep;
+    const bool isInterrupted = wanted != ChannelState::Undeployed;
+    const bool isReplaced = status->deployed != m_record.deployedBefore;
+    // If the interrupted deployment has not replaced the old one, then someone may have stopped or
+    // started that since.
+    if (isInterrupted && status->deployed != 0 && !isReplaced)
+        wanted = status->state;
+    const bool redeploys = direction == Direction::Forward
+        || (m_record.deployedBefore != 0 && (isInterrupted || isReplaced));
+    if (!redeploys || status->deployed == 0 || wanted == ChannelState::Stopped)
+        return QStringList();
+    QStringList warnings = stoppedDestinationWarnings(*status);
+    // Otherwise it is unknown whether a person or the interruption has left the channel so.
+    if (isInterrupted && status->state != wanted && status->state != ChannelState::Started) {
+        warnings += u"The channel is %1, and will be %2 as before the push."_s.arg(
+            channelStateName(status->state), channelStateName(wanted));
+    }
+    return warnings;
 }
 
-Result<QString> Push::finish()
+Result<void> Push::prepareRedeployment(Direction direction, const QStringList &acceptedWarnings)
+{
+    ASSIGN_OR_RETURN(QStringList warnings, reviewRedeployment(direction));
+    warnings.removeIf([&](const QString &warning) { return acceptedWarnings.contains(warning); });
+    if (warnings.isEmpty())
+        return {};
+    return Error{
+        ErrorCode::Invalid,
+        u"Nothing was changed. %1 The command accepts that with --yes."_s.arg(warnings.join(u' '))};
+}
+
+Result<QStringList> Push::reviewFinish()
+{
+    RETURN_IF_ERROR(load());
+    switch (m_record.stage) {
+    case PushStage::Deploying: return reviewRedeployment(Direction::Forward);
+    case PushStage::RollingBack: return reviewRedeployment(Direction::Back);
+    default: return QStringList();
+    }
+}
+
+Result<QStringList> Push::reviewRollback()
+{
+    RETURN_IF_ERROR(load());
+    return reviewRedeployment(Direction::Back);
+}
+
+Result<QString> Push::finish(const QStringList &acceptedWarnings)
 {
     RETURN_IF_ERROR(load());
     switch (m_record.stage) {
@@ -551,16 +592,17 @@ Result<QString> Push::finish()
     case PushStage::Deploying: {
         const Result<std::optional<PropertyTree>> current = readChannel();
         const Result<void> ready = current ? checkEnabled(*current) : Result<void>(current.error());
-        if (const Result<void> updated = ready ? updateStateToKeep() : ready; !updated)
-            return unfinished(updated.error().message);
+        if (!ready)
+            return unfinished(ready.error().message);
+        RETURN_IF_ERROR(prepareRedeployment(Direction::Forward, acceptedWarnings));
         return deploySaved();
     }
-    case PushStage::RollingBack: return rollBack();
+    case PushStage::RollingBack: return rollBack(acceptedWarnings);
     default: return Error{ErrorCode::Invalid, u"The last push of this channel is not unfinished"_s};
     }
 }
 
-Result<QString> Push::rollBack()
+Result<QString> Push::rollBack(const QStringList &acceptedWarnings)
 {
     RETURN_IF_ERROR(load());
     if (!isUnfinished(m_record.stage)) {
@@ -573,8 +615,7 @@ Result<QString> Push::rollBack()
         if (!isIntact)
             return changedMeanwhile(u"the channel or its code templates"_s);
     }
-    if (const Result<void> updated = updateStateToKeep(); !updated)
-        return unfinished(updated.error().message);
+    RETURN_IF_ERROR(prepareRedeployment(Direction::Back, acceptedWarnings));
     const Result<QString> restored = restore();
     return restored || !isUnfinished(m_record.stage) ? restored
                                                      : unfinished(restored.error().message);

@@ -24,8 +24,10 @@ public:
     Result<QString> begin(const PushPlan &plan);
     Result<QStringList> reviewDeployment();
     Result<QString> deploy(const QStringList &acceptedWarnings);
-    Result<QString> finish();
-    Result<QString> rollBack();
+    Result<QStringList> reviewFinish();
+    Result<QString> finish(const QStringList &acceptedWarnings);
+    Result<QStringList> reviewRollback();
+    Result<QString> rollBack(const QStringList &acceptedWarnings);
 
 private:
     using Version = QByteArray PushedItem::*;
@@ -47,7 +49,9 @@ private:
     Result<QStringList> readLaterUsers(const PushedItem &item);
     Result<void> restoreSharedCode();
     Result<ChannelStatus> settledStatus();
-    Result<void> updateStateToKeep();
+    enum class Direction { Forward, Back };
+    Result<QStringList> reviewRedeployment(Direction direction);
+    Result<void> prepareRedeployment(Direction direction, const QStringList &acceptedWarnings);
     Result<QStringList> readWarnings(const ChannelStatus &status);
     Result<void> deployVersion(const PropertyTree &target);
 

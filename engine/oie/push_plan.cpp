@@ -371,6 +371,12 @@ QStringList deploymentWarnings(const PushRecord &push, const ChannelStatus &stat
         if (push.ranOtherVersion && status.deployed != 0)
             warnings += otherVersionWarning;
     }
+    return warnings + stoppedDestinationWarnings(status);
+}
+
+QStringList stoppedDestinationWarnings(const ChannelStatus &status)
+{
+    QStringList warnings;
     for (const QString &destination : status.stoppedDestinations)
         warnings += u"Deploying starts the destination \"%1\", which is stopped."_s.arg(
             destination);

@@ -30,6 +30,8 @@ PushPlan planPush(const PushFacts &facts);
 
 /// Returns what deploying a pushed channel would do that a rollback cannot undo.
 QStringList deploymentWarnings(const PushRecord &push, const ChannelStatus &status);
+/// Returns those of deploymentWarnings() that apply to any deployment.
+QStringList stoppedDestinationWarnings(const ChannelStatus &status);
 
 /// Returns `channel` with what a push must leave as it is on the server: the tags, dependencies,
 /// author and revision of `current`, and whether that is enabled. A server erases what it is not

@@ -739,13 +739,23 @@ public:
     {
         return call(__func__, name, id, acceptedWarnings);
     }
-    QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id) override
+    QFuture<Result<QStringList>> reviewFinish(const QString &name, const ChannelId &id) override
     {
         return call(__func__, name, id);
     }
-    QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id) override
+    QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id,
+                                        const QStringList &acceptedWarnings) override
+    {
+        return call(__func__, name, id, acceptedWarnings);
+    }
+    QFuture<Result<QStringList>> reviewRollback(const QString &name, const ChannelId &id) override
     {
         return call(__func__, name, id);
+    }
+    QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id,
+                                      const QStringList &acceptedWarnings) override
+    {
+        return call(__func__, name, id, acceptedWarnings);
     }
     QFuture<Result<std::vector<ServerReprocessing>>> reprocess(
         const QString &name, const ChannelId &id, const std::vector<MessageId> &messages) override

@@ -351,7 +351,9 @@ Methods serviceMethods(const EngineServices &services)
     servers.add("push", &ServerService::push);
     servers.add("reviewDeployment", &ServerService::reviewDeployment);
     servers.add("deploy", &ServerService::deploy);
+    servers.add("reviewFinish", &ServerService::reviewFinish);
     servers.add("finishPush", &ServerService::finishPush);
+    servers.add("reviewRollback", &ServerService::reviewRollback);
     servers.add("rollBack", &ServerService::rollBack);
     servers.add("reprocess", &ServerService::reprocess);
 

@@ -223,18 +223,40 @@ QFuture<Result<QString>> LocalServerService::deploy(const QString &name, const C
                          });
 }
 
-QFuture<Result<QString>> LocalServerService::finishPush(const QString &name, const ChannelId &id)
+QFuture<Result<QStringList>> LocalServerService::reviewFinish(const QString &name,
+                                                              const ChannelId &id)
 {
-    return changeChannel(u"Finish push to server"_s, name, id, [this, id](oie::Client &client) {
-        return oie::Push(client, m_records, id).finish();
+    return m_runner.run([this, name, id]() -> Result<QStringList> {
+        ASSIGN_OR_RETURN(oie::Client client, connect(name, {m_runner.shutdownToken()}));
+        return oie::Push(client, m_records, id).reviewFinish();
     });
 }
 
-QFuture<Result<QString>> LocalServerService::rollBack(const QString &name, const ChannelId &id)
+QFuture<Result<QString>> LocalServerService::finishPush(const QString &name, const ChannelId &id,
+                                                        const QStringList &acceptedWarnings)
 {
-    return changeChannel(u"Roll back on server"_s, name, id, [this, id](oie::Client &client) {
-        return oie::Push(client, m_records, id).rollBack();
+    return changeChannel(u"Finish push to server"_s, name, id,
+                         [this, id, acceptedWarnings](oie::Client &client) {
+                             return oie::Push(client, m_records, id).finish(acceptedWarnings);
+                         });
+}
+
+QFuture<Result<QStringList>> LocalServerService::reviewRollback(const QString &name,
+                                                                const ChannelId &id)
+{
+    return m_runner.run([this, name, id]() -> Result<QStringList> {
+        ASSIGN_OR_RETURN(oie::Client client, connect(name, {m_runner.shutdownToken()}));
+        return oie::Push(client, m_records, id).reviewRollback();
     });
+}
+
+QFuture<Result<QString>> LocalServerService::rollBack(const QString &name, const ChannelId &id,
+                                                      const QStringList &acceptedWarnings)
+{
+    return changeChannel(u"Roll back on server"_s, name, id,
+                         [this, id, acceptedWarnings](oie::Client &client) {
+                             return oie::Push(client, m_records, id).rollBack(acceptedWarnings);
+                         });
 }
 
 QFuture<Result<std::vector<ServerReprocessing>>> LocalServerService::reprocess(

@@ -37,8 +37,12 @@ public:
                                                   const ChannelId &id) override;
     QFuture<Result<QString>> deploy(const QString &name, const ChannelId &id,
                                     const QStringList &acceptedWarnings) override;
-    QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id) override;
-    QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id) override;
+    QFuture<Result<QStringList>> reviewFinish(const QString &name, const ChannelId &id) override;
+    QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id,
+                                        const QStringList &acceptedWarnings) override;
+    QFuture<Result<QStringList>> reviewRollback(const QString &name, const ChannelId &id) override;
+    QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id,
+                                      const QStringList &acceptedWarnings) override;
     QFuture<Result<std::vector<ServerReprocessing>>> reprocess(
         const QString &name, const ChannelId &id, const std::vector<MessageId> &messages) override;
 

@@ -354,6 +354,31 @@ def a_rollback_keeps_a_new_code_template_that_a_later_channel_may_need(box):
 
 
 @check
+def a_rollback_starts_nothing_unasked(box):
+    prepare(box)
+    box.edit_there(".//queueEnabled", "true")
+    box.oie.deploy(box.name)
+    box.do("pull")
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.do("deploy")
+    box.oie.call("POST", box.path + "/connector/1/_stop")
+    assert "starts the destination" in box.do("rollback", code=1)
+    expect(script_there(box), FIX)
+    box.do("rollback", "--yes")
+
+    box.do("push", "--yes")
+    when(box, "POST", "_deploy", lambda forward: forward() and None)
+    assert "is unfinished" in box.do("deploy", code=1)
+    box.front.intercept = None
+    box.oie.call("POST", box.path + "/_stop")
+    for action in "finish", "rollback":
+        assert "is STOPPED, and will be STARTED" in box.do(action, code=1)
+    expect(running(box)[0], "STOPPED")
+    assert "is STARTED" in box.do("finish", "--yes")
+
+
+@check
 def a_created_channel_is_deleted_only_without_messages(box):
     box.add_server("--access", "read-write")
     box.run("import", "-", stdin=box.channel_xml().encode())

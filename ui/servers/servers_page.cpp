@@ -518,17 +518,43 @@ void ServersPage::confirmDeployment(const ServerChannel &channel)
         });
 }
 
+void ServersPage::finishPush(const ServerChannel &channel)
+{
+    runJob<QStringList>(
+        tr("Checking…"), m_service.reviewFinish(m_current, channel.id),
+        [this, channel](const QStringList &warnings) {
+            const auto finish = [this, server = m_current, id = channel.id, warnings] {
+                changeServer(m_service.finishPush(server, id, warnings));
+            };
+            if (warnings.isEmpty())
+                return finish();
+            m_bar->show(BarKind::Warning, tr("Deploy %1 on %2?").arg(channel.name, m_current),
+                        warnings.join(u'\n'), {{tr("Finish"), finish}});
+        });
+}
+
 void ServersPage::confirmRollback(const ServerChannel &channel)
 {
-    m_bar->show(BarKind::Warning, tr("Roll back %1 on %2?").arg(channel.name, m_current),
-                tr("The server gets the channel and the shared code templates from before your "
-                   "push. If yours was deployed, it redeploys the channel, which starts stopped "
-                   "destinations and erases the values of metadata columns that the push has "
-                   "added. A channel that was not deployed before is undeployed, and one that the "
-                   "push has created is deleted unless it has messages."),
-                {{tr("Roll back"), [this, server = m_current, id = channel.id] {
-                      changeServer(m_service.rollBack(server, id));
-                  }}});
+    runJob<QStringList>(
+        tr("Checking…"), m_service.reviewRollback(m_current, channel.id),
+        [this, channel](const QStringList &warnings) { askToRollBack(channel, warnings); });
+}
+
+void ServersPage::askToRollBack(const ServerChannel &channel, const QStringList &warnings)
+{
+    m_bar->show(
+        BarKind::Warning, tr("Roll back %1 on %2?").arg(channel.name, m_current),
+        (QStringList(
+             tr("The server gets the channel and the shared code templates from before your "
+                "push. If yours was deployed, it redeploys the channel, which starts stopped "
+                "destinations and erases the values of metadata columns that the push has "
+                "added. A channel that was not deployed before is undeployed, and one that the "
+                "push has created is deleted unless it has messages."))
+         + warnings)
+            .join(u'\n'),
+        {{tr("Roll back"), [this, server = m_current, id = channel.id, warnings] {
+              changeServer(m_service.rollBack(server, id, warnings));
+          }}});
 }
 
 void ServersPage::chooseMessages(const ServerChannel &channel)
@@ -581,9 +607,7 @@ void ServersPage::offerToFinish()
     if (channel != m_overview.channels.end()) {
         links = {{tr("Roll back…"), [this, chosen = *channel] { confirmRollback(chosen); }}};
         if (channel->push != PushStage::RollingBack)
-            links.push_back({tr("Finish"), [this, server = m_current, id = channel->id] {
-                                 changeServer(m_service.finishPush(server, id));
-                             }});
+            links.push_back({tr("Finish"), [this, chosen = *channel] { finishPush(chosen); }});
     }
     m_bar->show(BarKind::Error,
                 tr("The push of %1 is unfinished.")

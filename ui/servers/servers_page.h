@@ -71,6 +71,8 @@ private:
     void reviewPush(const ServerChannel &channel);
     void confirmDeployment(const ServerChannel &channel);
     void confirmRollback(const ServerChannel &channel);
+    void askToRollBack(const ServerChannel &channel, const QStringList &warnings);
+    void finishPush(const ServerChannel &channel);
     void chooseMessages(const ServerChannel &channel);
     void changeServer(const QFuture<Result<QString>> &change);
     void offerToFinish();

@@ -311,7 +311,12 @@ Result<ExitCode> deployOnOie(const OieCall &call)
 Result<ExitCode> finishOiePush(const OieCall &call)
 {
     ASSIGN_OR_RETURN(const ChannelId id, oieChannel(call));
-    return printOieResult(call.servers.finishPush(call.server, id));
+    QStringList accepted;
+    if (call.line.has(u"--yes"_s)) {
+        ASSIGN_OR_RETURN(accepted, awaitResult(call.servers.reviewFinish(call.server, id)));
+        printOieWarnings(accepted);
+    }
+    return printOieResult(call.servers.finishPush(call.server, id, accepted));
 }
 
 constexpr char oieRollbackEffects[] =
@@ -324,7 +329,12 @@ Result<ExitCode> rollBackOnOie(const OieCall &call)
 {
     ASSIGN_OR_RETURN(const ChannelId id, oieChannel(call));
     printOieWarnings({QString::fromLatin1(oieRollbackEffects).simplified()});
-    return printOieResult(call.servers.rollBack(call.server, id));
+    QStringList accepted;
+    if (call.line.has(u"--yes"_s)) {
+        ASSIGN_OR_RETURN(accepted, awaitResult(call.servers.reviewRollback(call.server, id)));
+        printOieWarnings(accepted);
+    }
+    return printOieResult(call.servers.rollBack(call.server, id, accepted));
 }
 
 Result<ExitCode> reprocessOnOie(const OieCall &call)
@@ -375,9 +385,9 @@ constexpr OieAction oieActions[] = {
     {"push SERVER", "Review a channel; with --yes, save it there", "--channel --yes", Need::Write,
      pushToOie},
     {"deploy SERVER", "Deploy what was pushed", "--channel --yes", Need::Write, deployOnOie},
-    {"finish SERVER", "Continue an interrupted push or deployment", "--channel", Need::Write,
+    {"finish SERVER", "Continue an interrupted push or deployment", "--channel --yes", Need::Write,
      finishOiePush},
-    {"rollback SERVER", "Restore the version before the last push", "--channel", Need::Write,
+    {"rollback SERVER", "Restore the version before the last push", "--channel --yes", Need::Write,
      rollBackOnOie},
     {"reprocess SERVER", "Have it send failed messages again", "--channel --id", Need::Write,
      reprocessOnOie},
@@ -438,7 +448,7 @@ void addOieCommands(CommandList &list)
         .flag("--patient-data", "prove: show the values that differ in the report")
         .option("--ignore", "RULE", "prove: ignore these fields, such as MSH-7 (repeatable)")
         .allow()
-        .flag("--yes", "push: really push. deploy: accept the warnings")
+        .flag("--yes", "push: really push. deploy, finish, rollback: accept the warnings")
         .option("--id", "N", "reprocess: the ID of a message on the server (repeatable)")
         .ignoreFiles()
         .footer(actions.toStdString())
