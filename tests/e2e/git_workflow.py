@@ -292,6 +292,14 @@ def a_message_that_is_queued_during_a_deployment_counts(w):
 
 
 @check
+def deleting_all_messages_names_the_undelivered_ones(w):
+    serve_stuck_queue(w)
+    w.result("lab")
+    said = w.run("delete-messages", *LAB, "--all", "--restart").stderr
+    assert "this deletes undelivered messages: 1 in" in said, said
+
+
+@check
 def a_lost_route_is_named_without_reading_the_files(w):
     router = w.channel_xml("feed", [("route", "router.routeMessage('lab', msg);")])
     w.create(w.channel_xml("lab", []), router)

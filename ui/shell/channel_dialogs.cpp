@@ -516,25 +516,30 @@ void ChannelDialogs::askRemove(const ChannelId &id)
                       {tr("Keep channel"), [this] { m_question->dismiss(); }}});
 }
 
+QStringList ChannelDialogs::describeUndelivered(const Result<UndeliveredWork> &work,
+                                                const std::vector<ChannelId> &ids)
+{
+    const UndeliveredWork all = work ? *work : UndeliveredWork{.problem = work.error().message};
+    QStringList lines;
+    for (const UndeliveredItem &item : all.items) {
+        if (std::ranges::count(ids, item.channelId) > 0)
+            lines << tr("%1: %2 undelivered").arg(item.name, grouped(item.waiting + item.failed));
+    }
+    qint64 failed = 0;
+    for (const ChannelAttention &channel : all.channels)
+        failed += std::ranges::count(ids, channel.channelId) > 0 ? channel.failed : 0;
+    if (failed > 0)
+        lines << tr("Failed and not resolved: %1").arg(grouped(failed));
+    if (!all.problem.isEmpty())
+        lines << tr("The undelivered messages could not be counted. %1").arg(all.problem);
+    return lines;
+}
+
 void ChannelDialogs::removeUnlessUndelivered(const ChannelId &id)
 {
     whenReady(
         this, m_monitorService.undelivered(), [this, id](const Result<UndeliveredWork> &work) {
-            QStringList lines;
-            for (const UndeliveredItem &item :
-                 work ? work->items : std::vector<UndeliveredItem>()) {
-                if (item.channelId == id)
-                    lines << tr("%1: %2 undelivered")
-                                 .arg(item.name, grouped(item.waiting + item.failed));
-            }
-            for (const ChannelAttention &channel :
-                 work ? work->channels : std::vector<ChannelAttention>()) {
-                if (channel.channelId == id && channel.failed > 0)
-                    lines << tr("Failed and not resolved: %1").arg(grouped(channel.failed));
-            }
-            if (const QString problem = work ? work->problem : work.error().message;
-                !problem.isEmpty())
-                lines << tr("The undelivered messages could not be counted. %1").arg(problem);
+            const QStringList lines = describeUndelivered(work, {id});
             if (lines.isEmpty())
                 return m_commands.remove(id);
             m_question->show(MessageBar::Kind::Warning,
@@ -578,6 +583,14 @@ void ChannelDialogs::askReaddress(const std::vector<OutdatedQueue> &queues)
 
 void ChannelDialogs::askRemoveMessages(const std::vector<ChannelId> &ids)
 {
+    whenReady(this, m_monitorService.undelivered(),
+              [this, ids](const Result<UndeliveredWork> &work) {
+                  confirmRemoveMessages(ids, describeUndelivered(work, ids));
+              });
+}
+
+void ChannelDialogs::confirmRemoveMessages(const std::vector<ChannelId> &ids, QStringList lines)
+{
     qint64 received = 0;
     for (const ChannelId &id : ids) {
         const ChannelSnapshot *channel = m_channels.find(id);
@@ -587,14 +600,14 @@ void ChannelDialogs::askRemoveMessages(const std::vector<ChannelId> &ids)
         m_question->dismiss();
         m_commands.removeMessages(ids, alsoStatistics);
     };
-    m_question->show(
-        MessageBar::Kind::Warning, tr("Remove all messages of %1?").arg(namesOf(ids)),
-        tr("%1 received so far. Queued messages are also removed, and a running channel "
-           "is restarted. This can't be undone.")
-            .arg(grouped(received)),
-        {{tr("Remove messages"), [remove] { remove(false); }},
-         {tr("Remove messages and clear statistics"), [remove] { remove(true); }},
-         {tr("Keep messages"), [this] { m_question->dismiss(); }}});
+    lines.prepend(tr("%1 received so far. Queued messages are also removed, and a running channel "
+                     "is restarted. This can't be undone.")
+                      .arg(grouped(received)));
+    m_question->show(MessageBar::Kind::Warning, tr("Remove all messages of %1?").arg(namesOf(ids)),
+                     lines.join(u'\n'),
+                     {{tr("Remove messages"), [remove] { remove(false); }},
+                      {tr("Remove messages and clear statistics"), [remove] { remove(true); }},
+                      {tr("Keep messages"), [this] { m_question->dismiss(); }}});
 }
 
 void ChannelDialogs::askClearStatistics(const std::vector<ChannelId> &ids)

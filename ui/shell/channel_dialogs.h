@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/engine_services.h"
+#include "engine/model/attention.h"
 #include "engine/model/message_jobs.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
@@ -81,6 +82,9 @@ private:
     void exportTo(const QString &name, const QFuture<Result<QByteArray>> &exported);
     void askDeployAll(ChannelCommands::Command command);
     void askRemove(const ChannelId &id);
+    void confirmRemoveMessages(const std::vector<ChannelId> &ids, QStringList lines);
+    static QStringList describeUndelivered(const Result<UndeliveredWork> &work,
+                                           const std::vector<ChannelId> &ids);
     void removeUnlessUndelivered(const ChannelId &id);
     void askRemoveMessages(const std::vector<ChannelId> &ids);
     void askClearStatistics(const std::vector<ChannelId> &ids);

@@ -499,6 +499,27 @@ Result<ExitCode> readdress(const CommandLine &line, EngineAccess &engine)
     return ExitCode::Done;
 }
 
+// Reads the engine's account, because searching a long queue would take far longer than deleting
+// it.
+void warnOfAllUndelivered(MonitorService &monitor, const ChannelId &channel)
+{
+    const Result<UndeliveredWork> read = awaitResult(monitor.undelivered());
+    const UndeliveredWork work = read ? *read : UndeliveredWork{.problem = read.error().message};
+    QStringList counts;
+    for (const UndeliveredItem &item : work.items) {
+        if (item.channelId == channel && item.isConnectorQueue())
+            counts << u"%1 in %2"_s.arg(QString::number(item.waiting + item.failed), item.name);
+    }
+    if (const auto own = findItemBy(work.channels, &ChannelAttention::channelId, channel);
+        own && own->failed > 0)
+        counts << u"%1 failed and not resolved"_s.arg(own->failed);
+    if (!work.problem.isEmpty())
+        counts << u"any that could not be counted. "_s + work.problem;
+    if (!counts.isEmpty())
+        printError(u"warning: this deletes undelivered messages: "_s + counts.join(u", "_s),
+                   LogLevel::Warning);
+}
+
 Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
 {
     const auto selection = messageSelection(line);
@@ -533,7 +554,8 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
         printJson(dryRunJson(request, counts));
         return ExitCode::Done;
     }
-    if (all) { // Counting a long queue would take far longer than deleting everything.
+    if (all) {
+        warnOfAllUndelivered(services.monitor, channel);
         using enum DeleteAllRequest::WhenRunning;
         return exitCodeOf(awaitResult(services.messages.deleteAllMessages(
             {channel, line.has(u"--restart"_s) ? StopAndRestart : Refuse,
