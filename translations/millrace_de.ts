@@ -19221,6 +19221,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>OAuth scope</source>
         <translation>OAuth-Bereich</translation>
     </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Changed: %1. Saving overwrites only the settings that you have edited.</source>
+        <translation>Geändert: %1. Das Speichern überschreibt nur die Einstellungen, die Sie bearbeitet haben.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StageView</name>

@@ -111,6 +111,10 @@ private Q_SLOTS:
         theirs.environmentColor = u"#123456"_s;
         QVERIFY(await(window.engine().configuration().saveWorkspaceSettings(theirs))
                 && warns(window));
+        window.page()->save();
+        QVERIFY(waitForIdle() && !window.page()->isModified());
+        QVERIFY(window.engine().configuration().workspaceSettings() == theirs);
+        QCOMPARE(await(window.engine().messages().prunerSettings())->blockSize, 300);
     }
 
     void configurationMap()

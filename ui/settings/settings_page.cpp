@@ -84,6 +84,27 @@ QLabel *fieldLabel(const QString &text, QWidget *field)
     return label;
 }
 
+// Returns `stored` with the settings in which `edited` differs from `base`.
+SettingsPage::State withEditedSettings(SettingsPage::State stored, const SettingsPage::State &base,
+                                       const SettingsPage::State &edited)
+{
+    const auto take = [&](auto part, auto member) {
+        if ((edited.*part).*member != (base.*part).*member)
+            (stored.*part).*member = (edited.*part).*member;
+    };
+    for (const WorkspaceSetting &setting : workspaceSettingList())
+        std::visit([&](auto member) { take(&SettingsPage::State::workspace, member); },
+                   setting.value);
+    constexpr auto pruner = &SettingsPage::State::pruner;
+    take(pruner, &PrunerSettings::enabled);
+    take(pruner, &PrunerSettings::schedule);
+    take(pruner, &PrunerSettings::blockSize);
+    take(pruner, &PrunerSettings::archives);
+    take(pruner, &PrunerSettings::archiveFolder);
+    take(pruner, &PrunerSettings::eventDays);
+    return stored;
+}
+
 } // namespace
 
 SettingsPage::SettingsPage(MessageService &messageService,
@@ -147,7 +168,8 @@ SettingsPage::SettingsPage(MessageService &messageService,
             &SettingsPage::reload);
     const WorkspaceSettings stored = configurationService.workspaceSettings();
     m_stored.follow(stored);
-    showState({stored, {}});
+    m_base = {stored, {}};
+    showState(m_base);
     reload();
 }
 
@@ -699,6 +721,7 @@ void SettingsPage::reload()
                   const State now{m_configurationService.workspaceSettings(),
                                   pruner ? *pruner : m_state.pruner};
                   m_stored.follow(now.workspace);
+                  m_base = now;
                   if (now == m_state)
                       return;
                   m_undo->clear();
@@ -706,12 +729,36 @@ void SettingsPage::reload()
               });
 }
 
+SettingsPage::State SettingsPage::storedState() const
+{
+    return {m_stored.original().item().value_or(m_base.workspace),
+            m_storedPruner.original().item().value_or(m_base.pruner)};
+}
+
 void SettingsPage::showConflict()
 {
-    ConflictNotice::show(m_bar, tr("The settings were changed elsewhere."), [this] {
+    const State stored = storedState();
+    const std::vector<Field> all = fields();
+    QStringList changed;
+    for (const WorkspaceSetting &setting : workspaceSettingList()) {
+        if (setting.text(stored.workspace) == setting.text(m_base.workspace))
+            continue;
+        const std::optional<Field> field = findItemBy(all, &Field::name, setting.name);
+        changed << (field ? field->label : setting.name);
+    }
+    if (stored.pruner != m_base.pruner)
+        changed << tr("Data Pruner");
+    if (changed.isEmpty())
+        return;
+    const auto discardEdits = [this] {
+        m_bar->dismiss();
         m_undo->clear();
         reload();
-    });
+    };
+    m_bar->show(MessageBar::Kind::Warning, tr("The settings were changed elsewhere."),
+                tr("Changed: %1. Saving overwrites only the settings that you have edited.")
+                    .arg(changed.join(u", "_s)),
+                {{tr("Reload"), discardEdits}});
 }
 
 void SettingsPage::refresh()
@@ -727,14 +774,15 @@ void SettingsPage::save()
         return;
     m_savesLeft = 2;
     m_saving = m_state;
-    m_stored.beginSave(m_state.workspace);
-    m_storedPruner.beginSave(m_state.pruner);
+    const State merged = withEditedSettings(storedState(), m_base, m_state);
+    m_stored.beginSave(merged.workspace);
+    m_storedPruner.beginSave(merged.pruner);
     m_saveFailed = false;
     m_bar->dismiss();
     whenReady(this,
-              m_configurationService.saveWorkspaceSettings(m_state.workspace, m_stored.original()),
+              m_configurationService.saveWorkspaceSettings(merged.workspace, m_stored.original()),
               [this](const Result<void> &outcome) { saved(outcome, false); });
-    whenReady(this, m_messageService.setPrunerSettings(m_state.pruner, m_storedPruner.original()),
+    whenReady(this, m_messageService.setPrunerSettings(merged.pruner, m_storedPruner.original()),
               [this](const Result<void> &outcome) { saved(outcome, true); });
 }
 
@@ -757,14 +805,15 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
                     outcome.error().message);
     if (m_savesLeft > 0)
         return;
+    if (!m_saveFailed)
+        m_base = m_saving;
     if (m_savesAgain)
-        save();
-    else if (m_saveFailed)
-        reload();
-    else if (m_state == m_saving)
+        return save();
+    if (!m_saveFailed && m_state == m_saving)
         m_undo->setClean();
-    else
+    else if (!m_saveFailed)
         m_undo->resetClean(); // No undo state matches the saved version.
+    reload(); // The form lacks what others have changed.
 }
 
 // An empty `problem` hides the error.

@@ -108,6 +108,7 @@ private:
     void showState(const State &state);
     void edited();
     void reload();
+    State storedState() const;
     void showConflict();
     void saved(const Result<void> &outcome, bool isPruner);
     void showScheduleProblem(const QString &problem);
@@ -123,6 +124,7 @@ private:
     FolderService *m_folder = nullptr;
     QUndoStack *m_undo;
     State m_state; ///< The values currently shown.
+    State m_base; ///< What the form had when it was last loaded or saved.
     bool m_showing = false;
     State m_saving;
     int m_savesLeft = 0;
