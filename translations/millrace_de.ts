@@ -5795,6 +5795,10 @@
         <source>Reload</source>
         <translation>Neu laden</translation>
     </message>
+    <message>
+        <source>The alert was changed elsewhere.</source>
+        <translation>Der Alarm wurde an anderer Stelle geändert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AlertForm</name>

@@ -74,6 +74,27 @@ private Q_SLOTS:
         QCOMPARE(service.channelConfig(window.id())->description, u"Mine"_s);
     }
 
+    void changesJustAfterASave()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s));
+        const auto document = window->documents().open(window.id());
+        QVERIFY(document->edit({}, [](PropertyTree &tree) { tree.set("description", "Mine"); }));
+        PropertyTree theirs = document->tree();
+        theirs.set("description", "Theirs");
+        document->save();
+        QVERIFY(window.engine().channels().saveChannel(*authoring::readChannel(theirs)).result());
+        QVERIFY(waitForIdle());
+        QCOMPARE(document->channel().description, u"Theirs"_s);
+
+        ConfigurationService &service = window.engine().configuration();
+        const Alert first = authoring::newAlert(u"A"_s);
+        QVERIFY(await(service.saveAlert(first)) && window.open(u"alerts"_s));
+        QTest::keyClicks(window.find<QLineEdit>("alertName"), u"1"_s);
+        window.page()->save();
+        QVERIFY(service.saveAlert(first).result() && warns(window));
+    }
+
     void alert()
     {
         ExampleWindow window;

@@ -129,12 +129,21 @@ void AlertEdits::save()
     saveNext(std::move(edits));
 }
 
+// Whatever is stored beyond the results of this save is someone else's change.
+void AlertEdits::endSave()
+{
+    m_isSaving = false;
+    m_stored = m_originals;
+    reload({});
+}
+
 void AlertEdits::saveNext(std::vector<Edit> edits)
 {
     if (edits.empty()) {
-        m_isSaving = false;
-        reload({});
-        if (m_savesAgain)
+        endSave();
+        if (m_savesAgain && !m_conflicts.empty())
+            Q_EMIT failed(*m_conflicts.begin(), tr("The alert was changed elsewhere."));
+        else if (m_savesAgain)
             save();
         else
             Q_EMIT saved();
@@ -145,13 +154,15 @@ void AlertEdits::saveNext(std::vector<Edit> edits)
     whenReady(this,
               edit.second ? m_service.saveAlert(*edit.second, findAlert(m_originals, edit.first))
                           : m_service.removeAlert(edit.first),
-              [this, edits, id = edit.first](const Result<void> &outcome) {
-                  if (outcome) // This change is not someone else's.
-                      m_stored = m_service.alerts();
-                  if (outcome || outcome.error().code == ErrorCode::NotFound)
+              [this, edits, id = edit.first, sent = edit.second](const Result<void> &outcome) {
+                  if (outcome || outcome.error().code == ErrorCode::NotFound) {
+                      std::erase_if(m_originals, [&id](const Alert &old) { return old.id == id; });
+                      m_conflicts.erase(id);
+                      if (sent)
+                          m_originals.push_back(*sent);
                       return saveNext(edits);
-                  m_isSaving = false;
-                  reload({});
+                  }
+                  endSave();
                   Q_EMIT failed(id, outcome.error().message);
                   const std::optional<Alert> edited = find(id);
                   if (outcome.error().code == ErrorCode::Conflict && edited) {

@@ -57,6 +57,7 @@ private:
 
     void apply(const QString &id, const std::optional<Alert> &alert);
     void reload(const QString &editedId);
+    void endSave();
     void saveNext(std::vector<Edit> edits);
 
     ConfigurationService &m_service;

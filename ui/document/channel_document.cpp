@@ -13,6 +13,22 @@
 
 namespace millrace::ui {
 
+namespace {
+
+// Returns whether `stored` is more than what saving `sent` over `original` has made. Saving adds to
+// a document, so the revision tells. Enabling a channel does not change that.
+bool isLaterSave(const ChannelConfig &stored, PropertyTree sent, PropertyTree original,
+                 bool sentEnabled)
+{
+    const qint64 revision = original.number("revision", 0);
+    for (PropertyTree *document : {&sent, &original})
+        std::erase_if(document->children,
+                      [](const PropertyTree &child) { return child.name == "revision"; });
+    return stored.revision > revision + (sent == original ? 0 : 1) || stored.enabled != sentEnabled;
+}
+
+} // namespace
+
 class ChannelDocument::EditCommand : public QUndoCommand
 {
 public:
@@ -133,7 +149,8 @@ void ChannelDocument::save()
         original.emplace().document = m_stored;
     m_isSaving = true;
     whenReady(this, m_channelService.saveChannel(m_channel, original),
-              [this, saved = m_channel.document](const Result<void> &outcome) {
+              [this, original, saved = m_channel.document,
+               enabled = m_channel.enabled](const Result<void> &outcome) {
                   m_isSaving = false;
                   const bool savesAgain = std::exchange(m_savesAgain, false);
                   if (!outcome) {
@@ -144,7 +161,12 @@ void ChannelDocument::save()
                       compareWithStored(); // It may have failed for a change made elsewhere.
                       return;
                   }
-                  if (const auto stored = m_channelService.channelConfig(id())) {
+                  const auto stored = m_channelService.channelConfig(id());
+                  const bool isOvertaken = stored && original
+                      && isLaterSave(*stored, saved, original->document, enabled);
+                  if (isOvertaken) {
+                      m_stored = saved;
+                  } else if (stored) {
                       m_stored = stored->document; // Includes the new revision.
                       m_baseRevision = stored->revision;
                   }
@@ -152,7 +174,12 @@ void ChannelDocument::save()
                   if (m_saved == tree())
                       m_typeMemory = {};
                   updateModified(); // There may have been edits during the save.
-                  if (savesAgain && isModified())
+                  if (isOvertaken)
+                      compareWithStored();
+                  if (savesAgain && isModified() && isOvertaken)
+                      Q_EMIT saveFailed(
+                          {ErrorCode::Conflict, tr("The channel was changed elsewhere.")});
+                  else if (savesAgain && isModified())
                       save();
                   else
                       Q_EMIT this->saved();
