@@ -14,9 +14,12 @@ std::optional<ScriptProblem> checkScript(const QString &script)
     return millrace::checkScript(script);
 }
 
-Result<QByteArray> generatedScript(const ScriptElement &element)
+Result<QByteArray> generatedScript(const ScriptElement &element, ScriptFiles files)
 {
-    return elementScript(element);
+    ScriptAccess access;
+    if (files == ScriptFiles::Withheld)
+        access.limitScriptFiles({});
+    return elementScript(element, access);
 }
 
 const std::vector<ScriptName> &scriptNames()

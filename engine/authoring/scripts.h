@@ -15,10 +15,14 @@ namespace millrace::authoring {
 /// Returns the first syntax error in `script`, or nothing if it compiles.
 std::optional<ScriptProblem> checkScript(const QString &script);
 
-/// Returns the JavaScript generated for a step or rule, including the children of an Iterator.
-/// Fails with Invalid for bad settings, and with NotFound or Io if the local file of an External
-/// Script cannot be read.
-Result<QByteArray> generatedScript(const ScriptElement &element);
+/// Whether the files of External Scripts are read. An untrusted channel can name any file.
+enum class ScriptFiles { Withheld, Read };
+
+/// Returns the JavaScript generated for a step or rule, including the children of an Iterator. A
+/// statement that throws stands in for a withheld file. Fails with Invalid for bad settings, and
+/// with NotFound or Io if the local file of an External Script is missing or cannot be read.
+Result<QByteArray> generatedScript(const ScriptElement &element,
+                                   ScriptFiles files = ScriptFiles::Withheld);
 
 /// Returns the global variables and functions listed in docs/reference/script_reference.md.
 const std::vector<ScriptName> &scriptNames();

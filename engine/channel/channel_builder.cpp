@@ -13,7 +13,6 @@
 #include "engine/channel/validation/literal_words.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
-#include "engine/script/step_generator.h"
 #include "engine/settings/property_values.h"
 
 #include <cassert>
@@ -69,7 +68,7 @@ class Builder
 public:
     Builder(const ChannelConfig &config, const ChannelServices &services,
             SharedMap &globalChannelMap)
-        : m_services(services), m_java(planJava(withMappedScriptFiles(config, paths()), services))
+        : m_services(services), m_java(planJava(config, services))
     {
         m_compiled.config = config;
         m_compiled.storage = StorageSettings::forMode(config.storageMode);
@@ -174,11 +173,9 @@ private:
     // error.
     std::unique_ptr<FilterTransformer> stage(const ConnectorConfig &connector,
                                              const FilterTransformer::Origin &position,
-                                             ProblemPart part, FilterConfig filter,
-                                             TransformerConfig transformer)
+                                             ProblemPart part, const FilterConfig &filter,
+                                             const TransformerConfig &transformer)
     {
-        mapScriptFiles(filter.rules, paths());
-        mapScriptFiles(transformer.steps, paths());
         const QByteArray element = part == ProblemPart::Transformer ? "transformer/"
                                                                     : "responseTransformer/";
         const auto inbound = dataType(connector, transformer.inbound, element + "inboundDataType",
@@ -194,14 +191,13 @@ private:
             if (made)
                 return std::move(*made);
         }
-        // A syntax error would quote a protected file.
         const ScriptAccess &access = m_services.scriptLimits.access;
-        const bool hasFaultyRule = checkScriptFiles(filter.rules, access)
-            && m_report.elements({connector.metaDataId, ProblemPart::Filter}, position.name,
-                                 checkElements(filter.rules, ElementList::Rules));
-        const bool hasFaultyStep = checkScriptFiles(transformer.steps, access)
-            && m_report.elements({connector.metaDataId, part}, position.name,
-                                 checkElements(transformer.steps, ElementList::Steps));
+        const bool hasFaultyRule = m_report.elements(
+            {connector.metaDataId, ProblemPart::Filter}, position.name,
+            checkElements(filter.rules, ElementList::Rules, access));
+        const bool hasFaultyStep = m_report.elements(
+            {connector.metaDataId, part}, position.name,
+            checkElements(transformer.steps, ElementList::Steps, access));
         if (hasTypes && !hasFaultyRule && !hasFaultyStep)
             m_report.compileError(ProblemKind::Script, {connector.metaDataId, part}, made.error());
         return {};

@@ -7,9 +7,9 @@
 #include "engine/channel/global_script.h"
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/validation/channel_check.h"
+#include "engine/channel/validation/channel_scripts.h"
 #include "engine/model/script_text.h"
 #include "engine/script/host/unshared_data.h"
-#include "engine/script/step_generator.h"
 
 namespace millrace {
 
@@ -46,17 +46,6 @@ void blockSideEffects(ScriptAccess &access, const JavaChoice &java, SideEffects 
         if (!java.usesJvm && !allowed.testFlag(effect))
             access.block(kind);
     }
-}
-
-QStringList externalScriptsOf(const ChannelConfig &config)
-{
-    QStringList paths;
-    for (const ConnectorConfig *connector : runningConnectors(config)) {
-        paths += scriptFiles(connector->filter.rules) + scriptFiles(connector->transformer.steps);
-        if (connector->responseTransformer)
-            paths += scriptFiles(connector->responseTransformer->steps);
-    }
-    return paths;
 }
 
 // Lowers the timeout of `limits`, and returns the error for it if it is the preview's.
@@ -162,6 +151,9 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
                              .resources = real.resources,
                              .execution = Execution::Preview,
                              .warningPolicy = real.warningPolicy};
+    const QStringList files = scriptFilesOfChannel(setup.channel);
+    const bool readsFiles = setup.allowed.testFlag(SideEffect::Files);
+    services.scriptLimits.access.limitScriptFiles(readsFiles ? files : QStringList());
     const JavaChoice java = planJava(setup.channel, services).choice;
     const JavaChoice globalJava = globalJavaChoice(services, workspace.globalTemplates);
     const bool usesJvm = java.usesJvm || globalJava.usesJvm;
@@ -185,9 +177,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     blockSideEffects(services.scriptLimits.access, java, setup.allowed | setup.recorded);
     blockSideEffects(globalServices.scriptLimits.access, globalJava,
                      setup.allowed | setup.recorded);
-    // Any file can be named as a script, and the errors, also those about Java, would quote it.
-    if (const QStringList files = externalScriptsOf(setup.channel);
-        !files.isEmpty() && !setup.allowed.testFlag(SideEffect::Files)) {
+    if (!files.isEmpty() && !readsFiles) {
         m_trace->addBlockedCall({SideEffect::Files, files.first(), {}});
         m_problems.push_back(
             {.location = {},

@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
 #include "engine/channel/validation/channel_access.h"
+#include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/foreign_paths.h"
 #include "engine/channel/validation/setting_check.h"
 #include "engine/channel_xml/channel_reader.h"
@@ -25,12 +26,11 @@ std::vector<ChannelProblem> scriptPathWarnings(const ChannelConfig &config,
                                                const ChannelServices &services)
 {
     const PathMap &paths = services.scriptLimits.access.pathMap();
-    const ChannelConfig mapped = withMappedScriptFiles(config, paths);
-    std::vector<ChannelProblem> all = checkScriptPaths(mapped, services.connectors, {});
+    std::vector<ChannelProblem> all = checkScriptPaths(config, services.connectors, paths, {});
     if (all.empty())
         return all;
-    if (!planJava(mapped, services).jvm)
-        return checkScriptPaths(mapped, services.connectors, paths);
+    if (!planJava(config, services).jvm)
+        return checkScriptPaths(config, services.connectors, paths, paths);
     for (ChannelProblem &problem : all)
         problem.text += u" Classes on the JVM ignore that setting."_s;
     return all;
@@ -58,6 +58,10 @@ ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
         libraries = withBundledLibraries(config, libraries);
     ChannelServices services = m_services;
     services.scriptLimits = m_workspace.scriptLimits();
+    // An import, a clone or a version under review can name any file, such as a password file.
+    const ChannelRepository::ConfigPtr trusted = m_repository.trusted(config.id);
+    services.scriptLimits.access.limitScriptFiles(trusted ? scriptFilesOfChannel(*trusted)
+                                                          : QStringList());
     if (m_workspace.settings().warningsAsErrors)
         services.warningPolicy = WarningPolicy::Fail;
     services.globalScripts = m_globalScripts.texts();
@@ -113,6 +117,8 @@ ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
 {
     ChannelServices services = servicesFor(config, code.libraries);
     services.globalScripts = code.globalScripts;
+    // Deploying a channel is the decision to trust it.
+    services.scriptLimits.access.limitScriptFiles(scriptFilesOfChannel(config));
     Output output{
         buildChannel(config, services, globalChannelMap),
         std::make_shared<const SharedCode>(services.codeTemplates, services.globalScripts)};
@@ -184,7 +190,7 @@ std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &
     const PathMap paths = m_workspace.pathMap();
     std::ranges::move(checkConnectorPaths(config, m_services.connectors, paths),
                       std::back_inserter(problems));
-    std::ranges::move(checkScriptPaths(config, m_services.connectors, paths),
+    std::ranges::move(checkScriptPaths(config, m_services.connectors, paths, paths),
                       std::back_inserter(problems));
     for (const LibraryResource &resource : m_workspace.resources()) {
         const Result<QString> local = paths.toLocal(resource.directory);

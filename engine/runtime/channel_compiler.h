@@ -65,7 +65,8 @@ public:
     /// Returns a counter that increases whenever shared code may have changed.
     int sharedCodeVersion() const;
 
-    /// Returns what the channel would be compiled with now if the workspace had `libraries`.
+    /// Returns what the channel would be compiled with now if the workspace had `libraries`. Of the
+    /// External Scripts, they allow only those that its trusted version names.
     ChannelServices servicesFor(const ChannelConfig &config,
                                 std::vector<CodeTemplateLibrary> libraries) const;
 

@@ -34,10 +34,11 @@ void addSharedScripts(const WorkspaceCode &code, ScriptsByPlace &scripts)
 // Returns the places of the scripts of `version` that seem to route to the channel `name`. The name
 // may be anywhere in the script, since it is often assigned to a variable first.
 QStringList placesRoutingTo(const QString &name, const DeployedVersion &version,
-                            const ConnectorRegistry &connectors)
+                            const ChannelServices &services)
 {
     ScriptsByPlace scripts;
-    for (const ChannelScript &script : scriptsOfChannel(version.channel, connectors)) {
+    for (const ChannelScript &script :
+         scriptsOfChannel(version.channel, services.connectors, services.scriptLimits.access)) {
         scripts[u"Channel \"%1\", %2"_s.arg(version.channel.name, script.where)] +=
             QString::fromUtf8(script.text.value_or(QByteArray()));
     }
@@ -83,11 +84,11 @@ QStringList PendingChanges::lostRoutes(std::vector<ChannelId> ids) const
         for (const auto &[name, newName] : newNames) {
             const QString sentence = u": routes to \"%1\", which is renamed to \"%2\"."_s.arg(
                 name, newName);
-            const QStringList places = placesRoutingTo(name, saved, services.connectors);
+            const QStringList places = placesRoutingTo(name, saved, services);
             for (const QString &place : places)
                 sentences << place + sentence;
             for (const QString &place :
-                 running ? placesRoutingTo(name, *running, services.connectors) : QStringList()) {
+                 running ? placesRoutingTo(name, *running, services) : QStringList()) {
                 if (!places.contains(place))
                     sentences << place + u", as deployed in \"%1\""_s.arg(channel->name) + sentence;
             }

@@ -77,7 +77,8 @@ void addChannelScripts(const ChannelConfig &config, const ChannelServices &servi
                        ScriptWarnings &warnings)
 {
     std::map<std::pair<MetaDataId, ProblemPart>, Environment> environments;
-    for (const ChannelScript &script : scriptsOfChannel(config, services.connectors)) {
+    for (const ChannelScript &script :
+         scriptsOfChannel(config, services.connectors, services.scriptLimits.access)) {
         const ProblemLocation &location = script.location;
         if (!script.element) {
             warnings.addAlone(script,

@@ -14,7 +14,6 @@
 #include "engine/script/realm/script_failure.h"
 #include "engine/script/realm/values.h"
 #include "engine/script/realm_setup.h"
-#include "engine/script/step_generator.h"
 #include "engine/script/trace/tracing.h"
 #include "engine/xml/original_value.h"
 
@@ -302,10 +301,10 @@ Result<ScriptId, CompileError> QuickJsPool::compile(const Source &...source)
             return {std::nullopt, realm->takeFailure(program)};
         return {bytecode, std::nullopt};
     };
-    ASSIGN_OR_RETURN(
-        auto script,
-        ScriptCompiler(m_templates, m_options.trace.get(), m_limits.memoryBytes, inRealm)
-            .compile(source...));
+    ASSIGN_OR_RETURN(auto script,
+                     ScriptCompiler(m_templates, m_limits.access, m_options.trace.get(),
+                                    m_limits.memoryBytes, inRealm)
+                         .compile(source...));
     const std::lock_guard lock(m_mutex);
     m_scripts.push_back(std::move(script));
     return ScriptId{int(m_scripts.size()) - 1};
@@ -314,10 +313,6 @@ Result<ScriptId, CompileError> QuickJsPool::compile(const Source &...source)
 Result<ScriptId, CompileError> QuickJsPool::compileFilterTransformer(
     const FilterTransformerSource &source)
 {
-    for (const auto *elements : {&source.rules, &source.steps}) {
-        if (const Result<void> allowed = checkScriptFiles(*elements, m_limits.access); !allowed)
-            return CompileError(allowed.error(), source.name);
-    }
     const bool hasCode = std::ranges::any_of(source.rules, &ScriptElement::enabled)
         || std::ranges::any_of(source.steps, &ScriptElement::enabled);
     return hasCode ? compile(source) : ScriptId();

@@ -5,9 +5,10 @@
 
 #include <QByteArray>
 #include <QByteArrayList>
-#include <QString>
+#include <QStringList>
 
 #include <functional>
+#include <optional>
 
 namespace millrace {
 
@@ -50,6 +51,13 @@ public:
     /// Returns a test of whether a file may be opened, for libraries that open files themselves. It
     /// is null if all files may be.
     std::function<bool(const QByteArray &path)> fileFilter() const;
+    /// Keeps the files of External Scripts from being read, except those with these paths as the
+    /// channel writes them. This is for a channel that nobody has decided to trust.
+    void limitScriptFiles(QStringList paths) { m_scriptFiles = std::move(paths); }
+    bool allowsScriptFile(const QString &path) const
+    {
+        return !m_scriptFiles || m_scriptFiles->contains(path);
+    }
     /// Returns whether scripts may read the environment variable `name`.
     bool allowsVariable(const QByteArray &name) const;
 
@@ -64,6 +72,7 @@ private:
     unsigned m_blocked = 0;
     std::function<void(ScriptAccess &)> m_updater;
     QByteArrayList m_protected; ///< Resolved, each with a trailing slash.
+    std::optional<QStringList> m_scriptFiles;
     PathMap m_pathMap;
 };
 

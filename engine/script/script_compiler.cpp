@@ -29,7 +29,7 @@ bool isOnlyForms(const ScriptElement &element)
 
 // Generates the code of the enabled rules or steps.
 Result<std::vector<ScriptFragment>, CompileError> elementFragments(
-    const FilterTransformerSource &source, SourceLocation::Kind kind)
+    const FilterTransformerSource &source, SourceLocation::Kind kind, const ScriptAccess &access)
 {
     const bool isRule = kind == SourceLocation::Kind::Rule;
     const std::vector<ScriptElement> &elements = isRule ? source.rules : source.steps;
@@ -38,7 +38,8 @@ Result<std::vector<ScriptFragment>, CompileError> elementFragments(
         if (!elements[i].enabled)
             continue;
         const SourceLocation origin{source.context, kind, int(i), elements[i].name};
-        const Result<QByteArray> code = isRule ? ruleScript(elements[i]) : stepScript(elements[i]);
+        const Result<QByteArray> code = isRule ? ruleScript(elements[i], access)
+                                               : stepScript(elements[i], access);
         if (!code)
             return compileError(source.name, origin, code.error().message);
         fragments.push_back({origin, *code, {}, isOnlyForms(elements[i])});
@@ -62,8 +63,10 @@ void addSites(ScriptTrace &trace, const SourceLocation &origin, const e4x::Rewri
 
 Result<CompiledScript, CompileError> ScriptCompiler::compile(const FilterTransformerSource &source)
 {
-    ASSIGN_OR_RETURN(const auto rules, elementFragments(source, SourceLocation::Kind::Rule));
-    ASSIGN_OR_RETURN(const auto steps, elementFragments(source, SourceLocation::Kind::Step));
+    ASSIGN_OR_RETURN(const auto rules,
+                     elementFragments(source, SourceLocation::Kind::Rule, m_access));
+    ASSIGN_OR_RETURN(const auto steps,
+                     elementFragments(source, SourceLocation::Kind::Step, m_access));
 
     CompiledScript script;
     script.name = source.name;

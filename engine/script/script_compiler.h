@@ -4,6 +4,7 @@
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/js/bytecode_compiler.h"
 #include "engine/script/realm/script_program.h"
+#include "engine/script/script_access.h"
 #include "engine/script/script_pool.h"
 
 namespace millrace {
@@ -31,10 +32,10 @@ public:
     /// Compiles a program in a realm, which can explain a failure. Called only after one.
     using Fallback = std::function<ScriptOutcome<QByteArray>(const ScriptProgram &)>;
 
-    /// `templates` and `trace`, which may be null, must outlive the compiler.
-    ScriptCompiler(const std::vector<CodeTemplate> &templates, ScriptTrace *trace,
-                   size_t memoryBytes, Fallback fallback)
-        : m_templates(templates), m_trace(trace), m_fallback(std::move(fallback)),
+    /// `templates`, `access` and `trace`, which may be null, must outlive the compiler.
+    ScriptCompiler(const std::vector<CodeTemplate> &templates, const ScriptAccess &access,
+                   ScriptTrace *trace, size_t memoryBytes, Fallback fallback)
+        : m_templates(templates), m_access(access), m_trace(trace), m_fallback(std::move(fallback)),
           m_compiler(memoryBytes)
     {}
 
@@ -53,6 +54,7 @@ private:
     Result<QByteArray, CompileError> toBytecode(const QString &name, const ScriptProgram &program);
 
     const std::vector<CodeTemplate> &m_templates;
+    const ScriptAccess &m_access;
     ScriptTrace *const m_trace;
     const Fallback m_fallback;
     BytecodeCompiler m_compiler;

@@ -7,6 +7,7 @@
 #include "engine/script/analysis/script_check.h"
 #include "engine/script/member_path.h"
 
+#include <QFile>
 #include <QList>
 #include <QRegularExpression>
 
@@ -19,13 +20,14 @@ namespace {
 // Inside an Iterator, the values that a step puts into a map are collected into an array.
 struct ElementScope
 {
+    const ScriptAccess &access;
     bool inIterator = false;
-    QList<QByteArray> before; // Declares the arrays before the outermost Iterator.
-    QList<QByteArray> after; // Puts them into their maps after it.
+    QList<QByteArray> before = {}; // Declares the arrays before the outermost Iterator.
+    QList<QByteArray> after = {}; // Puts them into their maps after it.
 };
 
 using StepGenerator = Result<QByteArray> (*)(const ScriptElement &, ElementScope &);
-using RuleGenerator = Result<QByteArray> (*)(const ScriptElement &);
+using RuleGenerator = Result<QByteArray> (*)(const ScriptElement &, const ScriptAccess &);
 
 template<typename Generator>
 struct Kind
@@ -91,16 +93,25 @@ QList<QByteArray> values(const ScriptElement &element)
     return result;
 }
 
-Result<QByteArray> fileText(const ScriptElement &element)
+Result<QByteArray> fileText(const ScriptElement &element, const ScriptAccess &access)
 {
-    const QString path = element.properties.trimmed("scriptPath");
-    if (path.isEmpty())
+    const QString written = element.properties.trimmed("scriptPath");
+    if (written.isEmpty())
         return Error{ErrorCode::Invalid, u"the script path is empty"_s};
-    // A mapped path has been replaced by now.
-    if (const Result<QString> local = PathMap().toLocal(path); !local)
+    const Result<QString> local = access.pathMap().toLocal(written);
+    if (!local)
         return Error{ErrorCode::NotFound, local.error().message};
+    const QString &path = *local;
+    if (access.isProtected(QFile::encodeName(path))) {
+        return Error{ErrorCode::Invalid,
+                     u"scripts with restricted permissions may not use %1"_s.arg(path)};
+    }
     constexpr qint64 maxScriptBytes = 16 << 20;
-    Result<QByteArray> text = readRegularFile(path, maxScriptBytes);
+    Result<QByteArray> text = QByteArray("throw new Error('The script file was not read');");
+    if (access.allowsScriptFile(written))
+        text = readRegularFile(path, maxScriptBytes);
+    else if (!QFile::exists(path))
+        text = Error{ErrorCode::NotFound, u"No such file or directory"_s};
     if (!text) {
         return Error{text.error().code,
                      u"the script file %1 cannot be read: %2"_s.arg(path, text.error().message)};
@@ -115,9 +126,9 @@ Result<QByteArray> javaScript(const ScriptElement &step, ElementScope &)
     return step.properties.value("script");
 }
 
-Result<QByteArray> externalScript(const ScriptElement &step, ElementScope &)
+Result<QByteArray> externalScript(const ScriptElement &step, ElementScope &place)
 {
-    return fileText(step);
+    return fileText(step, place.access);
 }
 
 // Puts the expression `value` into a map or, inside an Iterator, appends it to the collected array.
@@ -286,7 +297,7 @@ Result<QByteArray> condition(const ScriptElement &element, const QByteArray &fie
     return Error{ErrorCode::Invalid, u"unknown condition %1"_s.arg(QString::fromUtf8(name))};
 }
 
-Result<QByteArray> ruleBuilder(const ScriptElement &rule)
+Result<QByteArray> ruleBuilder(const ScriptElement &rule, const ScriptAccess &)
 {
     const QByteArray field = expression(rule.properties.value("field"));
     Result<QByteArray> test = condition(rule, field, field + ".length");
@@ -317,18 +328,13 @@ Result<QByteArray> destinationSetFilter(const ScriptElement &step, ElementScope 
     return "if " + test.value() + " " + call + ";";
 }
 
-Result<QByteArray> javaScriptRule(const ScriptElement &rule)
+Result<QByteArray> javaScriptRule(const ScriptElement &rule, const ScriptAccess &)
 {
     return rule.properties.value("script");
 }
 
-Result<QByteArray> externalRule(const ScriptElement &rule)
-{
-    return fileText(rule);
-}
-
 // Child rules are combined like those of a filter. The iterations are combined by AND or by OR.
-Result<QByteArray> iteratorRule(const ScriptElement &rule)
+Result<QByteArray> iteratorRule(const ScriptElement &rule, const ScriptAccess &access)
 {
     const IteratorHead head(rule);
     if (head.indexVariable.isEmpty())
@@ -337,7 +343,7 @@ Result<QByteArray> iteratorRule(const ScriptElement &rule)
     for (const ScriptElement &child : head.children) {
         if (!child.enabled)
             continue;
-        const Result<QByteArray> script = ruleScript(child);
+        const Result<QByteArray> script = ruleScript(child, access);
         if (!script)
             return inChild(child, script.error());
         if (!test.isEmpty())
@@ -368,7 +374,7 @@ constexpr Kind<StepGenerator> stepKinds[] = {
 constexpr Kind<RuleGenerator> ruleKinds[] = {
     {"com.mirth.connect.plugins.javascriptrule.JavaScriptRule", javaScriptRule},
     {"com.mirth.connect.plugins.rulebuilder.RuleBuilderRule", ruleBuilder},
-    {"com.mirth.connect.plugins.scriptfilerule.ExternalScriptRule", externalRule},
+    {"com.mirth.connect.plugins.scriptfilerule.ExternalScriptRule", fileText},
     {"com.mirth.connect.model.IteratorRule", iteratorRule},
 };
 
@@ -389,17 +395,17 @@ Result<QByteArray> generateStep(const ScriptElement &step, ElementScope &place)
 
 } // namespace
 
-Result<QByteArray> stepScript(const ScriptElement &step)
+Result<QByteArray> stepScript(const ScriptElement &step, const ScriptAccess &access)
 {
-    ElementScope place;
+    ElementScope place{access};
     return generateStep(step, place);
 }
 
-Result<QByteArray> ruleScript(const ScriptElement &rule)
+Result<QByteArray> ruleScript(const ScriptElement &rule, const ScriptAccess &access)
 {
     for (const Kind<RuleGenerator> &kind : ruleKinds) {
         if (kind.className == rule.className)
-            return kind.generate(rule);
+            return kind.generate(rule, access);
     }
     return unsupported(u"a rule of the kind"_s, rule);
 }
@@ -413,12 +419,12 @@ std::vector<ScriptElement> childElements(const ScriptElement &element)
     return list ? readScriptElements(*list) : std::vector<ScriptElement>();
 }
 
-Result<QByteArray> elementScript(const ScriptElement &element)
+Result<QByteArray> elementScript(const ScriptElement &element, const ScriptAccess &access)
 {
     const bool isRule = std::any_of(
         std::begin(ruleKinds), std::end(ruleKinds),
         [&](const Kind<RuleGenerator> &kind) { return kind.className == element.className; });
-    return isRule ? ruleScript(element) : stepScript(element);
+    return isRule ? ruleScript(element, access) : stepScript(element, access);
 }
 
 QByteArray elementKind(const ScriptElement &element)
@@ -439,15 +445,11 @@ QStringList scriptFiles(const std::vector<ScriptElement> &elements)
     return paths;
 }
 
-Result<void> checkScriptFiles(const std::vector<ScriptElement> &elements,
-                              const ScriptAccess &access)
+QStringList withheldScriptFiles(const ScriptElement &element, const ScriptAccess &access)
 {
-    for (const QString &path : scriptFiles(elements)) {
-        if (access.isProtected(QFile::encodeName(path)))
-            return Error{ErrorCode::Invalid,
-                         u"scripts with restricted permissions may not use %1"_s.arg(path)};
-    }
-    return {};
+    QStringList paths = scriptFiles({element});
+    paths.removeIf([&access](const QString &path) { return access.allowsScriptFile(path); });
+    return paths;
 }
 
 } // namespace millrace

@@ -110,6 +110,14 @@ Result<void> ChannelDocument::edit(const QString &text, const Change &change,
     return {};
 }
 
+authoring::ScriptFiles ChannelDocument::scriptFiles() const
+{
+    const std::vector<ChannelSnapshot> all = m_channelService.snapshots();
+    const auto own = std::ranges::find(all, id(), &ChannelSnapshot::id);
+    return own != all.end() && !own->needsReview ? authoring::ScriptFiles::Read
+                                                 : authoring::ScriptFiles::Withheld;
+}
+
 void ChannelDocument::endMerging()
 {
     ++m_mergeRound;

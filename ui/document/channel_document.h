@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
+#include "engine/authoring/scripts.h"
 #include "ui/document/type_memory.h"
 
 #include <QObject>
@@ -36,6 +37,9 @@ public:
     /// Returns whether the content differs from the saved version.
     bool isModified() const { return m_isModified; }
     bool isSaving() const { return m_isSaving; }
+    /// Returns whether the files that the channel names may be shown. They may not while it is an
+    /// import that needs review.
+    authoring::ScriptFiles scriptFiles() const;
 
     /// A function that modifies the channel's tree.
     using Change = std::function<void(PropertyTree &document)>;

@@ -117,7 +117,10 @@ std::vector<ScriptText> scriptsAround(const ScriptPosition &position, const Prev
     } else if (const auto *elements = elementsAt(setup.channel, at.connector, at.location)) {
         for (const ScriptElement &element : *elements) {
             at.location.index = int(scripts.size());
-            const Result<QByteArray> script = authoring::generatedScript(element);
+            const Result<QByteArray> script = authoring::generatedScript(
+                element,
+                setup.allowed.testFlag(SideEffect::Files) ? authoring::ScriptFiles::Read
+                                                          : authoring::ScriptFiles::Withheld);
             scripts.push_back({at, script ? QString::fromUtf8(*script) : QString()});
         }
     } else if (const auto member = scriptMemberOf(context)) {

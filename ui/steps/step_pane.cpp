@@ -127,7 +127,7 @@ void StepPane::changeKind(StepKind kind)
     // Converting to JavaScript keeps the behavior by using the generated script.
     Result<QByteArray> script = QByteArray();
     if (kind == StepKind::JavaScript && stepKind(step()->name) != StepKind::ExternalScript)
-        script = authoring::generatedScript(scriptElement(*step()));
+        script = authoring::generatedScript(scriptElement(*step()), m_document.scriptFiles());
     m_document.endMerging();
     [[maybe_unused]] const auto done = m_document.edit(
         tr("Change to %1").arg(stepKindName(kind)), [&](PropertyTree &tree) {
@@ -155,26 +155,27 @@ void StepPane::generate()
         return;
     const bool isPart = m_path.size() > 1;
     const int generation = ++m_generation;
-    whenReady(this,
-              QtConcurrent::run(&m_pool,
-                                [element = scriptElement(*whole)] {
-                                    return authoring::generatedScript(element);
-                                }),
-              [this, generation, isPart](const Result<QByteArray> &script) {
-                  if (generation != m_generation)
-                      return;
-                  if (!script)
-                      m_generatedNote->setText(
-                          tr("The script can't be generated: %1.").arg(script.error().message));
-                  else
-                      m_generatedNote->setText(
-                          isPart ? tr("Showing the script of the enclosing Iterator.") : QString());
-                  m_generatedNote->setVisible(!m_generatedNote->text().isEmpty());
-                  m_generatedScript->setText(script ? QString::fromUtf8(*script) : QString());
-                  if (const int line = std::exchange(m_wantedLine, 0))
-                      m_generatedScript->goTo(line);
-                  Q_EMIT editorChanged();
-              });
+    whenReady(
+        this,
+        QtConcurrent::run(&m_pool,
+                          [element = scriptElement(*whole), files = m_document.scriptFiles()] {
+                              return authoring::generatedScript(element, files);
+                          }),
+        [this, generation, isPart](const Result<QByteArray> &script) {
+            if (generation != m_generation)
+                return;
+            if (!script)
+                m_generatedNote->setText(
+                    tr("The script can't be generated: %1.").arg(script.error().message));
+            else
+                m_generatedNote->setText(
+                    isPart ? tr("Showing the script of the enclosing Iterator.") : QString());
+            m_generatedNote->setVisible(!m_generatedNote->text().isEmpty());
+            m_generatedScript->setText(script ? QString::fromUtf8(*script) : QString());
+            if (const int line = std::exchange(m_wantedLine, 0))
+                m_generatedScript->goTo(line);
+            Q_EMIT editorChanged();
+        });
 }
 
 ScriptEditor *StepPane::editor() const

@@ -157,7 +157,9 @@ QString driverOnJvm(const JavaUse &connection)
 class JavaNeedFinder
 {
 public:
-    explicit JavaNeedFinder(const std::vector<CodeTemplate> &templates) : m_templates(templates) {}
+    JavaNeedFinder(const std::vector<CodeTemplate> &templates, ScriptAccess access)
+        : m_templates(templates), m_access(std::move(access))
+    {}
 
     void addScript(const ProblemLocation &location, const QString &where, const QString &text,
                    CodeContext context)
@@ -240,7 +242,7 @@ private:
                 const QString factory = u"javax.xml.transform.TransformerFactory"_s;
                 add(JavaNeed{JavaNeed::Kind::Doubt, factory, {factory}, {}, {}}, location, where);
             }
-            if (const Result<QByteArray> text = elementScript(elements[i]))
+            if (const Result<QByteArray> text = elementScript(elements[i], m_access))
                 program.push_back({location, where, *text, !hasOwnScript(elements[i])});
         }
     }
@@ -320,6 +322,7 @@ private:
     }
 
     const std::vector<CodeTemplate> &m_templates;
+    const ScriptAccess m_access;
     std::map<const CodeTemplate *, JavaSource> m_analyzed;
     std::set<std::pair<JavaNeed::Kind, QString>> m_names;
     std::vector<JavaNeed> m_needs;
@@ -342,7 +345,7 @@ bool JavaNeed::isJdbcMethod() const
 
 std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelServices &services)
 {
-    JavaNeedFinder finder(services.codeTemplates);
+    JavaNeedFinder finder(services.codeTemplates, services.scriptLimits.access);
     for (const ChannelLevelScript &script : channelScripts(config, services))
         finder.addScript(script.location, script.where, script.text, script.context);
     if (config.attachmentHandler.type == "JavaScript"_L1) {
@@ -368,7 +371,7 @@ std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelSe
 std::vector<JavaNeed> findJavaNeeds(const QString &where, const QString &script,
                                     CodeContext context, const std::vector<CodeTemplate> &templates)
 {
-    JavaNeedFinder finder(templates);
+    JavaNeedFinder finder(templates, ScriptAccess()); // A script has no steps.
     finder.addScript({}, where, script, context);
     return finder.take();
 }

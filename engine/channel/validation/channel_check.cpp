@@ -5,9 +5,11 @@
 #include "engine/base/literals.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/response_selector.h"
+#include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/channel_dependencies.h"
 #include "engine/model/problem_subject.h"
+#include "engine/script/step_generator.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -375,6 +377,23 @@ void checkSourceQueue(const ChannelConfig &config, const ConnectorRegistry &conn
                           responseWithSourceQueue(settings)));
 }
 
+void checkUnreadScripts(const ChannelConfig &config, const ChannelServices &services,
+                        ProblemReport &report)
+{
+    if (scriptFilesOfChannel(config).isEmpty())
+        return;
+    const ScriptAccess &access = services.scriptLimits.access;
+    for (const ChannelScript &script : scriptsOfChannel(config, services.connectors, access)) {
+        if (!script.element || !script.text) // Its error has been reported.
+            continue;
+        for (const QString &path : withheldScriptFiles(*script.element, access)) {
+            report.warning(ProblemKind::File, script.location, script.where,
+                           u"the script file %1 was not checked. It is read only once you have "
+                           "saved or deployed a channel that names it."_s.arg(path));
+        }
+    }
+}
+
 } // namespace
 
 ProblemLocation ConnectorResource::location() const
@@ -463,6 +482,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     checkDataTypePairs(config, outside);
     checkContentTypes(config, outside);
     checkSourceQueue(config, services.connectors, outside);
+    checkUnreadScripts(config, services, outside);
     for (std::vector<ChannelProblem> more :
          {checkChannelConflicts(config, services.connectors, validation), outside.take(),
           checkUsedNames(config, services, validation)})

@@ -12,7 +12,7 @@ namespace millrace {
 namespace {
 
 void addElementScripts(const ConnectorConfig &connector, ProblemPart part, const QString &where,
-                       const std::vector<ScriptElement> &elements,
+                       const std::vector<ScriptElement> &elements, const ScriptAccess &access,
                        std::vector<ChannelScript> &scripts)
 {
     const ElementList list = part == ProblemPart::Filter ? ElementList::Rules : ElementList::Steps;
@@ -20,8 +20,8 @@ void addElementScripts(const ConnectorConfig &connector, ProblemPart part, const
         const ScriptElement &element = elements[i];
         if (!element.enabled)
             continue;
-        const Result<QByteArray> text = list == ElementList::Steps ? stepScript(element)
-                                                                   : ruleScript(element);
+        const Result<QByteArray> text = list == ElementList::Steps ? stepScript(element, access)
+                                                                   : ruleScript(element, access);
         scripts.push_back({{connector.metaDataId, part, element.sequenceNumber},
                            where + u", "_s + elementName(list, i, element),
                            text ? std::optional(*text) : std::nullopt,
@@ -30,15 +30,16 @@ void addElementScripts(const ConnectorConfig &connector, ProblemPart part, const
 }
 
 void addConnectorScripts(const ConnectorConfig &connector, const ConnectorType *type,
-                         std::vector<ChannelScript> &scripts)
+                         const ScriptAccess &access, std::vector<ChannelScript> &scripts)
 {
     const QString where = describeConnector(connector);
-    addElementScripts(connector, ProblemPart::Filter, where, connector.filter.rules, scripts);
-    addElementScripts(connector, ProblemPart::Transformer, where, connector.transformer.steps,
+    addElementScripts(connector, ProblemPart::Filter, where, connector.filter.rules, access,
                       scripts);
+    addElementScripts(connector, ProblemPart::Transformer, where, connector.transformer.steps,
+                      access, scripts);
     if (connector.responseTransformer)
         addElementScripts(connector, ProblemPart::ResponseTransformer, u"Response of "_s + where,
-                          connector.responseTransformer->steps, scripts);
+                          connector.responseTransformer->steps, access, scripts);
     if (!type)
         return;
     for (const PropertySpec &spec : effectiveSpecs(type->properties, connector.properties)) {
@@ -53,7 +54,8 @@ void addConnectorScripts(const ConnectorConfig &connector, const ConnectorType *
 } // namespace
 
 std::vector<ChannelScript> scriptsOfChannel(const ChannelConfig &config,
-                                            const ConnectorRegistry &connectors)
+                                            const ConnectorRegistry &connectors,
+                                            const ScriptAccess &access)
 {
     const auto own = [](const QString &item, const QString &where, const QString &text) {
         return ChannelScript{{{}, ProblemPart::Scripts, item}, where, text.toUtf8()};
@@ -69,8 +71,19 @@ std::vector<ChannelScript> scriptsOfChannel(const ChannelConfig &config,
     };
     for (const ConnectorConfig *connector : runningConnectors(config))
         addConnectorScripts(*connector, connectors.find(connector->transportName, connector->mode),
-                            scripts);
+                            access, scripts);
     return scripts;
+}
+
+QStringList scriptFilesOfChannel(const ChannelConfig &config)
+{
+    QStringList paths;
+    for (const ConnectorConfig *connector : runningConnectors(config)) {
+        paths += scriptFiles(connector->filter.rules) + scriptFiles(connector->transformer.steps);
+        if (connector->responseTransformer)
+            paths += scriptFiles(connector->responseTransformer->steps);
+    }
+    return paths;
 }
 
 } // namespace millrace

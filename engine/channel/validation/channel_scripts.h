@@ -3,6 +3,7 @@
 
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/model/channel_problem.h"
+#include "engine/script/script_access.h"
 
 namespace millrace {
 
@@ -17,8 +18,12 @@ struct ChannelScript
 
 /// Returns the channel scripts, the attachment script, and the top-level rules, steps and script
 /// settings that are in use, with those of each filter and transformer in order. The result points
-/// into `config`. Reads the files of External Scripts. Thread-safe.
+/// into `config`. Reads files like stepScript(). Thread-safe.
 std::vector<ChannelScript> scriptsOfChannel(const ChannelConfig &config,
-                                            const ConnectorRegistry &connectors);
+                                            const ConnectorRegistry &connectors,
+                                            const ScriptAccess &access);
+
+/// Returns the paths that the External Scripts in use name. Thread-safe.
+QStringList scriptFilesOfChannel(const ChannelConfig &config);
 
 } // namespace millrace

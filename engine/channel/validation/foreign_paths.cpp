@@ -65,43 +65,6 @@ Result<QString> mapStringLiteral(QByteArrayView literal, const PathMap &paths)
                                     : text;
 }
 
-using ScriptFileChange = std::function<QString(const QString &file)>;
-
-ScriptFileChange mappingWith(const PathMap &paths)
-{
-    return [&paths](const QString &file) {
-        const Result<QString> local = paths.toLocal(file);
-        return local ? *local : file;
-    };
-}
-
-void changeScriptFiles(PropertyTree &tree, const ScriptFileChange &change)
-{
-    if (tree.name == "scriptPath")
-        tree.text = change(QString::fromUtf8(tree.text).trimmed()).toUtf8();
-    for (PropertyTree &child : tree.children)
-        changeScriptFiles(child, change);
-}
-
-void changeScriptFiles(std::vector<ScriptElement> &elements, const ScriptFileChange &change)
-{
-    for (ScriptElement &element : elements)
-        changeScriptFiles(element.properties, change);
-}
-
-ChannelConfig withScriptFiles(ChannelConfig config, const ScriptFileChange &change)
-{
-    const auto apply = [&change](ConnectorConfig &connector) {
-        changeScriptFiles(connector.filter.rules, change);
-        changeScriptFiles(connector.transformer.steps, change);
-        if (connector.responseTransformer)
-            changeScriptFiles(connector.responseTransformer->steps, change);
-    };
-    apply(config.source);
-    std::ranges::for_each(config.destinations, apply);
-    return config;
-}
-
 } // namespace
 
 std::vector<ChannelProblem> checkConnectorPaths(const ChannelConfig &config,
@@ -127,37 +90,26 @@ std::vector<ChannelProblem> checkConnectorPaths(const ChannelConfig &config,
 
 std::vector<ChannelProblem> checkScriptPaths(const ChannelConfig &config,
                                              const ConnectorRegistry &connectors,
-                                             const PathMap &paths)
+                                             const PathMap &files, const PathMap &strings)
 {
-    // Importing must not open the files that a channel names, and a Windows path is never opened.
-    const ChannelConfig closed = withScriptFiles(config, [](const QString &file) {
-        return PathMap::isForeign(file) ? file : u"/dev/null"_s;
-    });
+    ScriptAccess access; // Importing must not open the files that a channel names.
+    access.limitScriptFiles({});
+    access.setPathMap(files);
     ProblemReport report;
-    for (const ChannelScript &script : scriptsOfChannel(closed, connectors)) {
-        Result<QString> local = paths.toLocal(
+    for (const ChannelScript &script : scriptsOfChannel(config, connectors, access)) {
+        Result<QString> local = files.toLocal(
             script.element ? script.element->properties.trimmed("scriptPath") : QString());
         const QByteArray text = script.text.value_or(QByteArray());
         const ScriptTokens tokens(text);
         for (size_t i = 0; local && i < tokens.size(); ++i) {
             if (tokens[i].text.startsWith('"') || tokens[i].text.startsWith('\''))
-                local = mapStringLiteral(tokens[i].text, paths);
+                local = mapStringLiteral(tokens[i].text, strings);
         }
         if (!local)
             report.warning(ProblemKind::File, script.location, script.where,
                            local.error().message + u'.');
     }
     return report.take();
-}
-
-void mapScriptFiles(std::vector<ScriptElement> &elements, const PathMap &paths)
-{
-    changeScriptFiles(elements, mappingWith(paths));
-}
-
-ChannelConfig withMappedScriptFiles(ChannelConfig config, const PathMap &paths)
-{
-    return withScriptFiles(std::move(config), mappingWith(paths));
 }
 
 } // namespace millrace

@@ -15,14 +15,10 @@ std::vector<ChannelProblem> checkConnectorPaths(const ChannelConfig &config,
                                                 const ConnectorRegistry &connectors,
                                                 const PathMap &paths);
 
-/// Returns a warning for each script that has such a path in a string or as its file.
+/// Returns a warning for each script that has a Windows path as its file that `files` lacks, or one
+/// in a string that `strings` lacks.
 std::vector<ChannelProblem> checkScriptPaths(const ChannelConfig &config,
                                              const ConnectorRegistry &connectors,
-                                             const PathMap &paths);
-
-/// Replaces the paths of the External Scripts in `elements` that `paths` maps.
-void mapScriptFiles(std::vector<ScriptElement> &elements, const PathMap &paths);
-/// Returns `config` after mapScriptFiles() for all of its rules and steps.
-ChannelConfig withMappedScriptFiles(ChannelConfig config, const PathMap &paths);
+                                             const PathMap &files, const PathMap &strings);
 
 } // namespace millrace

@@ -30,7 +30,8 @@ std::set<QString> keysSetFor(const ChannelConfig &channel, const ChannelServices
     names.add(namesIn(services.globalScripts.deploy.toUtf8()));
     for (const CodeTemplate &each : services.codeTemplates)
         names.add(namesIn(each.code));
-    for (const ChannelScript &script : scriptsOfChannel(channel, services.connectors))
+    for (const ChannelScript &script :
+         scriptsOfChannel(channel, services.connectors, services.scriptLimits.access))
         names.add(namesIn(script.text.value_or(QByteArray())));
     const ConnectorType *source = services.connectors.find(channel.source.transportName,
                                                            ConnectorMode::Source);

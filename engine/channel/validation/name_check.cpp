@@ -241,7 +241,8 @@ private:
             m_names.add(namesIn(global.toUtf8()));
             collectWords(global.toUtf8());
         }
-        for (const ChannelScript &script : scriptsOfChannel(m_config, m_services.connectors))
+        for (const ChannelScript &script :
+             scriptsOfChannel(m_config, m_services.connectors, m_services.scriptLimits.access))
             collectOf(script);
     }
 
@@ -249,9 +250,9 @@ private:
     {
         if (script.element)
             valuesAndWords(*script.element, script.location, script.where);
-        const bool isProtected = script.element
-            && !checkScriptFiles({*script.element}, m_services.scriptLimits.access);
-        if (!script.text || isProtected) {
+        const bool isUnread = script.element
+            && !withheldScriptFiles(*script.element, m_services.scriptLimits.access).isEmpty();
+        if (!script.text || isUnread) {
             m_names.mayPutAnything = m_names.mayDefineAnything = true;
             return;
         }
@@ -273,7 +274,7 @@ private:
         for (FormValue &value : formValues(element, location, where))
             m_values.push_back(std::move(value));
         if (hasOwnScript(element)) {
-            const Result<QByteArray> text = elementScript(element);
+            const Result<QByteArray> text = elementScript(element, m_services.scriptLimits.access);
             collectWords(text ? *text : QByteArray());
         }
         for (const char *setting : {"field", "messageSegment", "sourceXml", "template",

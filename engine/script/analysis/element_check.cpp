@@ -16,7 +16,7 @@ namespace {
 class ElementChecker
 {
 public:
-    explicit ElementChecker(ElementList list) : m_list(list) {}
+    ElementChecker(ElementList list, const ScriptAccess &access) : m_list(list), m_access(access) {}
 
     void check(const ScriptElement &element, const QString &name)
     {
@@ -27,8 +27,9 @@ public:
         }
         if (m_problems.size() > before)
             return; // The Iterator would repeat its children's problems.
-        const Result<QByteArray> script = m_list == ElementList::Steps ? stepScript(element)
-                                                                       : ruleScript(element);
+        const Result<QByteArray> script = m_list == ElementList::Steps
+            ? stepScript(element, m_access)
+            : ruleScript(element, m_access);
         if (!script) {
             const bool isFile = script.error().code == ErrorCode::NotFound
                 || script.error().code == ErrorCode::Io;
@@ -56,6 +57,7 @@ private:
     }
 
     const ElementList m_list;
+    const ScriptAccess &m_access;
     std::vector<ElementProblem> m_problems;
 };
 
@@ -114,9 +116,9 @@ std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element)
 }
 
 std::vector<ElementProblem> checkElements(const std::vector<ScriptElement> &elements,
-                                          ElementList list)
+                                          ElementList list, const ScriptAccess &access)
 {
-    ElementChecker checker(list);
+    ElementChecker checker(list, access);
     for (size_t i = 0; i < elements.size(); ++i) {
         if (elements[i].enabled)
             checker.check(elements[i], elementName(list, i, elements[i]));

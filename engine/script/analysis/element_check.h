@@ -5,6 +5,7 @@
 /// Validates filter rules and transformer steps without running them. Thread-safe.
 
 #include "engine/model/channel_config.h"
+#include "engine/script/script_access.h"
 
 #include <vector>
 
@@ -26,10 +27,10 @@ struct ElementProblem
 };
 
 /// Returns at most one problem for each enabled element, whereas the compiler stops at the first.
-/// Reads the files of External Scripts. An element has a problem if its script cannot be generated
+/// Reads files like stepScript(). An element has a problem if its script cannot be generated
 /// or has a syntax error.
 std::vector<ElementProblem> checkElements(const std::vector<ScriptElement> &elements,
-                                          ElementList list);
+                                          ElementList list, const ScriptAccess &access);
 
 /// A field of a rule or step that compiles, but probably does not mean what its author meant.
 struct DoubtfulField

@@ -68,7 +68,8 @@ public:
         QStringList warnings;
         for (const ScriptElement &step : readScriptElements(*transformer.child("elements"))) {
             for (const auto &finding :
-                 portability::checkScript(need(stepScript(step)), environment).findings)
+                 portability::checkScript(need(stepScript(step, ScriptAccess())), environment)
+                     .findings)
                 warnings << u"%1, line %2: %3"_s.arg(step.name).arg(finding.line).arg(finding.text);
         }
         return warnings;
