@@ -205,11 +205,19 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
                               met.unrecorded | recording.obstacle.unrecorded};
     }
     recording.calls = preview->calls().recording().text();
-    // Results end up in git. A test that already expects a credential goes on passing.
-    for (auto part = recording.results.begin(); part != recording.results.end(); ++part) {
-        if (*part != test.expected.value(part.key()))
-            *part = preview->calls().withoutCredentials(*part);
+    // Results end up in git, and differences in the log of a build server. A test that already
+    // expects a secret goes on passing.
+    const auto hide = preview->calls().secretFilter();
+    done.expected = test.expected;
+    for (TestResults *results : {&recording.results, &done.expected}) {
+        for (auto part = results->begin(); part != results->end(); ++part) {
+            if (part.key().section(u'/', -1) != u"status" || part.key().contains(u"Map/"))
+                *part = hide(*part);
+        }
     }
+    recording.obstacle.text = QString::fromUtf8(hide(recording.obstacle.text.toUtf8()));
+    for (TestDifference &problem : done.fhirProblems)
+        problem.actual = QString::fromUtf8(hide(problem.actual.value_or(QString()).toUtf8()));
     if (stop.stop_requested())
         return Error{ErrorCode::Stopped, u"The test was canceled"_s};
     return done;
@@ -279,14 +287,14 @@ Result<TestOutcome> TestRunner::run(const PreviewSetup &setup, const ChannelTest
     own.savedCalls = SavedCalls::Ignored;
     ASSIGN_OR_RETURN(Run done, process(own, test, stop));
     TestRecording &recording = done.recording;
-    alignWrites(recording.results, test.expected, setup.allowed);
+    alignWrites(recording.results, done.expected, setup.allowed);
     TestOutcome outcome{recording.obstacle};
     outcome.actual = test.expected;
     outcome.oieDifferences = std::move(done.oieDifferences);
     if (outcome.obstacle.text.isEmpty()) {
         const TestResults &results = recording.results;
         const IgnoreRules rules(test.ignored);
-        outcome.differences = compareResults(test.expected, results, setup.channel, rules);
+        outcome.differences = compareResults(done.expected, results, setup.channel, rules);
         for (const TestDifference &difference : outcome.differences) {
             if (difference.isIgnored)
                 continue;

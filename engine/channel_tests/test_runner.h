@@ -56,6 +56,7 @@ private:
         TestRecording recording;
         std::vector<TestDifference> fhirProblems = {};
         std::vector<OieDifference> oieDifferences = {};
+        TestResults expected = {}; ///< The test's, with secrets hidden as in the results.
     };
     /// Uses the calls of `setup`, and all else of `test`.
     Result<Run> process(PreviewSetup setup, const ChannelTest &test,

@@ -3,6 +3,7 @@ millrace_add_module(millrace_preview COLD
     DEPENDS
         millrace_base
         millrace_model
+        millrace_channel_xml
         millrace_script
         millrace_store
         millrace_channel

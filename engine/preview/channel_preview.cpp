@@ -8,6 +8,7 @@
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
+#include "engine/channel_xml/secrets.h"
 #include "engine/model/script_text.h"
 #include "engine/script/host/unshared_data.h"
 
@@ -172,6 +173,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
                  {}});
         }
     }
+    m_replies.onSend = [this](const PropertyTree &sent) { m_trace->calls().addSentSettings(sent); };
     services.scriptPool = {.trace = m_trace};
     ChannelServices globalServices = services;
     blockSideEffects(services.scriptLimits.access, java, setup.allowed | setup.recorded);
@@ -249,6 +251,9 @@ CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup,
         }
     }
     m_configuration.replace(options.configuration);
+    options.published = writeProperties(withoutSecrets(setup.channel.document));
+    for (const CodeTemplate &each : workspace.services.codeTemplates)
+        options.published += each.code;
     return options;
 }
 

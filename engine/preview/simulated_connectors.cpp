@@ -28,6 +28,8 @@ public:
     Response send(const OutgoingMessage &message, std::stop_token stop) override
     {
         const MetaDataId id = context().config().metaDataId;
+        if (m_replies.onSend && message.properties)
+            m_replies.onSend(*message.properties);
         if (!m_real && m_replies.recorded.contains(id))
             return replay(message, m_replies.recorded.at(id));
         const SimulatedReply reply = m_replies.chosen.contains(id) ? m_replies.chosen.at(id)

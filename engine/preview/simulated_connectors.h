@@ -20,6 +20,8 @@ struct SimulatedReplies
     std::map<MetaDataId, SimulatedReply> chosen;
     /// These take precedence, except at a destination that really runs.
     std::map<MetaDataId, RecordedReply> recorded = {};
+    /// If set, it gets the rendered settings of each message that a destination sends.
+    std::function<void(const PropertyTree &)> onSend = {};
 };
 
 /// Returns stand-ins for the connector types of `channel`, including those that `real` lacks. The

@@ -122,6 +122,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         text_reader.cpp
         trace/call_credentials.cpp
         trace/call_session.cpp
+        trace/configuration_references.cpp
         trace/debugging.cpp
         trace/script_trace.cpp
         trace/site_table.cpp

@@ -73,13 +73,14 @@ def offline_lookup(w):
     commit(w.repo)
     history = git(w.repo, "log", "--patch")
     assert PASSWORD not in history and TOKEN not in history and "2345-7" in history
+    assert service.url not in history and str(audit) not in history
 
     git(w.folder, "clone", w.repo, "clone")
     clone = w.folder / "clone"
     assert w.run_in(clone, "test").stdout.endswith("1 passed, 0 failed\n")
     previewed = w.run_in(clone, "preview", "--channel", "lab", message)
     expect(encoded(previewed), RESULT)
-    assert f"skipped: append {audit}" in previewed.stderr and not audit.exists()
+    assert "skipped: append /audit.configuration.invalid" in previewed.stderr and not audit.exists()
 
     step = clone / "channels/lab/source/transformer/lookup.js"
     step.write_text(LOOKUP.replace("Looked up", "Found"))

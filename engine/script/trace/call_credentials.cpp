@@ -60,6 +60,13 @@ void CallCredentials::addConfiguration(const ValueMap &entries)
     }
 }
 
+void CallCredentials::addSent(const QString &line)
+{
+    std::set<QByteArray> used = m_used;
+    withoutNamed(maskHeader(line).toUtf8(), Place::Url);
+    m_used = std::move(used);
+}
+
 QString CallCredentials::maskHeader(const QString &line)
 {
     const QString name = line.section(u':', 0, 0);
@@ -166,31 +173,6 @@ QByteArray CallCredentials::withoutKnown(QByteArray text) const
         }
     }
     return text;
-}
-
-void CallCredentials::maskKnown(OutsideCall &call) const
-{
-    call.target = QString::fromUtf8(withoutKnown(call.target.toUtf8()));
-    if (call.content)
-        call.content = withoutKnown(*call.content);
-}
-
-void CallCredentials::maskKnown(CallAnswer &answer) const
-{
-    const auto masked = [this](const QString &text) {
-        return QString::fromUtf8(withoutKnown(text.toUtf8()));
-    };
-    answer.error = masked(answer.error);
-    answer.statusMessage = masked(answer.statusMessage);
-    answer.body = withoutKnown(answer.body);
-    for (QString &line : answer.lines)
-        line = masked(line);
-    for (ValueList &row : answer.rows) {
-        for (Value &cell : row) {
-            if (const QString *text = cell.get<QString>())
-                cell = masked(*text);
-        }
-    }
 }
 
 } // namespace millrace

@@ -28,6 +28,9 @@ public:
     void addUsed(const QByteArray &secret);
     /// Adds the credentials among the entries of a configuration map.
     void addConfiguration(const ValueMap &entries);
+    /// Adds the credentials in a setting that a connector has sent, given as a header line. They
+    /// are masked, but do not count for wasUsed().
+    void addSent(const QString &line);
     /// Returns `line` with the value masked if the header is a credential, and adds that value.
     QString maskHeader(const QString &line);
     /// Masks the values that have the name of a credential, and adds them.
@@ -38,8 +41,6 @@ public:
     bool wasUsed(const QByteArray &value) const { return m_used.contains(value); }
     /// Masks the credentials that are known by now.
     QByteArray withoutKnown(QByteArray text) const;
-    void maskKnown(OutsideCall &call) const;
-    void maskKnown(CallAnswer &answer) const;
 
 private:
     enum class Place { Url, Content };

@@ -39,10 +39,64 @@ double resemblance(const QByteArray &a, const QByteArray &b)
     return a == b ? 1 : double(start + end) / double(std::max(a.size(), b.size()));
 }
 
+using RecordedTextChange = std::function<QByteArray(const QByteArray &)>;
+
+void changeCallTexts(OutsideCall &call, const RecordedTextChange &change)
+{
+    call.target = QString::fromUtf8(change(call.target.toUtf8()));
+    if (call.content)
+        call.content = change(*call.content);
+}
+
+void changeAnswerTexts(CallAnswer &answer, const RecordedTextChange &change)
+{
+    const auto changed = [&change](const QString &text) {
+        return QString::fromUtf8(change(text.toUtf8()));
+    };
+    answer.error = changed(answer.error);
+    answer.statusMessage = changed(answer.statusMessage);
+    answer.body = change(answer.body);
+    for (QString &line : answer.lines)
+        line = changed(line);
+    for (ValueList &row : answer.rows) {
+        for (Value &cell : row) {
+            if (const QString *text = cell.get<QString>())
+                cell = changed(*text);
+        }
+    }
+}
+
+// Calls are matched and answered with the values. Only recording() has references.
+CallSession::Options withReferencesExpanded(CallSession::Options options)
+{
+    for (CallRecording &recording : options.recordings) {
+        const RecordedTextChange expand = [&](const QByteArray &text) {
+            return ConfigurationReferences::expanded(text, recording.configuration,
+                                                     options.configuration);
+        };
+        for (RecordedCall &recorded : recording.calls) {
+            changeCallTexts(recorded.call, expand);
+            changeAnswerTexts(recorded.answer, expand);
+        }
+    }
+    return options;
+}
+
+// Collects the texts of settings as header lines. An entry of a table is named by its first child.
+void collectSettingLines(const PropertyTree &element, const QByteArray &name, QStringList &lines)
+{
+    if (element.name == "entry" && element.children.size() == 2)
+        return collectSettingLines(element.children[1], element.children[0].text, lines);
+    if (!element.text.isEmpty())
+        lines += QString::fromUtf8(name) + u": "_s + QString::fromUtf8(element.text);
+    for (const PropertyTree &child : element.children)
+        collectSettingLines(child, child.name == "string" ? name : child.name, lines);
+}
+
 } // namespace
 
 CallSession::CallSession(Options options)
-    : m_options(std::move(options)),
+    : m_options(withReferencesExpanded(std::move(options))),
       m_credentials([this](const QByteArray &text) { return m_input.contains(text); })
 {
     m_credentials.addConfiguration(m_options.configuration);
@@ -69,6 +123,21 @@ void CallSession::addLogin(const QString &url, const QStringList &secrets)
     m_databaseUrls.insert(url);
     for (const QString &secret : secrets)
         m_credentials.addUsed(secret.toUtf8());
+}
+
+void CallSession::addSentSettings(const PropertyTree &settings)
+{
+    QStringList lines;
+    collectSettingLines(settings, settings.name, lines);
+    const std::lock_guard lock(m_mutex);
+    for (const QString &line : std::as_const(lines)) {
+        const QString value = line.section(u':', 1).trimmed();
+        const bool isUrl = value.startsWith(u"http://") || value.startsWith(u"https://");
+        if ((!isUrl && !isCredentialName(line.section(u':', 0, 0).toUtf8()))
+            || m_options.published.contains(value.toUtf8()))
+            continue;
+        m_credentials.addSent(line);
+    }
 }
 
 bool CallSession::has(const OutsideCall &call) const
@@ -133,7 +202,8 @@ OutsideCall CallSession::admit(OutsideCall call)
             || !m_input.contains(value);
     });
     m_credentials.maskNamed(call);
-    m_credentials.maskKnown(call);
+    changeCallTexts(call,
+                    [this](const QByteArray &text) { return m_credentials.withoutKnown(text); });
     if (m_targets.size() < maxTargets)
         m_targets.insert(call.target);
     return call;
@@ -175,23 +245,60 @@ QByteArray CallSession::withoutCredentials(const QByteArray &text) const
     return m_credentials.withoutKnown(text);
 }
 
+// Requires m_mutex.
+ConfigurationReferences CallSession::references() const
+{
+    return ConfigurationReferences(m_options.configuration, [this](const QByteArray &value) {
+        return m_input.contains(value) || m_options.published.contains(value);
+    });
+}
+
+std::function<QByteArray(const QByteArray &)> CallSession::secretFilter() const
+{
+    const std::lock_guard lock(m_mutex);
+    const RecordedTextChange hide = [this, hiding = references()](const QByteArray &text) {
+        std::set<QString> keys;
+        return hiding.hidden(withoutCredentials(text), ConfigurationReferences::Escaped::Reference,
+                             keys);
+    };
+    return [hide](const QByteArray &text) { return withBase64Rewritten(hide(text), hide); };
+}
+
 CallRecording CallSession::recording() const
 {
     const std::lock_guard lock(m_mutex);
     CallRecording recording = m_recording;
+    const ConfigurationReferences hiding = references();
+    std::set<QString> keys;
     // A value may have turned out to be a credential only after it was recorded.
-    for (auto &[call, answer] : recording.calls) {
-        m_credentials.maskKnown(call);
-        m_credentials.maskKnown(answer);
+    const RecordedTextChange hide = [&](const QByteArray &text) {
+        return hiding.hidden(m_credentials.withoutKnown(text),
+                             ConfigurationReferences::Escaped::Wildcard, keys);
+    };
+    for (RecordedCall &recorded : recording.calls) {
+        changeCallTexts(recorded.call, [&hide](const QByteArray &text) {
+            return withBase64Rewritten(hide(text), hide, credentialMask);
+        });
+        changeAnswerTexts(recorded.answer, [&hide](const QByteArray &text) {
+            return withBase64Rewritten(hide(text), hide);
+        });
     }
     recording.removeRepetitions();
-    recording.configuration = usedConfiguration(recording);
+    recording.configuration = usedConfiguration(recording, hiding, keys);
     return recording;
 }
 
 // Requires m_mutex. Any entry may be a secret, so one is kept only if the calls show it anyway.
-QMap<QString, QString> CallSession::usedConfiguration(const CallRecording &recording) const
+QMap<QString, QString> CallSession::usedConfiguration(const CallRecording &recording,
+                                                      const ConfigurationReferences &hiding,
+                                                      std::set<QString> hiddenKeys) const
 {
+    QStringList targets;
+    for (const QString &target : m_targets) {
+        targets += QString::fromUtf8(hiding.hidden(m_credentials.withoutKnown(target.toUtf8()),
+                                                   ConfigurationReferences::Escaped::Wildcard,
+                                                   hiddenKeys));
+    }
     constexpr qsizetype shortestValue = 4; // A shorter one is found by chance.
     QMap<QString, QString> used;
     const ValueMap &entries = m_options.configuration;
@@ -206,8 +313,10 @@ QMap<QString, QString> CallSession::usedConfiguration(const CallRecording &recor
             used.insert(entry.key(), QLatin1String(credentialMask));
         else if (m_databaseUrls.contains(text)) // A replay needs only the kind of database.
             used.insert(entry.key(), text.section(u':', 0, 1) + u':');
+        else if (hiddenKeys.contains(entry.key()))
+            used.insert(entry.key(), ConfigurationReferences::standIn(entry.key(), text));
         else if (text.size() >= shortestValue && m_credentials.withoutKnown(bytes) == bytes
-                 && (std::ranges::any_of(m_targets, isInTarget)
+                 && (std::ranges::any_of(targets, isInTarget)
                      || std::ranges::any_of(recording.calls, isInContent)))
             used.insert(entry.key(), text);
     }

@@ -4,6 +4,7 @@
 #include "engine/model/call_recording.h"
 #include "engine/model/preview.h"
 #include "engine/script/trace/call_credentials.h"
+#include "engine/script/trace/configuration_references.h"
 
 #include <mutex>
 
@@ -23,6 +24,8 @@ public:
         /// A call is answered by the first of these that has it.
         std::vector<CallRecording> recordings = {};
         ValueMap configuration = {}; ///< The configuration map that the scripts see.
+        /// The channel and its code as they are in git. A value that occurs there is no secret.
+        QByteArray published = {};
     };
 
     explicit CallSession(Options options);
@@ -40,6 +43,9 @@ public:
     /// Notes the JDBC URL and the secrets with which a script has connected.
     void addLogin(const QString &url, const QStringList &secrets);
 
+    /// Notes the credentials in the settings that a destination has rendered.
+    void addSentSettings(const PropertyTree &settings);
+
     /// Returns whether replay() would answer `call`.
     bool has(const OutsideCall &call) const;
     /// Returns the next recorded answer to `call`. The last one is repeated.
@@ -52,13 +58,20 @@ public:
     /// that have data from the message. Call it for each call, before record().
     OutsideCall admit(OutsideCall call);
     QByteArray withoutCredentials(const QByteArray &text) const;
+    /// Returns a function that makes a text fit for git: it masks the credentials, and writes the
+    /// values of the configuration map as `${key}`, also within Base64. This must outlive it.
+    std::function<QByteArray(const QByteArray &)> secretFilter() const;
 
-    /// Returns the calls that were recorded or replayed, without credentials.
+    /// Returns the calls that were recorded or replayed, without credentials and without the values
+    /// of the configuration map.
     CallRecording recording() const;
 
 private:
     QByteArray withWildcards(QByteArray text) const;
-    QMap<QString, QString> usedConfiguration(const CallRecording &recording) const;
+    ConfigurationReferences references() const;
+    QMap<QString, QString> usedConfiguration(const CallRecording &recording,
+                                             const ConfigurationReferences &hiding,
+                                             std::set<QString> hiddenKeys) const;
 
     const Options m_options;
 

@@ -251,6 +251,34 @@ private Q_SLOTS:
         QCOMPARE(failures(copying, test), QStringList());
     }
 
+    void aTestHasNoValueOfTheConfigurationMap()
+    {
+        const HttpPeer peer([](const HttpPeer::Request &request) {
+            return HttpPeer::reply("200 OK", {}, request.target);
+        });
+        configure("a=" + peer.url("/ws") + "\nb=Zq7-innocent\nward=Sampleson\n");
+        const ChannelConfig asking = channel(
+            "var echo = http($cfg('a') + '/' + $cfg('b'));"
+            "$c('same', echo.endsWith('/' + $cfg('b'))); $c('r', 'x' + $cfg('b'));"
+            "$c('login', 'Basic ' + FileUtil.encode(new java.lang.String('u:' + $cfg('b'))"
+            "  .getBytes()).trim());");
+        const ChannelTest test = record({.channel = asking, .recorded = recordableEffects});
+        QCOMPARE(test.expected[u"source/channelMap/r"_s], "x${b}");
+        QCOMPARE(test.expected[u"source/channelMap/same"_s], "true");
+        QCOMPARE(QByteArray::fromBase64(test.expected[u"source/channelMap/login"_s].mid(6)),
+                 "u:${b}");
+        QVERIFY2(test.calls.contains("GET ${a}/${b}") && !test.calls.contains("Zq7"), test.calls);
+        QVERIFY(!test.expected.values().join().contains("${ward}")); // The input has that value.
+        QCOMPARE(failures(asking, test), QStringList());
+
+        ChannelTest old = test;
+        old.expected[u"source/channelMap/r"_s] = "xZq7-innocent";
+        QCOMPARE(failures(asking, old), QStringList());
+
+        m_lab = std::make_unique<LabWorkspace>(); // It has no configuration map.
+        QCOMPARE(failures(asking, test), QStringList());
+    }
+
     void aChangedCallNamesBothVersions()
     {
         ChannelTest test = admission();
