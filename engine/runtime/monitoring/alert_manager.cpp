@@ -87,6 +87,20 @@ QByteArray renderTemplate(const QString &text, const ConnectorMessage &scope,
         .toUtf8();
 }
 
+// An error quotes the addresses or the channel that it is about, which may come from a map.
+QString withoutRecipients(QString error, const QString &rendered, const QString &recorded)
+{
+    static const QRegularExpression separator(uR"([\s,;<>]+)"_s);
+    if (rendered == recorded || rendered.isEmpty())
+        return error;
+    const QStringList parts = rendered.split(separator, Qt::SkipEmptyParts);
+    for (const QString &part : QStringList(rendered) + parts) {
+        if (!recorded.contains(part))
+            error.replace(part, recorded);
+    }
+    return error;
+}
+
 // Adds what Java reports for the same fault, because imported patterns were written for that.
 ErrorEvent withJavaWording(ErrorEvent event)
 {
@@ -307,13 +321,16 @@ void AlertManager::dispatch(const FiredAlert &fired)
     ConnectorMessage eventScope = scope;
     for (const QString &name : {u"error"_s, u"errorMessage"_s})
         eventScope.channelMap.insert(name, QString(u"${"_s + name + u'}'));
+    // Any entry of a map may be a secret, so the log and the events keep the references to those.
+    const ScriptMaps noMaps{};
     // A subject that was written for errors could not tell the end of a condition from its start.
-    const auto subjectOf = [&](const AlertActionGroup &group, const ConnectorMessage &values) {
+    const auto subjectOf = [&](const AlertActionGroup &group, const ConnectorMessage &values,
+                               const ScriptMaps &from) {
         if (!fired.condition.isEmpty())
             return u"%1: %2"_s.arg(alert.name, error.error).simplified();
         const QString subject = group.subject.trimmed().isEmpty() ? u"Millrace Alert"_s
                                                                   : group.subject;
-        return QString::fromUtf8(renderTemplate(subject, values, maps)).simplified();
+        return QString::fromUtf8(renderTemplate(subject, values, from)).simplified();
     };
     const auto record = [&](const AlertAction &action, const QString &subject,
                             const Result<void> &sent) {
@@ -329,19 +346,24 @@ void AlertManager::dispatch(const FiredAlert &fired)
     if (alert.notifiesDesktop) {
         const AlertActionGroup first = alert.actionGroups.empty() ? AlertActionGroup()
                                                                   : alert.actionGroups.front();
-        record({AlertAttribute::desktopProtocol, {}}, subjectOf(first, eventScope), {});
+        record({AlertAttribute::desktopProtocol, {}}, subjectOf(first, eventScope, noMaps), {});
     }
     for (const AlertActionGroup &group : alert.actionGroups) {
-        const QString subjectLine = subjectOf(group, scope);
-        const QString eventSubject = subjectOf(group, eventScope);
+        const QString subjectLine = subjectOf(group, scope, maps);
+        const QString eventSubject = subjectOf(group, eventScope, noMaps);
         const QByteArray text = renderTemplate(group.bodyTemplate, scope, maps);
         for (AlertAction action : group.actions) {
-            action.recipient = QString::fromUtf8(
-                renderTemplate(action.recipient, eventScope, maps));
-            const auto sent = send(fired, action, subjectLine, text);
-            if (!sent)
+            const QString written = action.recipient;
+            const QString rendered = QString::fromUtf8(renderTemplate(written, eventScope, maps));
+            action.recipient = rendered;
+            Result<void> sent = send(fired, action, subjectLine, text);
+            action.recipient = QString::fromUtf8(renderTemplate(written, eventScope, noMaps));
+            if (!sent) {
+                sent = Error{sent.error().code,
+                             withoutRecipients(sent.error().message, rendered, action.recipient)};
                 Log::warning("alerts", sent.error().message,
                              {{"alert", alert.name}, {"recipient", action.recipient}});
+            }
             record(action, eventSubject, sent);
         }
     }
