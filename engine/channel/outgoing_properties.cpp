@@ -416,6 +416,8 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                 setting.spec.label);
         element->text = std::move(rendered.text);
     }
+    if (isContentTarget(setting.target) && root.text.contains("UsernameToken"))
+        markSuppliedUsernameTokens(root, m_configured.value(setting.spec.key), scope.maps);
     if (warnings && setting.spec.key == m_type.payloadKey
         && QByteArrayView(root.text).trimmed().isEmpty() && isUsed()
         && !routesNowhere(m_type, m_configured))

@@ -3,8 +3,12 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/credentials.h"
+#include "engine/script/script_context.h"
+#include "engine/script/shared_map.h"
 
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace millrace {
 
@@ -12,6 +16,8 @@ namespace {
 
 // Its value is the number of tokens up to the last masked one.
 constexpr char maskedTokenAttribute[] = "maskedUsernameToken";
+// Its value is the number of tokens to mask.
+constexpr char suppliedTokensAttribute[] = "suppliedUsernameTokens";
 
 // Finds an element of that local name. Group 1 is its content. Offsets are in bytes.
 // A template need not be well-formed, so this does not parse XML.
@@ -34,17 +40,48 @@ QList<QRegularExpressionMatch> findUsernameTokens(const QByteArray &text, qsizet
 
 } // namespace
 
+void markSuppliedUsernameTokens(PropertyTree &rendered, const QByteArray &configured,
+                                const ScriptMaps &maps)
+{
+    if (!rendered.text.contains("UsernameToken"))
+        return;
+    const auto tokens = findUsernameTokens(rendered.text, rendered.text.size());
+    qsizetype count = findUsernameTokens(configured, configured.size()).size();
+    if (tokens.size() <= count)
+        return;
+    QList<Value> values = maps.configuration ? maps.configuration->values() : QList<Value>();
+    for (const SharedMap *map : {maps.global, maps.globalChannel}) {
+        if (map)
+            values += map->snapshot().values();
+    }
+    const auto isSupplied = [&values](const QRegularExpressionMatch &match) {
+        const QString token = QString::fromUtf8(match.captured().toLatin1());
+        return std::ranges::any_of(values, [&token](const Value &value) {
+            const QString *text = value.get<QString>();
+            return text && text->contains(token);
+        });
+    };
+    const qsizetype supplied = std::ranges::count_if(tokens, isSupplied);
+    count = std::min(count + supplied, tokens.size());
+    if (supplied > 0)
+        rendered.attributes.emplace_back(suppliedTokensAttribute, QByteArray::number(count));
+}
+
 void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured)
 {
     static const QRegularExpression element = tokenElementPattern(u"Password"_s);
-    if (!configured.contains("UsernameToken") || hasMaskedUsernameToken(rendered))
+    const qsizetype marked = rendered.attribute(suppliedTokensAttribute).toInt();
+    std::erase_if(rendered.attributes,
+                  [](const auto &attribute) { return attribute.first == suppliedTokensAttribute; });
+    if ((marked == 0 && !configured.contains("UsernameToken")) || hasMaskedUsernameToken(rendered))
         return;
     // Any further tokens came with the message.
-    const qsizetype count = findUsernameTokens(configured, configured.size()).size();
+    const qsizetype count = marked > 0 ? marked
+                                       : findUsernameTokens(configured, configured.size()).size();
     const auto tokens = findUsernameTokens(rendered.text, count);
     for (qsizetype i = tokens.size() - 1; i >= 0; --i) { // Backward, to keep the offsets valid.
         const QRegularExpressionMatch password = element.match(tokens[i].captured());
-        if (!password.hasMatch() || password.capturedView().contains(u"#PasswordDigest"))
+        if (!password.hasMatch())
             continue;
         rendered.text.replace(tokens[i].capturedStart() + password.capturedStart(1),
                               password.capturedLength(1), QByteArray(credentialMask));
@@ -81,6 +118,8 @@ Result<void> restoreUsernameToken(PropertyTree &stored, const QByteArray &curren
             stored.text.replace(masked[i].capturedStart(), masked[i].capturedLength(),
                                 tokens[i].captured().toLatin1());
     }
+    // The message may be stored again.
+    stored.attributes.emplace_back(suppliedTokensAttribute, QByteArray::number(count));
     std::erase_if(stored.attributes,
                   [](const auto &attribute) { return attribute.first == maskedTokenAttribute; });
     return {};

@@ -2,16 +2,22 @@
 #pragma once
 
 /// \file
-/// Keeps the password of a WS-Security UsernameToken out of stored content. A password digest is
-/// left alone, because it is valid only with its nonce. The functions are reentrant.
+/// Keeps the password of a WS-Security UsernameToken, or its digest, out of stored content. The
+/// functions are reentrant.
 
 #include "engine/base/result.h"
 #include "engine/model/property_tree.h"
 
 namespace millrace {
 
-/// Masks the password in the text of the setting `rendered`, if `configured`, its template, has
-/// the token. One that came with the message could not be restored.
+struct ScriptMaps;
+
+/// Notes in the setting `rendered` how many of its first tokens come from its template
+/// `configured`, or from the configuration map or a global map of `maps`.
+void markSuppliedUsernameTokens(PropertyTree &rendered, const QByteArray &configured,
+                                const ScriptMaps &maps);
+/// Masks the passwords in the text of the setting `rendered`, for the tokens that `configured`, its
+/// template, has or that were marked. Any other is a part of the message, which is never changed.
 void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured);
 /// Returns whether maskUsernameToken() has changed the setting.
 bool hasMaskedUsernameToken(const PropertyTree &stored);

@@ -145,6 +145,15 @@ class OutgoingSettings(unittest.TestCase):
         self.assert_outcome(sent=1, error=0)
         self.assertNotIn("nter2", self.stored())
 
+    def test_ws_security_digest_is_not_stored(self):
+        token = '<UsernameToken><Password Type="u#PasswordDigest">hunter2</Password><Nonce>${id}</Nonce></UsernameToken>'
+        self.deploy("HTTP Sender", host=f"http://127.0.0.1:{self.peer}/", content=token)
+        self.send(b"1")
+        until(lambda: "UsernameToken" in self.stored())
+        self.assertNotIn("hunter", self.stored())
+        received = self.serve(self.peer).get(timeout=30)[2].decode()
+        self.assertEqual(received, token.replace("${id}", "1"))
+
     def test_every_ws_security_password_is_masked(self):
         token = "<UsernameToken><Password>%s</Password></UsernameToken>"
         envelope = f"<E><!-- {token % 'hunter'} -->{token % 'hunter22222'}</E>"

@@ -15,7 +15,7 @@ import sys
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from driver import TESTS, until
-from harness import Sandbox, check, main
+from harness import QUEUED, Sandbox, check, main
 
 MARK = "Qz7Marked"
 CHANNEL = (TESTS / "cases/raw_raw/channel.xml").read_text()
@@ -176,6 +176,19 @@ def exports_mask_credentials(w):
     assert MARK not in text and "Host: lab" in text
     w.on_channel("export-messages", "--all", "--include-credentials", w.folder / "complete")
     assert MARK in (w.folder / "complete").read_text()
+
+
+@check
+def a_token_that_a_script_supplies_is_not_stored(w):
+    token = f"<UsernameToken><Password>{MARK}</Password></UsernameToken>"
+    writer = {"host": w.folder, "outputPattern": "sent", "template": "${token}"}
+    destination = "File Writer", "FileDispatcher", writer | QUEUED
+    w.serve(w.channel("a", destination=destination, step=f"$g('token', '{token}');"))
+    w.send("a", b"x")
+    w.wait_for("a", sent=1)
+    assert (w.folder / "sent").read_text() == token
+    stored = json.dumps(w.engine.messages("a"))
+    assert "UsernameToken" in stored and MARK not in stored, stored
 
 
 def file_scripts(folder):
