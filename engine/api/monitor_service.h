@@ -39,8 +39,11 @@ public:
     virtual QFuture<Result<QString>> storageProblem() = 0;
     /// Returns the use of the memory for incoming messages. Does not wait for the database.
     virtual QFuture<Result<InFlightState>> inFlight() = 0;
-    /// Returns the non-empty queues, sorted by channel name.
+    /// Returns the non-empty queues, sorted by channel name. An error can quote its message, so
+    /// the event log records it as a view of that one.
     virtual QFuture<Result<std::vector<QueueState>>> queues() = 0;
+    /// Like queues(), without the errors and so without an event.
+    virtual QFuture<Result<std::vector<QueueState>>> queuesWithoutErrors() = 0;
     /// Returns where the deployed channels have spent their time, by channel, connector and stage.
     /// Each stage precedes its rules and steps. Does not wait for the database.
     virtual QFuture<Result<std::vector<ChannelTiming>>> timings() = 0;

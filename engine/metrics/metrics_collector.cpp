@@ -250,7 +250,7 @@ void MetricsCollector::collect(MetricsText &text)
 {
     std::unique_lock lock(m_mutex);
     if (m_queues.isFinished())
-        m_queues = m_services.monitor.queues();
+        m_queues = m_services.monitor.queuesWithoutErrors();
     if (m_broker.isFinished())
         m_broker = m_services.broker.status();
     if (m_publisher.isFinished())

@@ -539,6 +539,10 @@ public:
     QFuture<Result<QString>> storageProblem() override { return call(__func__); }
     QFuture<Result<InFlightState>> inFlight() override { return call(__func__); }
     QFuture<Result<std::vector<QueueState>>> queues() override { return call(__func__); }
+    QFuture<Result<std::vector<QueueState>>> queuesWithoutErrors() override
+    {
+        return call(__func__);
+    }
     QFuture<Result<std::vector<ChannelTiming>>> timings() override { return call(__func__); }
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override { return call(__func__); }
     QFuture<Result<std::vector<QString>>> threadNames() override { return call(__func__); }

@@ -298,6 +298,7 @@ Methods serviceMethods(const EngineServices &services)
     monitor.add("storageProblem", &MonitorService::storageProblem);
     monitor.add("inFlight", &MonitorService::inFlight);
     monitor.add("queues", &MonitorService::queues);
+    monitor.add("queuesWithoutErrors", &MonitorService::queuesWithoutErrors);
     monitor.add("timings", &MonitorService::timings);
     monitor.add("sharedMaps", &MonitorService::sharedMaps);
     monitor.add("threadNames", &MonitorService::threadNames);

@@ -385,7 +385,8 @@ struct Engine::Components
         runner, store->configuration(), repository, testRepository, workspace, globalScripts};
     LocalMonitorService monitorService{
         runner, reader, status,        deployer,    globalMap, connections, store->eventStore(),
-        alerts, tracer, reservedFiles, undelivered, inFlight,  attention,   volumeRecorder};
+        alerts, tracer, reservedFiles, undelivered, inFlight,  attention,   volumeRecorder,
+        audit};
     LocalStorageService storageService{runner, *store, repository, options.dataDir};
     LocalPreviewService previewService{runner, previews};
     LocalTestService testService{runner,         reader,   audit, repository,

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/message_jobs/event_export.h"
+#include "engine/message_jobs/message_audit.h"
 #include "engine/message_jobs/message_tracer.h"
 #include "engine/model/error_text.h"
 #include "engine/net/in_flight_budget.h"
@@ -20,6 +21,8 @@
 #include "engine/workspace/reserved_files.h"
 
 #include <QFile>
+
+#include <set>
 
 namespace millrace {
 
@@ -102,11 +105,11 @@ LocalMonitorService::LocalMonitorService(
     const ChannelDeployer &deployer, const SharedMap &globalMap, const ConnectionLog &connections,
     EventStore &events, const AlertManager &alerts, const MessageTracer &tracer,
     const ReservedFiles &reserved, UndeliveredAccount &undelivered, const InFlightBudget &inFlight,
-    AttentionMonitor &attention, VolumeRecorder &history)
+    AttentionMonitor &attention, VolumeRecorder &history, MessageAudit &audit)
     : m_runner(runner), m_reader(reader), m_status(status), m_deployer(deployer),
       m_globalMap(globalMap), m_connections(connections), m_events(events), m_alerts(alerts),
       m_tracer(tracer), m_reserved(reserved), m_undelivered(undelivered), m_inFlight(inFlight),
-      m_attention(attention), m_history(history)
+      m_attention(attention), m_history(history), m_audit(audit)
 {}
 
 QFuture<Result<UndeliveredWork>> LocalMonitorService::undelivered()
@@ -139,9 +142,31 @@ QFuture<Result<std::vector<QueueState>>> LocalMonitorService::queues()
 {
     return m_runner.run([this]() -> Result<std::vector<QueueState>> {
         ASSIGN_OR_RETURN(const UndeliveredWork work, m_undelivered.read().result());
-        return m_reader
-            .read([&](MessageReader &reader) { return readQueues(reader, work, m_status); })
-            .result();
+        const Actor actor = Actor::current();
+        const auto read = [&](MessageReader &reader) -> Result<std::vector<QueueState>> {
+            ASSIGN_OR_RETURN(std::vector<QueueState> states, readQueues(reader, work, m_status));
+            std::map<ChannelId, std::set<MessageId>> quoted;
+            for (const QueueState &state : states) {
+                if (!state.lastError.isEmpty())
+                    quoted[state.channelId].insert(state.oldest);
+            }
+            for (const auto &[channel, ids] : quoted)
+                m_audit.viewed(actor, channel, std::vector<MessageId>(ids.begin(), ids.end()));
+            return states;
+        };
+        return m_reader.read(read).result();
+    });
+}
+
+QFuture<Result<std::vector<QueueState>>> LocalMonitorService::queuesWithoutErrors()
+{
+    return m_runner.run([this]() -> Result<std::vector<QueueState>> {
+        ASSIGN_OR_RETURN(const UndeliveredWork work, m_undelivered.read().result());
+        const auto read = [&](MessageReader &reader) { return readQueues(reader, work, m_status); };
+        ASSIGN_OR_RETURN(std::vector<QueueState> states, m_reader.read(read).result());
+        for (QueueState &state : states)
+            state.lastError.clear();
+        return states;
     });
 }
 

@@ -11,6 +11,7 @@ class ChannelDeployer;
 class ConnectionLog;
 class EventStore;
 class InFlightBudget;
+class MessageAudit;
 class MessageTracer;
 class ReaderThread;
 class RequestRunner;
@@ -33,7 +34,7 @@ public:
                         const AlertManager &alerts, const MessageTracer &tracer,
                         const ReservedFiles &reserved, UndeliveredAccount &undelivered,
                         const InFlightBudget &inFlight, AttentionMonitor &attention,
-                        VolumeRecorder &history);
+                        VolumeRecorder &history, MessageAudit &audit);
 
     QFuture<Result<UndeliveredWork>> undelivered() override;
     QFuture<Result<Attention>> attention() override;
@@ -41,6 +42,7 @@ public:
     QFuture<Result<QString>> storageProblem() override;
     QFuture<Result<InFlightState>> inFlight() override;
     QFuture<Result<std::vector<QueueState>>> queues() override;
+    QFuture<Result<std::vector<QueueState>>> queuesWithoutErrors() override;
     QFuture<Result<std::vector<ChannelTiming>>> timings() override;
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override;
     QFuture<Result<std::vector<QString>>> threadNames() override;
@@ -70,6 +72,7 @@ private:
     const InFlightBudget &m_inFlight;
     AttentionMonitor &m_attention;
     VolumeRecorder &m_history;
+    MessageAudit &m_audit;
 };
 
 } // namespace millrace

@@ -14,7 +14,7 @@ import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, until
+from driver import TESTS, reserve_port, until
 from harness import QUEUED, Sandbox, check, main
 
 MARK = "Qz7Marked"
@@ -189,6 +189,20 @@ def a_token_that_a_script_supplies_is_not_stored(w):
     assert (w.folder / "sent").read_text() == token
     stored = json.dumps(w.engine.messages("a"))
     assert "UsernameToken" in stored and MARK not in stored, stored
+
+
+def refused_sender():
+    return "HTTP Sender", "HttpDispatcher", {"host": f"http://127.0.0.1:{reserve_port()}/"} | QUEUED
+
+
+@check
+def the_error_of_a_queue_is_a_view_of_its_message(w):
+    w.serve(w.channel("a", destination=refused_sender()))
+    w.send("a", b"x")
+    until(lambda: any(each["lastError"] for each in w.json("queues")[0]["queues"]), "an attempt")
+    w.engine.stop()
+    views = [each["attributes"] for each in w.json("events") if each["name"] == "View messages"]
+    assert [each["messageIds"] for each in views] == ["1"], views
 
 
 def file_scripts(folder):
