@@ -11,6 +11,7 @@ import pathlib
 import pwd
 import sqlite3
 import sys
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -203,6 +204,16 @@ def the_error_of_a_queue_is_a_view_of_its_message(w):
     w.engine.stop()
     views = [each["attributes"] for each in w.json("events") if each["name"] == "View messages"]
     assert [each["messageIds"] for each in views] == ["1"], views
+
+
+@check
+def an_unencrypted_oauth_token_is_reported(w):
+    for encryption, is_reported in ("none", True), ("TLS", False):
+        login = ET.fromstring("<authType>OAUTH</authType>")
+        sender = "SMTP Sender", "SmtpDispatcher", {"encryption": encryption, "authType": login}
+        w.run("import", "--replace", w.channel("a", destination=sender))
+        said = w.output("validate", code=None)
+        assert ("token is sent without encryption" in said) == is_reported, said
 
 
 def file_scripts(folder):

@@ -179,6 +179,12 @@ std::vector<SettingProblem> mailSettingWarnings(const PropertyTree &properties)
         problems.push_back({ProblemSeverity::Warning, "oAuthTokenEndpointUrl",
                             u"the client secret is sent without encryption. Use https://."_s});
     }
+    const QString encryption = properties.trimmed("encryption").toLower();
+    if ((encryption.isEmpty() || encryption == "none"_L1) && !isTlsEnabled(properties)) {
+        problems.push_back(
+            {ProblemSeverity::Warning, "encryption",
+             u"the OAuth token is sent without encryption. Choose STARTTLS or SSL."_s});
+    }
     return problems;
 }
 
