@@ -4,9 +4,11 @@
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
+#include "engine/channel/content_removal.h"
 #include "engine/channel/queue/queue_addresses.h"
 #include "engine/message_jobs/message_audit.h"
 #include "engine/runtime/channel_deployer.h"
+#include "engine/workspace/channel_repository.h"
 
 #include <algorithm>
 
@@ -22,6 +24,22 @@ constexpr size_t summariesPerPage = 1000;
 bool runs(const Channel *channel)
 {
     return channel && channel->state() != ChannelState::Stopped;
+}
+
+// A message is complete once its last queued or failed connector message has been deleted.
+Result<void> removeWhatIsComplete(MessageStore &store, const ChannelConfig &config,
+                                  const std::vector<MessageId> &ids)
+{
+    constexpr size_t messagesPerCommit = 200;
+    if (!config.removeContentOnCompletion && !config.removeAttachmentsOnCompletion)
+        return {};
+    for (size_t start = 0; start < ids.size(); start += messagesPerCommit) {
+        WriteBatch batch(config.id, StorageSettings::forMode(config.storageMode));
+        for (size_t at = start; at < std::min(ids.size(), start + messagesPerCommit); ++at)
+            removeOnCompletion(config, ids[at], batch);
+        RETURN_IF_ERROR(store.commit(std::move(batch), Durability::Durable));
+    }
+    return {};
 }
 
 // Returns the selected messages by the connectors whose failures the request names. An empty list
@@ -210,6 +228,10 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
                         return done.error();
                     counts.messages += done->messages;
                     counts.contents += done->contents;
+                    const ChannelRepository::ConfigPtr saved = m_repository.trusted(channelId);
+                    const ChannelConfig *config = channel ? &channel->config() : saved.get();
+                    if (config && removal.part == MessageRemoval::Part::ConnectorMessages)
+                        RETURN_IF_ERROR(removeWhatIsComplete(m_store, *config, removal.ids));
                 }
                 return {};
             });

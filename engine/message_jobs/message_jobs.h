@@ -14,6 +14,7 @@
 namespace millrace {
 
 class ChannelDeployer;
+class ChannelRepository;
 
 /// Lets a long-running job report progress and detect cancellation.
 struct JobControl
@@ -52,8 +53,8 @@ class MessageJobs
 {
 public:
     /// The arguments must outlive this object.
-    MessageJobs(ChannelDeployer &deployer, MessageStore &store)
-        : m_deployer(deployer), m_store(store)
+    MessageJobs(ChannelDeployer &deployer, const ChannelRepository &repository, MessageStore &store)
+        : m_deployer(deployer), m_repository(repository), m_store(store)
     {}
 
     /// See MessageService::resolve().
@@ -71,6 +72,7 @@ public:
 
 private:
     ChannelDeployer &m_deployer;
+    const ChannelRepository &m_repository;
     MessageStore &m_store;
     FairSemaphore m_deletions{2}; ///< Limits concurrent deletions over all channels.
 };

@@ -355,7 +355,7 @@ struct Engine::Components
     ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
-    MessageJobs jobs{deployer, *store};
+    MessageJobs jobs{deployer, repository, *store};
     ReprocessJobs reprocessing{repository, deployments, compiler, router, previews, *store};
     MessageFiles messageFiles{repository,     deployments, *store,
                               store->spool(), archiveKeys, reservedFiles};

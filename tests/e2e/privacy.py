@@ -216,6 +216,17 @@ def an_unencrypted_oauth_token_is_reported(w):
         assert ("token is sent without encryption" in said) == is_reported, said
 
 
+@check
+def deleting_the_last_queued_destination_completes_a_message(w):
+    removing = {"removeContentOnCompletion": True}
+    w.serve(w.channel("a", destination=refused_sender(), settings=removing))
+    w.send_all("a", ["first", "second"])
+    w.run("stop", "--channel", "a")
+    w.run("delete-messages", "--channel", "a", "--id", 1, "--destination", 1)
+    raw = [each["connectorMessages"][0]["content"]["raw"] for each in w.engine.messages("a")]
+    assert raw[0] is None and raw[1]["text"] == "second", raw
+
+
 def file_scripts(folder):
     """Puts marked files into `folder`. Returns scripts that read or write there in various ways."""
     sheet = "<x:stylesheet version='1.0' xmlns:x='http://www.w3.org/1999/XSL/Transform'>%s</x:stylesheet>"
