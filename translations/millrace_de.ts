@@ -11416,6 +11416,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Zurückgestellt</translation>
     </message>
     <message>
+        <source>Has secrets</source>
+        <translation>Enthält Geheimnisse</translation>
+    </message>
+    <message>
+        <source>The file of this channel would have its passwords in clear. Move them to the configuration map, or use the workspace&apos;s version to write them anyway.</source>
+        <translation>Die Datei dieses Kanals enthielte seine Passwörter im Klartext. Verschieben Sie sie in die Konfigurations-Map, oder verwenden Sie die Version des Arbeitsbereichs, um sie trotzdem zu schreiben.</translation>
+    </message>
+    <message>
         <source>This channel is disabled and keeps its messages. When its files return, deploy it to deliver what is queued.</source>
         <translation>Dieser Kanal ist deaktiviert und behält seine Nachrichten. Sind seine Dateien wieder da, stellen Sie ihn bereit, um wartende Nachrichten zuzustellen.</translation>
     </message>

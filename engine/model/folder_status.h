@@ -46,7 +46,8 @@ struct FolderIssue
         NeedsReview, ///< The files changed in a way that can affect trusted channels.
         Deleted, ///< The files are gone.
         Error, ///< The files cannot be read, applied or written.
-        SetAside ///< The user has chosen to keep a channel until its files return.
+        SetAside, ///< The user has chosen to keep a channel until its files return.
+        HasSecrets ///< A channel has no files yet, and they would have its secrets in clear.
     };
 
     Kind kind = Kind::Error;

@@ -236,7 +236,7 @@ ENUM(EventOutcome, Success, Failure);
 ENUM(EventQuery::Order, OldestFirst, NewestFirst);
 ENUM(ExportRequest::Archive, None, Zip, TarGz, TarBz2);
 ENUM(ExportRequest::Credentials, Masked, Included);
-ENUM(FolderIssue::Kind, Conflict, NeedsReview, Deleted, Error, SetAside);
+ENUM(FolderIssue::Kind, Conflict, NeedsReview, Deleted, Error, SetAside, HasSecrets);
 ENUM(FolderItemKind, Channel, GlobalScripts, CodeTemplates, Alerts, Groups, Tags, DocumentTypes,
      As4, LookupTables);
 ENUM(FolderTrust, Untrusted, Trusted);

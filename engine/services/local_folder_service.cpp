@@ -32,6 +32,7 @@ QString differenceSentence(const FolderIssue &issue)
         return files + u": changed in the files, and not yet accepted"_s;
     case FolderIssue::Kind::Deleted: return files + u": deleted in the files"_s;
     case FolderIssue::Kind::SetAside: return files + u": not in the files, and set aside"_s;
+    case FolderIssue::Kind::HasSecrets:
     case FolderIssue::Kind::Error: break;
     }
     return issue.error;
@@ -252,6 +253,8 @@ QStringList LocalFolderService::knownDifferences(const std::vector<ChannelId> &i
         return {m_status.error};
     QStringList sentences;
     for (const FolderIssue &issue : m_status.issues) {
+        if (issue.kind == FolderIssue::Kind::HasSecrets) // The files have no other version.
+            continue;
         const bool isMeant = ids.empty()
             ? issue.kind != FolderIssue::Kind::SetAside
                 && (issue.itemKind == FolderItemKind::Channel || !issue.channels.empty())

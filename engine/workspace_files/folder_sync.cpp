@@ -425,6 +425,14 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
             return combine(key, pair);
         if (areFilesChanged || (!pair.workspace && !m_seen.contains(key)))
             return describe(key, pair, Kind::Conflict);
+        const auto isEntered = [](const ChannelSecret &secret) { return !secret.isMissing(); };
+        if (m_layout->keepsSecrets() && pair.workspace && !pair.found
+            && std::ranges::any_of(findSecrets(pair.workspace->document), isEntered)) {
+            return describe(key, pair, Kind::HasSecrets,
+                            u"The channel \"%1\" was not written, because its file would have "
+                            "passwords in clear. Move them to the configuration map."_s.arg(
+                                pair.workspace->name()));
+        }
         const Result<void> written = writeFiles(key, pair, Overwrite::Unchanged);
         return written ? std::nullopt
                        : std::optional(describe(key, pair, Kind::Error, written.error().message));
@@ -721,7 +729,7 @@ FolderIssue FolderSync::describe(const FolderKey &key, const Pair &pair, FolderI
     issue.channels = m_items.channelsAffectedBy(
         key, pair.found && !theirs ? pair.found->item.error() : Result<const FolderItem *>(theirs));
     issue.canKeepWorkspace = ours || !pair.agreed.files.isEmpty();
-    issue.canTakeFiles = kind != FolderIssue::Kind::Error;
+    issue.canTakeFiles = kind != FolderIssue::Kind::Error && kind != FolderIssue::Kind::HasSecrets;
     return issue;
 }
 
@@ -752,7 +760,7 @@ Result<void> FolderSync::resolve(const FolderIssue &issue, FolderSide side,
 Result<void> FolderSync::setAside(const FolderIssue &issue)
 {
     if (issue.itemKind != FolderItemKind::Channel || !issue.workspace || issue.files
-        || issue.kind == FolderIssue::Kind::Error)
+        || !issue.canTakeFiles)
         return Error{ErrorCode::Invalid, u"Only a channel whose files are gone can be set aside"_s};
     return decide(issue, [this](const FolderKey &key, Pair &pair) -> Result<void> {
         const bool hasOwnChanges = digestOf(key, pair.workspace) != pair.agreed.workspace;

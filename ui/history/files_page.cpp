@@ -60,6 +60,11 @@ std::pair<QString, QString> issueTexts(const FolderIssue &issue)
         return {FilesPage::tr("Set aside"),
                 FilesPage::tr("This channel is disabled and keeps its messages. When its files "
                               "return, deploy it to deliver what is queued.")};
+    case FolderIssue::Kind::HasSecrets:
+        return {FilesPage::tr("Has secrets"),
+                FilesPage::tr(
+                    "The file of this channel would have its passwords in clear. Move them to the "
+                    "configuration map, or use the workspace's version to write them anyway.")};
     case FolderIssue::Kind::Error: break;
     }
     return {FilesPage::tr("Error"), issue.error};

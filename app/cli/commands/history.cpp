@@ -32,7 +32,8 @@ QStringList differenceLines(const PropertyTree &before, const PropertyTree &afte
 
 QString issueKindName(FolderIssue::Kind kind)
 {
-    return QStringList{u"conflict"_s, u"needs-review"_s, u"deleted"_s, u"error"_s, u"set-aside"_s}
+    return QStringList{u"conflict"_s, u"needs-review"_s, u"deleted"_s,
+                       u"error"_s,    u"set-aside"_s,    u"has-secrets"_s}
         .value(int(kind));
 }
 
@@ -170,6 +171,8 @@ bool isDeletedChannel(const FolderIssue &issue)
 
 QString adviceOn(const FolderIssue &issue)
 {
+    if (issue.kind == FolderIssue::Kind::HasSecrets)
+        return u"%1 To write it anyway, use --keep %2"_s.arg(issue.error, issue.item);
     if (!issue.error.isEmpty())
         return issue.error;
     const QString choices = isDeletedChannel(issue)

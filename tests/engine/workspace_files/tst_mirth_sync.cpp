@@ -352,6 +352,13 @@ private Q_SLOTS:
             repo.sync();
             repo.save(sampleChannel("new", "New"));
             const QString path = u"Channels/Default Group/New-2.xml"_s;
+            // Its password is written only if the user says so.
+            require(repo->folder().synchronize());
+            const FolderIssue issue = repo->folder().status().issues.at(0);
+            QCOMPARE(issue.kind, FolderIssue::Kind::HasSecrets);
+            QVERIFY(!QFile::exists(repo.file(path)) && !issue.canTakeFiles);
+            QCOMPARE(require(repo->folder().differences({})), QStringList());
+            require(repo->folder().resolve(issue.item, {}, FolderSide::Workspace));
             const QStringList changes = repo.sync();
             QCOMPARE(changes.value(0), u'+' + path);
             QCOMPARE(changes.size() > 1, version == Version::Three);
