@@ -6,6 +6,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/key_cap.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QApplication>
 #include <QFrame>
@@ -160,6 +161,8 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
     m_key->setAttribute(Qt::WA_TransparentForMouseEvents);
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     setMinimumWidth(scaled(140, this));
+    // Anything but a command or a message ID may be the name of a patient.
+    hideWhileMasked(this, [this] { return !text().startsWith(u'>') && !text().startsWith(u'#'); });
 
     m_popup->setFrameShape(QFrame::Box);
     m_popup->setForegroundRole(QPalette::Dark); // its frame

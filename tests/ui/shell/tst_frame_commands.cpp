@@ -14,6 +14,7 @@
 #include "ui/shell/pages.h"
 #include "ui/shell/phrase_match.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemModelTester>
@@ -21,6 +22,7 @@
 #include <QListView>
 #include <QMenuBar>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QShortcut>
 #include <QSignalSpy>
 #include <QTreeView>
@@ -46,6 +48,7 @@ private Q_SLOTS:
     void noTwoCommandsShareAKey();
     void editorAndExportHaveEachTheirKey();
     void locatorFindsCommands();
+    void locatorFollowsMask();
     void locatorFindsChannels();
     void locatorGoesBackOnEscape();
     void locatorShowsWhereOneWas();
@@ -241,6 +244,17 @@ void tst_FrameCommands::locatorFindsCommands()
     QVERIFY(found().isEmpty());
     QTest::keyClick(locator(), Qt::Key_Return);
     QCOMPARE(QApplication::focusWidget(), locator());
+}
+
+void tst_FrameCommands::locatorFollowsMask()
+{
+    const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
+    locator()->setText(u"Sampleson"_s);
+    QCOMPARE(locator()->displayText(), u"Sampleson"_s);
+    setMasking(Masking::On);
+    QVERIFY(!locator()->displayText().contains(u"Sampleson"));
+    locator()->setText(u">deploy"_s);
+    QCOMPARE(locator()->displayText(), u">deploy"_s);
 }
 
 void tst_FrameCommands::locatorFindsChannels()
