@@ -46,6 +46,7 @@ protected:
     {
         m_browser = std::make_unique<MessageBrowser>(m_engine->channels(), m_engine->deployment(),
                                                      m_engine->messages(), m_channel);
+        m_browser->setSearchKey(m_engine->recoveryKey());
         m_browser->resize(m_size);
         m_browser->show();
         QApplication::setActiveWindow(m_browser.get());

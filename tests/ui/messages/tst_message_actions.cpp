@@ -860,7 +860,7 @@ void tst_MessageActions::savesSearches()
     ui::test::keepScreen(*m_browser, u"messages-save-search"_s);
     QTest::keyClick(name, Qt::Key_Return);
     QVERIFY(!name->isVisible());
-    QCOMPARE(savedSearches(m_channel),
+    QCOMPARE(savedSearches(m_engine->recoveryKey(), m_channel),
              (std::vector<SavedSearch>{{u"The second"_s, u"raw:FAM2"_s}}));
     QTest::keyClick(find<QLineEdit>("filterLine"), Qt::Key_Escape);
     QVERIFY(waitForIdle());

@@ -507,16 +507,26 @@ void tst_MessageFilter::savedSearchesAreKept()
     QCoreApplication::setApplicationName(u"tst_message_filter"_s);
     QSettings().clear();
     const ChannelId one = u"one"_s, two = u"two"_s;
-    saveSearch(one, {u"Of the lab / today"_s, u"status:E after:today"_s});
-    saveSearch(one, {u"a"_s, u"x"_s});
-    saveSearch(one, {u"a"_s, u"y"_s});
-    saveSearch(two, {u"other"_s, u"z"_s});
-    QCOMPARE(savedSearches(one),
+    const SecretKey key = SecretKey::generate();
+    saveSearch(key, one, {u"Of the lab / today"_s, u"status:E after:today"_s});
+    saveSearch(key, one, {u"a"_s, u"x"_s});
+    saveSearch(key, one, {u"a"_s, u"y"_s});
+    saveSearch(key, two, {u"other"_s, u"z"_s});
+    QCOMPARE(savedSearches(key, one),
              (std::vector<SavedSearch>{{u"a"_s, u"y"_s},
                                        {u"Of the lab / today"_s, u"status:E after:today"_s}}));
-    removeSavedSearch(one, u"a"_s);
-    QCOMPARE(savedSearches(one).size(), 1u);
-    QCOMPARE(savedSearches(two).size(), 1u);
+    removeSavedSearch(key, one, u"a"_s);
+    QCOMPARE(savedSearches(key, one).size(), 1u);
+    QCOMPARE(savedSearches(key, two).size(), 1u);
+
+    // Earlier versions did not encrypt them.
+    QSettings().setValue(u"messages/two/searches"_s, QStringList{u"Ann"_s, u"raw:Sampleson"_s});
+    QCOMPARE(savedSearches(key, two).at(0).line, u"raw:Sampleson"_s);
+    QCOMPARE(savedSearches(key, two).size(), 2u);
+    for (const QString &name : QSettings().allKeys()) {
+        const QString stored = QSettings().value(name).toStringList().join(u' ');
+        QVERIFY(!stored.contains(u"Sampleson") && !stored.contains(u"status:E"));
+    }
     QSettings().clear();
 }
 

@@ -208,6 +208,11 @@ void MessageBrowser::setPreviewService(PreviewService &service)
         });
 }
 
+void MessageBrowser::setSearchKey(const SecretKey &key)
+{
+    m_searchBar->setSearchKey(key);
+}
+
 // The panel of a job takes the place of the panes, so that opening it moves nothing else.
 QWidget *MessageBrowser::buildViewer()
 {

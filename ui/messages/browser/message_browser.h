@@ -7,6 +7,7 @@
 #include "engine/api/preview_service.h"
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
+#include "engine/base/secret_key.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/source_location.h"
@@ -67,6 +68,8 @@ public:
     void addScopeWidget(QWidget *widget);
     /// Lets the table of changes name steps, by replaying messages. `service` must outlive this.
     void setPreviewService(PreviewService &service);
+    /// Sets the key that encrypts the saved searches. There are none without it.
+    void setSearchKey(const SecretKey &key);
     View view() const;
     void setView(View view);
     /// Shows a message and selects its row. If the row is not loaded and no filter is set, the

@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QSettings>
 #include <QStringList>
 
@@ -12,25 +14,43 @@ namespace millrace::ui {
 
 namespace {
 
-QString keyOf(const ChannelId &channel)
+QString settingOfSearches(const SecretKey &key, const ChannelId &channel)
 {
-    return u"messages/%1/searches"_s.arg(channel);
+    return u"messages/%1/searches-%2"_s.arg(channel, key.id());
 }
 
-// Stored as alternating names and filters, because QSettings splits keys at slashes.
-void write(const ChannelId &channel, const std::vector<SavedSearch> &searches)
+// Stored as a JSON array of alternating names and filters.
+bool storeSearchList(const SecretKey &key, const ChannelId &channel, const QStringList &list)
+{
+    const Result<QByteArray> encrypted = key.encryptText(
+        QJsonDocument(QJsonArray::fromStringList(list)).toJson(QJsonDocument::Compact));
+    if (encrypted)
+        QSettings().setValue(settingOfSearches(key, channel), QString::fromLatin1(*encrypted));
+    return encrypted.ok();
+}
+
+void write(const SecretKey &key, const ChannelId &channel, const std::vector<SavedSearch> &searches)
 {
     QStringList list;
     for (const SavedSearch &search : searches)
         list << search.name << search.line;
-    QSettings().setValue(keyOf(channel), list);
+    storeSearchList(key, channel, list);
 }
 
 } // namespace
 
-std::vector<SavedSearch> savedSearches(const ChannelId &channel)
+std::vector<SavedSearch> savedSearches(const SecretKey &key, const ChannelId &channel)
 {
-    const QStringList list = QSettings().value(keyOf(channel)).toStringList();
+    QSettings settings;
+    const Result<QByteArray> json = key.decryptText(
+        settings.value(settingOfSearches(key, channel)).toString().toLatin1());
+    QStringList list = json ? QJsonDocument::fromJson(*json).toVariant().toStringList()
+                            : QStringList();
+    if (const QString plain = u"messages/%1/searches"_s.arg(channel); settings.contains(plain)) {
+        list += settings.value(plain).toStringList();
+        if (storeSearchList(key, channel, list))
+            settings.remove(plain);
+    }
     std::vector<SavedSearch> searches;
     for (qsizetype i = 0; i + 1 < list.size(); i += 2)
         searches.push_back({list[i], list[i + 1]});
@@ -40,20 +60,20 @@ std::vector<SavedSearch> savedSearches(const ChannelId &channel)
     return searches;
 }
 
-void saveSearch(const ChannelId &channel, const SavedSearch &search)
+void saveSearch(const SecretKey &key, const ChannelId &channel, const SavedSearch &search)
 {
-    std::vector<SavedSearch> searches = savedSearches(channel);
+    std::vector<SavedSearch> searches = savedSearches(key, channel);
     std::erase_if(searches,
                   [&search](const SavedSearch &other) { return other.name == search.name; });
     searches.push_back(search);
-    write(channel, searches);
+    write(key, channel, searches);
 }
 
-void removeSavedSearch(const ChannelId &channel, const QString &name)
+void removeSavedSearch(const SecretKey &key, const ChannelId &channel, const QString &name)
 {
-    std::vector<SavedSearch> searches = savedSearches(channel);
+    std::vector<SavedSearch> searches = savedSearches(key, channel);
     std::erase_if(searches, [&name](const SavedSearch &other) { return other.name == name; });
-    write(channel, searches);
+    write(key, channel, searches);
 }
 
 } // namespace millrace::ui

@@ -2,10 +2,12 @@
 #pragma once
 
 /// \file
-/// Stores the user's named message filters per channel in QSettings. Filters are not validated, and
-/// errors in writing the settings are not reported. UI thread only.
+/// Stores the user's named message filters per channel in QSettings. They can name patients, so
+/// they are encrypted with `key`, and each key has its own. Filters are not validated, and errors
+/// in writing the settings are not reported. UI thread only.
 
 #include "engine/base/ids.h"
+#include "engine/base/secret_key.h"
 
 #include <QString>
 
@@ -22,11 +24,11 @@ struct SavedSearch
     bool operator==(const SavedSearch &) const = default;
 };
 
-/// Returns the channel's saved searches, sorted by name.
-std::vector<SavedSearch> savedSearches(const ChannelId &channel);
+/// Returns the channel's saved searches, sorted by name. Encrypts those of earlier versions.
+std::vector<SavedSearch> savedSearches(const SecretKey &key, const ChannelId &channel);
 /// Saves `search`, replacing any with the same name.
-void saveSearch(const ChannelId &channel, const SavedSearch &search);
+void saveSearch(const SecretKey &key, const ChannelId &channel, const SavedSearch &search);
 /// Removes the search called `name`, if there is one.
-void removeSavedSearch(const ChannelId &channel, const QString &name);
+void removeSavedSearch(const SecretKey &key, const ChannelId &channel, const QString &name);
 
 } // namespace millrace::ui

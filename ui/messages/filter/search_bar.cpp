@@ -165,6 +165,12 @@ QWidget *SearchBar::buildSaveRow()
     return row;
 }
 
+void SearchBar::setSearchKey(const SecretKey &key)
+{
+    m_key = key;
+    savedSearches(key, m_channel); // Encrypts those of earlier versions.
+}
+
 void SearchBar::beginSaving()
 {
     m_name->setText(m_line->text().trimmed());
@@ -177,9 +183,9 @@ void SearchBar::saveNamed()
 {
     const QString name = m_name->text().trimmed();
     const QString line = m_line->text().trimmed();
-    if (name.isEmpty() || line.isEmpty())
+    if (name.isEmpty() || line.isEmpty() || !m_key)
         return;
-    saveSearch(m_channel, {name, line});
+    saveSearch(*m_key, m_channel, {name, line});
     m_saveRow->hide();
     m_line->setFocus(Qt::OtherFocusReason);
 }
@@ -191,8 +197,9 @@ void SearchBar::fillSaved()
                                            &SearchBar::beginSaving);
     save->setObjectName(u"saveThisSearch"_s);
     const MessageFilter filter = m_line->filter();
-    save->setEnabled(filter.isValid() && !filter.isEmpty());
-    const std::vector<SavedSearch> searches = savedSearches(m_channel);
+    save->setEnabled(m_key && filter.isValid() && !filter.isEmpty());
+    const std::vector<SavedSearch> searches = m_key ? savedSearches(*m_key, m_channel)
+                                                    : std::vector<SavedSearch>();
     if (searches.empty())
         return;
     m_savedMenu->addSeparator();
@@ -210,8 +217,9 @@ void SearchBar::fillSaved()
     m_savedMenu->addSeparator();
     QMenu *remove = m_savedMenu->addMenu(icon(u"trash"_s), tr("Delete"));
     for (const SavedSearch &search : searches)
-        remove->addAction(search.name, this,
-                          [this, name = search.name] { removeSavedSearch(m_channel, name); });
+        remove->addAction(search.name, this, [this, name = search.name] {
+            removeSavedSearch(*m_key, m_channel, name);
+        });
 }
 
 void SearchBar::showProgress(const QString &text, int percent)

@@ -2,8 +2,11 @@
 #pragma once
 
 #include "engine/base/ids.h"
+#include "engine/base/secret_key.h"
 
 #include <QWidget>
+
+#include <optional>
 
 class QHBoxLayout;
 class QLabel;
@@ -41,6 +44,8 @@ public:
     /// Replaces the progress display with `text`, which may be empty. `warnings` are plain lines
     /// for its tooltip.
     void showResult(const QString &text, const QStringList &warnings = {});
+    /// Sets the key of the saved searches. There are none without it.
+    void setSearchKey(const SecretKey &key);
     /// Opens the row in which the user names and saves the current filter.
     void beginSaving();
 
@@ -59,6 +64,7 @@ private:
     void showProblem(const QString &problem);
 
     const ChannelId m_channel;
+    std::optional<SecretKey> m_key;
     QHBoxLayout *m_row = nullptr;
     QList<QPushButton *> m_pickers;
     FilterLine *m_line;
