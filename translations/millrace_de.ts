@@ -5797,7 +5797,7 @@
     </message>
     <message>
         <source>The alert was changed elsewhere.</source>
-        <translation>Der Alarm wurde an anderer Stelle geändert.</translation>
+        <translation>Der Alarm wurde anderswo geändert.</translation>
     </message>
 </context>
 <context>
@@ -8071,6 +8071,10 @@
     <message>
         <source>The table was not updated.</source>
         <translation>Die Tabelle wurde nicht aktualisiert.</translation>
+    </message>
+    <message>
+        <source>%1 was changed elsewhere. Check that change first.</source>
+        <translation>%1 wurde anderswo geändert. Prüfen Sie zuerst diese Änderung.</translation>
     </message>
 </context>
 <context>

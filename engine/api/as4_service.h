@@ -25,13 +25,15 @@ public:
     /// Only the items with these names are compared with `original`.
     virtual QFuture<Result<void>> save(const std::vector<as4::Policy> &policies,
                                        const std::vector<as4::Profile> &profiles,
-                                       const Original<as4::Configuration> &original = {}) = 0;
+                                       const Original<as4::Configuration> &original) = 0;
     virtual QFuture<Result<void>> saveSettings(const as4::Settings &settings,
-                                               const Original<as4::Settings> &original = {}) = 0;
+                                               const Original<as4::Settings> &original) = 0;
     /// Fails with Busy while a profile uses the policy.
-    virtual QFuture<Result<void>> removePolicy(const QString &name) = 0;
+    virtual QFuture<Result<void>> removePolicy(const QString &name,
+                                               const Original<as4::Configuration> &original) = 0;
     /// Fails with Busy while the profile has unfinished or undelivered transfers.
-    virtual QFuture<Result<void>> removeProfile(const QString &name) = 0;
+    virtual QFuture<Result<void>> removeProfile(const QString &name,
+                                                const Original<as4::Configuration> &original) = 0;
 
     /// Returns the newest first.
     virtual QFuture<Result<std::vector<as4::Transfer>>> transfers(

@@ -29,7 +29,7 @@ public:
     virtual QFuture<Result<broker::Settings>> settings() = 0;
     /// Saves and applies everything but the users. Fails with Invalid, naming the setting.
     virtual QFuture<Result<void>> setSettings(const broker::Settings &settings,
-                                              const Original<broker::Settings> &original = {}) = 0;
+                                              const Original<broker::Settings> &original) = 0;
     /// Adds a user or changes the password. Without a password, removes the user.
     virtual QFuture<Result<void>> setUser(const QString &name,
                                           const std::optional<QString> &password) = 0;
@@ -38,15 +38,16 @@ public:
     /// Fails with Invalid, naming the setting.
     virtual QFuture<Result<void>> saveDestination(
         const broker::DestinationName &name, const broker::DestinationSettings &settings,
-        const Original<broker::DestinationSettings> &original = {}) = 0;
+        const Original<broker::DestinationSettings> &original) = 0;
     virtual QFuture<Result<void>> pause(const broker::DestinationName &name,
                                         broker::Pause pause) = 0;
     /// Removes the messages that no consumer holds, and returns their number.
     virtual QFuture<Result<qint64>> purge(const broker::DestinationName &name,
                                           broker::Disposal disposal) = 0;
     /// Detaches the destination's clients and removes it, with its subscriptions.
-    virtual QFuture<Result<void>> removeDestination(const broker::DestinationName &name,
-                                                    broker::Disposal disposal) = 0;
+    virtual QFuture<Result<void>> removeDestination(
+        const broker::DestinationName &name, broker::Disposal disposal,
+        const Original<broker::DestinationSettings> &original) = 0;
     virtual QFuture<Result<qint64>> purgeSubscription(broker::SubscriptionId id,
                                                       broker::Disposal disposal) = 0;
     /// Removes a durable subscription. Fails with Busy while it has consumers.

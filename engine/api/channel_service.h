@@ -32,6 +32,7 @@ struct ImportOutcome
     QStringList migration = {}; ///< What was converted from an old format, and what to check.
     int skipped = 0; ///< The number of items that were unreadable or rejected.
     QStringList lookupTables = {};
+    qint64 version = 0; ///< Changes with anything that the file could replace.
 };
 
 /// Lists, saves, validates, imports and exports channels.
@@ -53,7 +54,7 @@ public:
     /// Adds or replaces a channel, incrementing its revision if it changed. Fails with Invalid if
     /// the name is taken or the dependencies would form a cycle.
     virtual QFuture<Result<void>> saveChannel(const ChannelConfig &channel,
-                                              const Original<ChannelConfig> &original = {}) = 0;
+                                              const Original<ChannelConfig> &original) = 0;
     /// Sets whether Deploy All includes the channel.
     virtual QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) = 0;
     /// Undeploys a channel and deletes it with all of its messages.
@@ -90,8 +91,10 @@ public:
     virtual QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) = 0;
     /// Like importXml(), for a file from elsewhere. Its channels do not run until the user deploys
     /// them. Changes that affect other channels are held back unless their part is `accepted`.
-    virtual QFuture<Result<ImportOutcome>> importUntrusted(const QByteArray &xml,
-                                                           const ImportParts &accepted) = 0;
+    /// To accept what an import has held back, pass its ImportOutcome::version as `reviewed`.
+    virtual QFuture<Result<ImportOutcome>> importUntrusted(
+        const QByteArray &xml, const ImportParts &accepted,
+        const Original<qint64> &reviewed = {}) = 0;
     /// Returns a channel as XML, with its tags and enabled code template libraries.
     virtual QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) = 0;
     /// Returns a group and its channels as XML.

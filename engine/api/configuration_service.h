@@ -31,23 +31,22 @@ public:
     virtual std::vector<ChannelGroup> channelGroups() const = 0;
     virtual QFuture<Result<void>> saveChannelGroups(
         const std::vector<ChannelGroup> &groups,
-        const Original<std::vector<ChannelGroup>> &original = {}) = 0;
+        const Original<std::vector<ChannelGroup>> &original) = 0;
 
     virtual std::vector<ChannelTag> channelTags() const = 0;
     virtual QFuture<Result<void>> saveChannelTags(
-        const std::vector<ChannelTag> &tags,
-        const Original<std::vector<ChannelTag>> &original = {}) = 0;
+        const std::vector<ChannelTag> &tags, const Original<std::vector<ChannelTag>> &original) = 0;
 
     virtual std::vector<CodeTemplateLibrary> codeTemplateLibraries() const = 0;
     virtual QFuture<Result<void>> saveCodeTemplateLibraries(
         const std::vector<CodeTemplateLibrary> &libraries,
-        const Original<std::vector<CodeTemplateLibrary>> &original = {}) = 0;
+        const Original<std::vector<CodeTemplateLibrary>> &original) = 0;
     /// Returns a library and its templates as XML.
     virtual QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) = 0;
 
     virtual ConfigurationMap configurationMap() const = 0;
     virtual QFuture<Result<void>> saveConfigurationMap(
-        const ConfigurationMap &map, const Original<ConfigurationMap> &original = {}) = 0;
+        const ConfigurationMap &map, const Original<ConfigurationMap> &original) = 0;
 
     /// Returns all lookup tables, sorted by name. They can be large, so an attached client does not
     /// hold a copy.
@@ -55,7 +54,7 @@ public:
     /// Replaces all tables. Running scripts see them with their next call. Fails with Invalid if
     /// checkLookupTables() rejects them.
     virtual QFuture<Result<void>> saveLookupTables(const LookupTables &tables,
-                                                   const Original<LookupTables> &original = {}) = 0;
+                                                   const Original<LookupTables> &original) = 0;
 
     /// Returns the library resources, which always include the default one. A channel loads their
     /// libraries when it is deployed.
@@ -63,7 +62,7 @@ public:
     /// Fails with Invalid if checkResources() rejects the list.
     virtual QFuture<Result<void>> saveResources(
         const std::vector<LibraryResource> &resources,
-        const Original<std::vector<LibraryResource>> &original = {}) = 0;
+        const Original<std::vector<LibraryResource>> &original) = 0;
     /// Lists the JAR files that are in a resource's directory now. Fails with Io if it cannot be
     /// read, or with Invalid if it has too many files.
     virtual QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &id) = 0;
@@ -83,20 +82,21 @@ public:
     /// Adds or replaces the alert that `alert.document` describes. Fails with Invalid if its name
     /// is empty or taken, its regular expression is invalid or an action has no recipient.
     virtual QFuture<Result<void>> saveAlert(const Alert &alert,
-                                            const Original<Alert> &original = {}) = 0;
+                                            const Original<Alert> &original) = 0;
     virtual QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) = 0;
-    virtual QFuture<Result<void>> removeAlert(const QString &id) = 0;
+    virtual QFuture<Result<void>> removeAlert(const QString &id,
+                                              const Original<Alert> &original) = 0;
     /// Returns an alert as XML.
     virtual QFuture<Result<QByteArray>> exportAlert(const QString &id) = 0;
 
     virtual ChannelScripts globalScripts() const = 0;
     /// Saves the global scripts, even if they are invalid. Returns one message per problem.
     virtual QFuture<Result<QStringList>> saveGlobalScripts(
-        const ChannelScripts &scripts, const Original<ChannelScripts> &original = {}) = 0;
+        const ChannelScripts &scripts, const Original<ChannelScripts> &original) = 0;
 
     virtual WorkspaceSettings workspaceSettings() const = 0;
     virtual QFuture<Result<void>> saveWorkspaceSettings(
-        const WorkspaceSettings &settings, const Original<WorkspaceSettings> &original = {}) = 0;
+        const WorkspaceSettings &settings, const Original<WorkspaceSettings> &original) = 0;
     /// Sends an email to the From address of `settings`, which need not be saved, through their
     /// mail server. Fails with Invalid, Io or Timeout.
     virtual QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) = 0;

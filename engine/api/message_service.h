@@ -116,8 +116,8 @@ public:
     /// Returns the settings of the Data Pruner.
     virtual QFuture<Result<PrunerSettings>> prunerSettings() = 0;
     /// Saves the settings of the Data Pruner. Fails with Invalid, naming the setting.
-    virtual QFuture<Result<void>> setPrunerSettings(
-        const PrunerSettings &settings, const Original<PrunerSettings> &original = {}) = 0;
+    virtual QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings,
+                                                    const Original<PrunerSettings> &original) = 0;
     /// Runs the Data Pruner now. Fails with Busy if it is already running.
     virtual QFuture<Result<std::vector<PruneReport>>> prune() = 0;
     /// Ends the current run of the Data Pruner, if any.

@@ -32,18 +32,19 @@ public:
     virtual QFuture<Result<std::vector<publisher::DocumentType>>> documentTypes() = 0;
     /// Adds or replaces a type. Fails with Invalid, naming the place in a bad schema.
     virtual QFuture<Result<void>> saveDocumentType(
-        const publisher::DocumentType &type,
-        const Original<publisher::DocumentType> &original = {}) = 0;
-    virtual QFuture<Result<void>> removeDocumentType(const QString &name) = 0;
+        const publisher::DocumentType &type, const Original<publisher::DocumentType> &original) = 0;
+    virtual QFuture<Result<void>> removeDocumentType(
+        const QString &name, const Original<publisher::DocumentType> &original) = 0;
 
     /// Returns the connections, the local one first.
     virtual QFuture<Result<std::vector<publisher::Connection>>> connections() = 0;
     /// Adds or replaces a connection. Fails with Invalid.
     virtual QFuture<Result<void>> saveConnection(
         const publisher::Connection &connection,
-        const Original<publisher::Connection> &original = {}) = 0;
+        const Original<publisher::Connection> &original) = 0;
     /// Fails with Busy while a type uses the connection or its store has documents.
-    virtual QFuture<Result<void>> removeConnection(const QString &name) = 0;
+    virtual QFuture<Result<void>> removeConnection(
+        const QString &name, const Original<publisher::Connection> &original) = 0;
     /// Returns the state of each connection.
     virtual QFuture<Result<std::vector<publisher::ConnectionStatus>>> status() = 0;
 

@@ -24,9 +24,10 @@ public:
     /// Adds a test, or replaces the one in its folder, and returns its new folder. Fails with
     /// NotFound for an unknown channel, and with Invalid if the name is empty or taken.
     virtual QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test,
-                                              const Original<ChannelTest> &original = {}) = 0;
+                                              const Original<ChannelTest> &original) = 0;
     /// Deletes a test. Succeeds if there is none.
-    virtual QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) = 0;
+    virtual QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder,
+                                             const Original<ChannelTest> &original) = 0;
 
     /// Returns the text of the CallRecording that the channel has beside those of its tests.
     virtual QFuture<Result<QByteArray>> recordedCalls(const ChannelId &id) = 0;

@@ -159,6 +159,7 @@ struct Profile
     QString notificationTarget = {};
     /// The `type` attribute of the agreement. If it is empty, a received message can have any.
     QString agreementType = {};
+    int passwordVersion = 0; ///< Set by the service, for an Original. Not stored.
 
     bool operator==(const Profile &) const = default;
 };

@@ -77,7 +77,11 @@ std::optional<Item> findItemBy(const std::vector<Item> &items, Key Item::*member
     return found == items.end() ? std::nullopt : std::optional(*found);
 }
 
-/// The version of an item that an edit started from. A save that takes one stores nothing and fails
+/// Stands for an Original where the caller means to overwrite whatever is stored.
+struct Unconditional
+{};
+
+/// The version of an item that an edit started from. A save or removal that takes one fails
 /// with Conflict if another version is stored. The getters then already return that version.
 template<typename T>
 class Original
@@ -85,6 +89,7 @@ class Original
 public:
     /// Makes a save unconditional.
     Original() = default;
+    Original(Unconditional) {}
     /// Requires that `item`, which a getter returned, is still stored.
     Original(const T &item) : m_isRequired(true), m_item(item) {}
     /// Likewise, or like absent() if there is no `item`.

@@ -49,6 +49,7 @@ struct Connection
     QString trustedCertificate = {}; ///< An alias in the certificate store; optional.
     qint64 storeCapacity = 500'000; ///< In documents.
     int batchSize = 25;
+    int passwordVersion = 0; ///< Set by the service, for an Original. Not stored.
 
     bool operator==(const Connection &) const = default;
 };

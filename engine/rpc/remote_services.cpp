@@ -179,9 +179,10 @@ public:
         return call(__func__, xml);
     }
     QFuture<Result<ImportOutcome>> importUntrusted(const QByteArray &xml,
-                                                   const ImportParts &accepted) override
+                                                   const ImportParts &accepted,
+                                                   const Original<qint64> &reviewed) override
     {
-        return call(__func__, xml, accepted);
+        return call(__func__, xml, accepted, reviewed);
     }
     QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) override
     {
@@ -444,7 +445,10 @@ public:
     {
         return call(__func__, id, enabled);
     }
-    QFuture<Result<void>> removeAlert(const QString &id) override { return call(__func__, id); }
+    QFuture<Result<void>> removeAlert(const QString &id, const Original<Alert> &original) override
+    {
+        return call(__func__, id, original);
+    }
     QFuture<Result<QByteArray>> exportAlert(const QString &id) override
     {
         return call(__func__, id);
@@ -658,9 +662,10 @@ public:
     {
         return call(__func__, id, text);
     }
-    QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) override
+    QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder,
+                                     const Original<ChannelTest> &original) override
     {
-        return call(__func__, id, folder);
+        return call(__func__, id, folder, original);
     }
     QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) override
     {
@@ -826,10 +831,11 @@ public:
     {
         return call(__func__, name, disposal);
     }
-    QFuture<Result<void>> removeDestination(const broker::DestinationName &name,
-                                            broker::Disposal disposal) override
+    QFuture<Result<void>> removeDestination(
+        const broker::DestinationName &name, broker::Disposal disposal,
+        const Original<broker::DestinationSettings> &original) override
     {
-        return call(__func__, name, disposal);
+        return call(__func__, name, disposal, original);
     }
     QFuture<Result<qint64>> purgeSubscription(broker::SubscriptionId id,
                                               broker::Disposal disposal) override
@@ -897,9 +903,10 @@ public:
     {
         return call(__func__, type, original);
     }
-    QFuture<Result<void>> removeDocumentType(const QString &name) override
+    QFuture<Result<void>> removeDocumentType(
+        const QString &name, const Original<publisher::DocumentType> &original) override
     {
-        return call(__func__, name);
+        return call(__func__, name, original);
     }
     QFuture<Result<std::vector<publisher::Connection>>> connections() override
     {
@@ -910,9 +917,10 @@ public:
     {
         return call(__func__, connection, original);
     }
-    QFuture<Result<void>> removeConnection(const QString &name) override
+    QFuture<Result<void>> removeConnection(const QString &name,
+                                           const Original<publisher::Connection> &original) override
     {
-        return call(__func__, name);
+        return call(__func__, name, original);
     }
     QFuture<Result<std::vector<publisher::ConnectionStatus>>> status() override
     {
@@ -964,13 +972,15 @@ public:
     {
         return call(__func__, settings, original);
     }
-    QFuture<Result<void>> removePolicy(const QString &name) override
+    QFuture<Result<void>> removePolicy(const QString &name,
+                                       const Original<as4::Configuration> &original) override
     {
-        return call(__func__, name);
+        return call(__func__, name, original);
     }
-    QFuture<Result<void>> removeProfile(const QString &name) override
+    QFuture<Result<void>> removeProfile(const QString &name,
+                                        const Original<as4::Configuration> &original) override
     {
-        return call(__func__, name);
+        return call(__func__, name, original);
     }
     QFuture<Result<std::vector<as4::Transfer>>> transfers(const as4::TransferQuery &query) override
     {

@@ -348,7 +348,7 @@ STRUCT(ActionOutcome, message, changes, question);
 STRUCT(ActionCall, connector, action, answers);
 STRUCT(HeldChange, part, name, current, proposed);
 STRUCT(ImportOutcome, channels, alerts, groups, tags, libraries, resources, configurationEntries,
-       globalScripts, warnings, held, migration, skipped, lookupTables);
+       globalScripts, warnings, held, migration, skipped, lookupTables, version);
 STRUCT(LookupTable, name, description, values);
 STRUCT(ChannelAccess, kind, target, where);
 STRUCT(ChannelReview, name, accesses);
@@ -565,7 +565,7 @@ STRUCT(publisher::Receipt, id, number, route);
 STRUCT(publisher::PublishRequest, documentType, content, recipient, publisher, origin);
 STRUCT(publisher::DocumentType, name, format, schema, storage, timeToLive, connection, version);
 STRUCT(publisher::Connection, name, url, user, password, trustedCertificate, storeCapacity,
-       batchSize);
+       batchSize, passwordVersion);
 STRUCT(publisher::ConnectionStatus, name, state, storedDocuments, storedBytes, sent,
        blockedPublishers, lastError);
 STRUCT(publisher::StoredDocument, number, id, documentType, recipient, storage, published, size,
@@ -586,7 +586,7 @@ STRUCT(as4::Profile, name, policy, direction, binding, own, partner, agreement, 
        serviceType, action, mpc, ownCertificates, partnerCertificates, channel, url,
        tlsTrustedCertificate, tlsClientCertificate, proxy, timeoutSeconds, maxParallelFragments,
        pullUser, pullPassword, pullIntervalSeconds, selectsFragments, notificationTarget,
-       agreementType);
+       agreementType, passwordVersion);
 STRUCT(as4::Settings, writesSourceMessage, spoolQuota, purgeIntervalMinutes, retentionDays);
 STRUCT(as4::Configuration, policies, profiles, settings);
 STRUCT(as4::Transfer, id, direction, state, profile, messageId, conversationId, groupId, size,

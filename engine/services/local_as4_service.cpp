@@ -47,20 +47,19 @@ Result<void> writeMimeFile(const as4::Package &package, const QString &path,
     return copied ? file.commit() : copied;
 }
 
-as4::Configuration withoutPullPasswords(as4::Configuration configuration)
-{
-    for (as4::Profile &profile : configuration.profiles)
-        profile.pullPassword.reset();
-    return configuration;
-}
-
+// Compares only the policies or profiles, which `items` selects, that have these names.
 template<typename T>
-Result<void> checkAs4Originals(const std::vector<T> &edited, const std::vector<T> &seen,
-                               const std::vector<T> &stored)
+Result<void> checkAs4Originals(const Original<as4::Configuration> &seen,
+                               const as4::Configuration &stored,
+                               std::vector<T> as4::Configuration::*items,
+                               const std::vector<T> &named)
 {
-    for (const T &item : edited) {
-        const Original<T> original = findItemBy(seen, &T::name, item.name);
-        RETURN_IF_ERROR(original.check(findItemBy(stored, &T::name, item.name)));
+    if (!seen.isRequired())
+        return {};
+    const as4::Configuration before = seen.item().value_or(as4::Configuration());
+    for (const T &item : named) {
+        const Original<T> original = findItemBy(before.*items, &T::name, item.name);
+        RETURN_IF_ERROR(original.check(findItemBy(stored.*items, &T::name, item.name)));
     }
     return {};
 }
@@ -69,9 +68,17 @@ Result<void> checkAs4Originals(const std::vector<T> &edited, const std::vector<T
 
 QFuture<Result<as4::Configuration>> LocalAs4Service::configuration()
 {
-    return m_runner.run([this]() -> Result<as4::Configuration> {
-        return withoutPullPasswords(*m_as4.configuration().current());
-    });
+    return m_runner.run([this]() -> Result<as4::Configuration> { return shownConfiguration(); });
+}
+
+as4::Configuration LocalAs4Service::shownConfiguration() const
+{
+    as4::Configuration shown = *m_as4.configuration().current();
+    for (as4::Profile &profile : shown.profiles) {
+        profile.pullPassword.reset();
+        profile.passwordVersion = m_passwords.of(profile.name);
+    }
+    return shown;
 }
 
 QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &policies,
@@ -80,12 +87,11 @@ QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &poli
 {
     const auto work = [this, policies, profiles, original]() -> Result<void> {
         const auto before = m_as4.configuration().current();
-        if (original.isRequired()) {
-            const as4::Configuration seen = original.item().value_or(as4::Configuration());
-            const as4::Configuration stored = withoutPullPasswords(*before);
-            RETURN_IF_ERROR(checkAs4Originals(policies, seen.policies, stored.policies));
-            RETURN_IF_ERROR(checkAs4Originals(profiles, seen.profiles, stored.profiles));
-        }
+        const as4::Configuration stored = shownConfiguration();
+        RETURN_IF_ERROR(
+            checkAs4Originals(original, stored, &as4::Configuration::policies, policies));
+        RETURN_IF_ERROR(
+            checkAs4Originals(original, stored, &as4::Configuration::profiles, profiles));
         for (const as4::Profile &old : before->profiles) {
             const auto next = std::ranges::find(profiles, old.name, &as4::Profile::name);
             if (next == profiles.end()
@@ -95,7 +101,14 @@ QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &poli
                 return Error{idle.error().code,
                              idle.error().message + u", so its direction and binding are fixed"_s};
         }
-        return m_as4.configuration().save(policies, profiles);
+        RETURN_IF_ERROR(m_as4.configuration().save(policies, profiles));
+        for (const as4::Profile &profile : profiles) {
+            const auto old = findItemBy(before->profiles, &as4::Profile::name, profile.name);
+            if (old && profile.pullPassword
+                && *profile.pullPassword != old->pullPassword.value_or(QString()))
+                m_passwords.increment(profile.name);
+        }
+        return {};
     };
     return m_runner.change(
         as4ChangeKey,
@@ -114,16 +127,30 @@ QFuture<Result<void>> LocalAs4Service::saveSettings(const as4::Settings &setting
     return m_runner.change(as4ChangeKey, {u"Save AS4 settings"_s}, work);
 }
 
-QFuture<Result<void>> LocalAs4Service::removePolicy(const QString &name)
+QFuture<Result<void>> LocalAs4Service::removePolicy(const QString &name,
+                                                    const Original<as4::Configuration> &original)
 {
     return m_runner.change(as4ChangeKey, {u"Remove AS4 policy"_s, {{u"name"_s, name}}},
-                           [this, name] { return m_as4.configuration().removePolicy(name); });
+                           [this, name, original]() -> Result<void> {
+                               std::vector<as4::Policy> named(1);
+                               named.front().name = name;
+                               RETURN_IF_ERROR(checkAs4Originals(original, shownConfiguration(),
+                                                                 &as4::Configuration::policies,
+                                                                 named));
+                               return m_as4.configuration().removePolicy(name);
+                           });
 }
 
-QFuture<Result<void>> LocalAs4Service::removeProfile(const QString &name)
+QFuture<Result<void>> LocalAs4Service::removeProfile(const QString &name,
+                                                     const Original<as4::Configuration> &original)
 {
     return m_runner.change(as4ChangeKey, {u"Remove AS4 profile"_s, {{u"name"_s, name}}},
-                           [this, name] {
+                           [this, name, original]() -> Result<void> {
+                               std::vector<as4::Profile> named(1);
+                               named.front().name = name;
+                               RETURN_IF_ERROR(checkAs4Originals(original, shownConfiguration(),
+                                                                 &as4::Configuration::profiles,
+                                                                 named));
                                const Result<void> idle = checkIdle(name);
                                return idle ? m_as4.configuration().removeProfile(name) : idle;
                            });

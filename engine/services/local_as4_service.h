@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/as4_service.h"
+#include "engine/services/password_versions.h"
 
 namespace millrace {
 
@@ -26,8 +27,10 @@ public:
                                const Original<as4::Configuration> &original) override;
     QFuture<Result<void>> saveSettings(const as4::Settings &settings,
                                        const Original<as4::Settings> &original) override;
-    QFuture<Result<void>> removePolicy(const QString &name) override;
-    QFuture<Result<void>> removeProfile(const QString &name) override;
+    QFuture<Result<void>> removePolicy(const QString &name,
+                                       const Original<as4::Configuration> &original) override;
+    QFuture<Result<void>> removeProfile(const QString &name,
+                                        const Original<as4::Configuration> &original) override;
     QFuture<Result<std::vector<as4::Transfer>>> transfers(const as4::TransferQuery &query) override;
     QFuture<Result<as4::TransferDetail>> transfer(as4::TransferId id) override;
     QFuture<Result<QByteArray>> envelope(as4::TransferId id, qint64 eventId) override;
@@ -40,11 +43,13 @@ public:
     QFuture<Result<void>> retryNow() override;
 
 private:
+    as4::Configuration shownConfiguration() const;
     Result<void> checkIdle(const QString &profile) const;
 
     RequestRunner &m_runner;
     WorkspaceAs4 &m_as4;
     const ReservedFiles &m_reservedFiles;
+    PasswordVersions m_passwords;
 };
 
 } // namespace millrace

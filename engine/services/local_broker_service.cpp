@@ -25,6 +25,14 @@ std::pair<QString, QString> sequencesAttribute(const std::vector<broker::Sequenc
     return {u"messageIds"_s, messageIdRanges(sequences)};
 }
 
+std::optional<broker::DestinationSettings> destinationSettingsIn(
+    broker::Administration &target, const broker::DestinationName &name)
+{
+    const auto stored = findItemBy(target.status().destinations, &broker::DestinationStatus::name,
+                                   name);
+    return stored ? std::optional(stored->settings) : std::nullopt;
+}
+
 } // namespace
 
 template<typename T, typename Task>
@@ -106,10 +114,7 @@ QFuture<Result<void>> LocalBrokerService::saveDestination(
     broker::SettingValues attributes = broker::toValues(settings);
     attributes.insert(u"destination"_s, name.address());
     const auto work = [=](broker::Administration &target, auto done) {
-        const auto stored = findItemBy(target.status().destinations,
-                                       &broker::DestinationStatus::name, name);
-        const Result<void> checked = original.check(stored ? std::optional(stored->settings)
-                                                           : std::nullopt);
+        const Result<void> checked = original.check(destinationSettingsIn(target, name));
         if (checked)
             target.saveDestination(name, settings, done);
         else
@@ -142,14 +147,20 @@ QFuture<Result<qint64>> LocalBrokerService::purge(const broker::DestinationName 
                            }));
 }
 
-QFuture<Result<void>> LocalBrokerService::removeDestination(const broker::DestinationName &name,
-                                                            broker::Disposal disposal)
+QFuture<Result<void>> LocalBrokerService::removeDestination(
+    const broker::DestinationName &name, broker::Disposal disposal,
+    const Original<broker::DestinationSettings> &original)
 {
     return m_runner.change(brokerChangeKey,
                            {u"Remove broker destination"_s,
                             {{u"destination"_s, name.address()}, disposalAttribute(disposal)}},
                            onBroker<void>([=](broker::Administration &target, auto done) {
-                               target.removeDestination(name, disposal, done);
+                               const Result<void> checked = original.check(
+                                   destinationSettingsIn(target, name));
+                               if (checked)
+                                   target.removeDestination(name, disposal, done);
+                               else
+                                   done(checked);
                            }));
 }
 

@@ -31,8 +31,9 @@ public:
     QFuture<Result<void>> pause(const broker::DestinationName &name, broker::Pause pause) override;
     QFuture<Result<qint64>> purge(const broker::DestinationName &name,
                                   broker::Disposal disposal) override;
-    QFuture<Result<void>> removeDestination(const broker::DestinationName &name,
-                                            broker::Disposal disposal) override;
+    QFuture<Result<void>> removeDestination(
+        const broker::DestinationName &name, broker::Disposal disposal,
+        const Original<broker::DestinationSettings> &original) override;
     QFuture<Result<qint64>> purgeSubscription(broker::SubscriptionId id,
                                               broker::Disposal disposal) override;
     QFuture<Result<void>> removeSubscription(broker::SubscriptionId id,

@@ -220,18 +220,19 @@ QFuture<Result<ImportOutcome>> LocalChannelService::importXml(const QByteArray &
     return runImport(xml, ChannelRepository::Origin::User, allPartsExceptPermissions());
 }
 
-QFuture<Result<ImportOutcome>> LocalChannelService::importUntrusted(const QByteArray &xml,
-                                                                    const ImportParts &accepted)
+QFuture<Result<ImportOutcome>> LocalChannelService::importUntrusted(
+    const QByteArray &xml, const ImportParts &accepted, const Original<qint64> &reviewed)
 {
-    return runImport(xml, ChannelRepository::Origin::UntrustedFile, accepted);
+    return runImport(xml, ChannelRepository::Origin::UntrustedFile, accepted, reviewed);
 }
 
 QFuture<Result<ImportOutcome>> LocalChannelService::runImport(const QByteArray &xml,
                                                               ChannelRepository::Origin origin,
-                                                              const ImportParts &accepted)
+                                                              const ImportParts &accepted,
+                                                              const Original<qint64> &reviewed)
 {
-    return m_runner.run([this, xml, origin, accepted] {
-        Result<ImportOutcome> outcome = m_files.importXml(xml, origin, accepted);
+    return m_runner.run([this, xml, origin, accepted, reviewed] {
+        Result<ImportOutcome> outcome = m_files.importXml(xml, origin, accepted, reviewed);
         if (outcome)
             addSettingWarnings(*outcome, m_repository, m_compiler);
         m_deployer.compareSharedCode();

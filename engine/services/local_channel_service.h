@@ -45,14 +45,16 @@ public:
     QFuture<Result<void>> createFile(const QString &path, const QByteArray &content) override;
     QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) override;
     QFuture<Result<ImportOutcome>> importUntrusted(const QByteArray &xml,
-                                                   const ImportParts &accepted) override;
+                                                   const ImportParts &accepted,
+                                                   const Original<qint64> &reviewed) override;
     QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) override;
     QFuture<Result<QByteArray>> exportChannelGroup(const QString &id) override;
 
 private:
     QFuture<Result<ImportOutcome>> runImport(const QByteArray &xml,
                                              ChannelRepository::Origin origin,
-                                             const ImportParts &accepted);
+                                             const ImportParts &accepted,
+                                             const Original<qint64> &reviewed = {});
 
     RequestRunner &m_runner;
     ChannelRepository &m_repository;

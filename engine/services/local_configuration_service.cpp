@@ -208,10 +208,11 @@ QFuture<Result<void>> LocalConfigurationService::setAlertEnabled(const QString &
                            [this, id, enabled] { return m_alerts.setEnabled(id, enabled); });
 }
 
-QFuture<Result<void>> LocalConfigurationService::removeAlert(const QString &id)
+QFuture<Result<void>> LocalConfigurationService::removeAlert(const QString &id,
+                                                             const Original<Alert> &original)
 {
     return m_runner.change(u"alert "_s + id, {u"Remove alert"_s, {{u"alertId"_s, id}}},
-                           [this, id] { return m_alerts.remove(id); });
+                           [this, id, original] { return m_alerts.remove(id, original); });
 }
 
 QFuture<Result<QByteArray>> LocalConfigurationService::exportAlert(const QString &id)

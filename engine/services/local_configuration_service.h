@@ -58,7 +58,7 @@ public:
     std::vector<Alert> alerts() const override;
     QFuture<Result<void>> saveAlert(const Alert &alert, const Original<Alert> &original) override;
     QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) override;
-    QFuture<Result<void>> removeAlert(const QString &id) override;
+    QFuture<Result<void>> removeAlert(const QString &id, const Original<Alert> &original) override;
     QFuture<Result<QByteArray>> exportAlert(const QString &id) override;
     ChannelScripts globalScripts() const override;
     QFuture<Result<QStringList>> saveGlobalScripts(

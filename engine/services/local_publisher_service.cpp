@@ -63,17 +63,30 @@ QFuture<Result<void>> LocalPublisherService::saveDocumentType(
         });
 }
 
-QFuture<Result<void>> LocalPublisherService::removeDocumentType(const QString &name)
+QFuture<Result<void>> LocalPublisherService::removeDocumentType(
+    const QString &name, const Original<publisher::DocumentType> &original)
 {
-    return m_runner.change(publisherSettingsKey, {u"Remove document type"_s, {{u"name"_s, name}}},
-                           [this, name] { return m_publisher.removeDocumentType(name); });
+    return m_runner.change(
+        publisherSettingsKey, {u"Remove document type"_s, {{u"name"_s, name}}},
+        [this, name, original]() -> Result<void> {
+            RETURN_IF_ERROR(original.check(
+                findItemBy(m_publisher.documentTypes(), &publisher::DocumentType::name, name)));
+            return m_publisher.removeDocumentType(name);
+        });
 }
 
 QFuture<Result<std::vector<publisher::Connection>>> LocalPublisherService::connections()
 {
-    return m_runner.run([this]() -> Result<std::vector<publisher::Connection>> {
-        return m_publisher.connections();
-    });
+    return m_runner.run(
+        [this]() -> Result<std::vector<publisher::Connection>> { return shownConnections(); });
+}
+
+std::vector<publisher::Connection> LocalPublisherService::shownConnections() const
+{
+    std::vector<publisher::Connection> all = m_publisher.connections();
+    for (publisher::Connection &connection : all)
+        connection.passwordVersion = m_passwords.of(connection.name);
+    return all;
 }
 
 QFuture<Result<void>> LocalPublisherService::saveConnection(
@@ -84,17 +97,26 @@ QFuture<Result<void>> LocalPublisherService::saveConnection(
         {u"Save publisher connection"_s,
          {{u"name"_s, connection.name}, {u"url"_s, Log::withoutPasswords(connection.url)}}},
         [this, connection, original]() -> Result<void> {
-            RETURN_IF_ERROR(original.check(findItemBy(
-                m_publisher.connections(), &publisher::Connection::name, connection.name)));
-            return m_publisher.saveConnection(connection);
+            const auto stored = findItemBy(shownConnections(), &publisher::Connection::name,
+                                           connection.name);
+            RETURN_IF_ERROR(original.check(stored));
+            RETURN_IF_ERROR(m_publisher.saveConnection(connection));
+            if (stored && connection.password)
+                m_passwords.increment(connection.name);
+            return {};
         });
 }
 
-QFuture<Result<void>> LocalPublisherService::removeConnection(const QString &name)
+QFuture<Result<void>> LocalPublisherService::removeConnection(
+    const QString &name, const Original<publisher::Connection> &original)
 {
-    return m_runner.change(publisherSettingsKey,
-                           {u"Remove publisher connection"_s, {{u"name"_s, name}}},
-                           [this, name] { return m_publisher.removeConnection(name); });
+    return m_runner.change(
+        publisherSettingsKey, {u"Remove publisher connection"_s, {{u"name"_s, name}}},
+        [this, name, original]() -> Result<void> {
+            RETURN_IF_ERROR(
+                original.check(findItemBy(shownConnections(), &publisher::Connection::name, name)));
+            return m_publisher.removeConnection(name);
+        });
 }
 
 QFuture<Result<std::vector<publisher::ConnectionStatus>>> LocalPublisherService::status()

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/publisher_service.h"
+#include "engine/services/password_versions.h"
 
 namespace millrace {
 
@@ -28,11 +29,13 @@ public:
     QFuture<Result<void>> saveDocumentType(
         const publisher::DocumentType &type,
         const Original<publisher::DocumentType> &original) override;
-    QFuture<Result<void>> removeDocumentType(const QString &name) override;
+    QFuture<Result<void>> removeDocumentType(
+        const QString &name, const Original<publisher::DocumentType> &original) override;
     QFuture<Result<std::vector<publisher::Connection>>> connections() override;
     QFuture<Result<void>> saveConnection(const publisher::Connection &connection,
                                          const Original<publisher::Connection> &original) override;
-    QFuture<Result<void>> removeConnection(const QString &name) override;
+    QFuture<Result<void>> removeConnection(
+        const QString &name, const Original<publisher::Connection> &original) override;
     QFuture<Result<std::vector<publisher::ConnectionStatus>>> status() override;
     QFuture<Result<std::vector<publisher::StoredDocument>>> storedDocuments(
         const QString &connection, qint64 after, int limit) override;
@@ -45,8 +48,11 @@ public:
     QFuture<Result<void>> deleteAudited(qint64 entryId) override;
 
 private:
+    std::vector<publisher::Connection> shownConnections() const;
+
     RequestRunner &m_runner;
     publisher::Publisher &m_publisher;
+    PasswordVersions m_passwords;
 };
 
 } // namespace millrace

@@ -20,6 +20,20 @@ namespace millrace {
 
 namespace {
 
+Result<void> checkOriginalTest(const Original<ChannelTest> &original, const TestFiles &files,
+                               const QString &folder)
+{
+    if (!original.isRequired())
+        return {};
+    const auto hasSameFiles = [](const ChannelTest &first, const ChannelTest &second) {
+        TestFiles firstFiles;
+        TestFiles secondFiles;
+        return writeTest(firstFiles, first).ok() == writeTest(secondFiles, second).ok()
+            && firstFiles == secondFiles;
+    };
+    return original.check(findItemBy(readTests(files), &ChannelTest::folder, folder), hasSameFiles);
+}
+
 // A later import can bring older messages, and a script may depend on those before it.
 Result<void> putImportsInOriginalOrder(MessageReader &reader, const ChannelId &id,
                                        std::vector<MessageId> &ascendingIds)
@@ -85,21 +99,12 @@ QFuture<Result<std::vector<ChannelTest>>> LocalTestService::tests(const ChannelI
 QFuture<Result<QString>> LocalTestService::saveTest(const ChannelId &id, const ChannelTest &test,
                                                     const Original<ChannelTest> &original)
 {
-    const auto hasSameFiles = [](const ChannelTest &first, const ChannelTest &second) {
-        TestFiles firstFiles;
-        TestFiles secondFiles;
-        return writeTest(firstFiles, first).ok() == writeTest(secondFiles, second).ok()
-            && firstFiles == secondFiles;
-    };
-    const auto work = [this, id, test, original, hasSameFiles]() -> Result<QString> {
+    const auto work = [this, id, test, original]() -> Result<QString> {
         Result<QString> folder = noSuchChannel(id);
         const Result<void> saved = m_repository.modify(id, [&](TestFiles &files) -> Result<void> {
             if (!m_channels.find(id))
                 return folder.error();
-            if (original.isRequired()) {
-                RETURN_IF_ERROR(original.check(
-                    findItemBy(readTests(files), &ChannelTest::folder, test.folder), hasSameFiles));
-            }
+            RETURN_IF_ERROR(checkOriginalTest(original, files, test.folder));
             folder = writeTest(files, test);
             return folder ? Result<void>() : folder.error();
         });
@@ -108,14 +113,17 @@ QFuture<Result<QString>> LocalTestService::saveTest(const ChannelId &id, const C
     return m_runner.change(id, {u"Save test"_s, {{u"channelId"_s, id}}}, work);
 }
 
-QFuture<Result<void>> LocalTestService::removeTest(const ChannelId &id, const QString &folder)
+QFuture<Result<void>> LocalTestService::removeTest(const ChannelId &id, const QString &folder,
+                                                   const Original<ChannelTest> &original)
 {
-    return m_runner.change(id, {u"Remove test"_s, {{u"channelId"_s, id}}}, [this, id, folder] {
-        return m_repository.modify(id, [&folder](TestFiles &files) {
-            removeTestFolder(files, folder);
-            return Result<void>();
+    return m_runner.change(
+        id, {u"Remove test"_s, {{u"channelId"_s, id}}}, [this, id, folder, original] {
+            return m_repository.modify(id, [&](TestFiles &files) -> Result<void> {
+                RETURN_IF_ERROR(checkOriginalTest(original, files, folder));
+                removeTestFolder(files, folder);
+                return Result<void>();
+            });
         });
-    });
 }
 
 QFuture<Result<QByteArray>> LocalTestService::recordedCalls(const ChannelId &id)

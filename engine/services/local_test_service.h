@@ -27,7 +27,8 @@ public:
     QFuture<Result<std::vector<ChannelTest>>> tests(const ChannelId &id) override;
     QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test,
                                       const Original<ChannelTest> &original) override;
-    QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) override;
+    QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder,
+                                     const Original<ChannelTest> &original) override;
     QFuture<Result<QByteArray>> recordedCalls(const ChannelId &id) override;
     QFuture<Result<void>> saveRecordedCalls(const ChannelId &id, const QByteArray &text) override;
     QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) override;

@@ -121,12 +121,15 @@ Result<void> MessagingItems::replaceDocumentTypes(const PropertyTree &document) 
         types.push_back(type);
     }
     for (const publisher::DocumentType &type : types) {
-        if (const Result<void> saved = m_publisherService.saveDocumentType(type).result(); !saved)
+        if (const Result<void> saved =
+                m_publisherService.saveDocumentType(type, Unconditional()).result();
+            !saved)
             return Error{saved.error().code, u"%1: %2"_s.arg(type.name, saved.error().message)};
     }
     for (const publisher::DocumentType &old : m_publisher.documentTypes()) {
         if (!hasItemNamed(types, old.name))
-            RETURN_IF_ERROR(m_publisherService.removeDocumentType(old.name).result());
+            RETURN_IF_ERROR(
+                m_publisherService.removeDocumentType(old.name, Unconditional()).result());
     }
     return {};
 }
@@ -165,12 +168,12 @@ Result<void> MessagingItems::replaceAs4(const PropertyTree &document) const
     // A renamed profile would otherwise match the same messages as its predecessor.
     for (const as4::Profile &old : before->profiles) {
         if (!hasItemNamed(wanted.profiles, old.name))
-            RETURN_IF_ERROR(m_as4Service.removeProfile(old.name).result());
+            RETURN_IF_ERROR(m_as4Service.removeProfile(old.name, Unconditional()).result());
     }
-    RETURN_IF_ERROR(m_as4Service.save(wanted.policies, wanted.profiles).result());
+    RETURN_IF_ERROR(m_as4Service.save(wanted.policies, wanted.profiles, Unconditional()).result());
     for (const as4::Policy &old : before->policies) {
         if (!hasItemNamed(wanted.policies, old.name))
-            RETURN_IF_ERROR(m_as4Service.removePolicy(old.name).result());
+            RETURN_IF_ERROR(m_as4Service.removePolicy(old.name, Unconditional()).result());
     }
     return {};
 }

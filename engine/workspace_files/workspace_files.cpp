@@ -127,10 +127,17 @@ QSet<QString> codeDigests(const std::vector<CodeTemplate> &templates)
 
 Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
                                                 ChannelRepository::Origin origin,
-                                                const ImportParts &accepted)
+                                                const ImportParts &accepted,
+                                                const Original<qint64> &reviewed)
 {
     ASSIGN_OR_RETURN(ImportFile file, readChannels(xml));
     const std::lock_guard importing(m_importMutex);
+    if (!reviewed.check(versionFor(file))) {
+        return Error{
+            ErrorCode::Conflict,
+            u"The changes were not applied, because someone else has changed the workspace "
+            "during the review. Import the file again."_s};
+    }
     assignLibraries(file, m_workspace.libraries());
     const bool isTrusted = origin == ChannelRepository::Origin::User;
     RETURN_IF_ERROR(trackUnreviewedCode(file, accepted));
@@ -202,6 +209,7 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         }
     }
     outcome.held = screen.held();
+    outcome.version = versionFor(file);
     if (lastError && importedNothing(outcome))
         return *lastError;
     return outcome;
@@ -232,6 +240,18 @@ Result<bool> WorkspaceFiles::admitReplacement(const ImportFile &file, ImportPart
         return false;
     const Result<void> tracked = trackUnreviewedCode(file, accepted);
     return tracked ? Result<bool>(true) : tracked.error();
+}
+
+qint64 WorkspaceFiles::versionFor(const ImportFile &file) const
+{
+    qint64 version = qint64(m_workspace.version()) + m_globalScripts.version() + m_alerts.version();
+    if (file.lookupTables.empty()) // Scripts may change those all the time.
+        version -= m_workspace.lookups().version();
+    for (const ChannelConfig &inFile : file.channels) {
+        if (const ChannelRepository::ConfigPtr saved = m_channels.find(inFile.id))
+            version += saved->revision;
+    }
+    return version;
 }
 
 ImportScreen WorkspaceFiles::screenFor(const ImportFile &file, const ImportParts &accepted) const

@@ -34,7 +34,8 @@ public:
     /// with Invalid if the file is malformed, or with the last error if nothing could be stored.
     /// Changes to parts that are not `accepted` are held back as ImportScreen decides.
     Result<ImportOutcome> importXml(const QByteArray &xml, ChannelRepository::Origin origin,
-                                    const ImportParts &accepted);
+                                    const ImportParts &accepted,
+                                    const Original<qint64> &reviewed = {});
     /// Returns whether the code templates, global scripts or alerts of an untrusted `file`, as
     /// `part` says, may replace all those of the workspace: the part is `accepted`, or nothing is
     /// deleted and an import would hold nothing back. If so, the caller stores them. Fails with Io.
@@ -49,6 +50,7 @@ public:
     Result<QByteArray> exportWorkspace() const;
 
 private:
+    qint64 versionFor(const ImportFile &file) const;
     ImportScreen screenFor(const ImportFile &file, const ImportParts &accepted) const;
     Result<void> trackUnreviewedCode(const ImportFile &file, const ImportParts &accepted);
     Result<void> refuseUnreviewedCode(const ImportFile &file) const;

@@ -60,7 +60,10 @@ private Q_SLOTS:
         QCOMPARE(run({u"test"_s, u"--allow"_s, u"all"_s}), 2);
         QCOMPARE(run({u"test"_s, u"--channel-file"_s, channelFile(brokenStep)}), 1);
 
-        need(m_lab->engine().channels().saveChannel(m_lab->channel(brokenStep)).result());
+        need(m_lab->engine()
+                 .channels()
+                 .saveChannel(m_lab->channel(brokenStep), Unconditional())
+                 .result());
         QCOMPARE(run({u"test"_s, u"--channel"_s, u"Lab"_s, u"--junit"_s, m_lab->path("junit.xml")}),
                  1);
         const QByteArray reason = "source/encoded/PID-8: expected 'U', got '<'";

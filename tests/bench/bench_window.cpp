@@ -441,7 +441,7 @@ ChannelId importLargeChannel(Engine &engine)
     for (int number = 2; number <= 50; ++number)
         cloneDestination(document, 1, u"Destination %1"_s.arg(number));
     const ChannelConfig large = need(authoring::readChannel(std::move(document)));
-    auto saved = engine.channels().saveChannel(large);
+    auto saved = engine.channels().saveChannel(large, Unconditional());
     wait("saved", [&] { return saved.isFinished(); });
     if (!saved.result())
         qFatal("%s", qPrintable(saved.result().error().message));
@@ -460,7 +460,7 @@ ChannelId importTemplates(Engine &engine)
         code += "function convert" + QByteArray::number(number)
             + "(a, b) {\n    return a + b;\n}\n";
     library.templates = {{u"Large"_s, code, allCodeContexts(), u"t1"_s}};
-    auto saved = engine.configuration().saveCodeTemplateLibraries({library});
+    auto saved = engine.configuration().saveCodeTemplateLibraries({library}, Unconditional());
     wait("saved", [&] { return saved.isFinished(); });
     return library.templates.front().id;
 }
@@ -872,7 +872,7 @@ void benchDashboard(StallMeter &meter)
         millrace::test::RelayChannel channel{"Channel " + QByteArray::number(number)};
         if (number % 5 == 0)
             channel.step = "throw new Error('No ward');";
-        if (!engine->channels().saveChannel(channel.config()).result())
+        if (!engine->channels().saveChannel(channel.config(), Unconditional()).result())
             qFatal("a channel was not saved");
         ids.push_back(QString::fromUtf8(channel.name));
     }
@@ -954,7 +954,8 @@ void benchPages(StallMeter &meter)
         edited.document.set("description", round.toUtf8());
         const int changesBefore = listChanges;
         meter.setPhase(u"save a channel"_s + round);
-        engine->channels().saveChannel(need(authoring::readChannel(edited.document)));
+        engine->channels().saveChannel(need(authoring::readChannel(edited.document)),
+                                       Unconditional());
         wait("the notification", [&] { return listChanges > changesBefore; });
         measure(u"save a channel"_s + round, {[] {}});
         type(u"Ctrl+K"_s + round, u"locator"_s, u"adt trans"_s);

@@ -214,7 +214,8 @@ private Q_SLOTS:
     {
         Engine &engine = m_workspace->engine();
         QVERIFY(await(engine.channels().saveChannel(
-            RelayChannel{"Feed", {"none"}, "if (/ZPD/.test(msg)) throw 'Z';"}.config())));
+            RelayChannel{"Feed", {"none"}, "if (/ZPD/.test(msg)) throw 'Z';"}.config(),
+            Unconditional())));
         QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, u"Feed"_s)));
         RawMessage message = someMessage();
         const QByteArray head = message.content;

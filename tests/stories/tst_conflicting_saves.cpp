@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY(document->edit({}, [](PropertyTree &tree) { tree.set("description", "Mine"); }));
         PropertyTree theirs = document->tree();
         theirs.set("description", "Theirs");
-        QVERIFY(service.saveChannel(*authoring::readChannel(theirs)).result());
+        QVERIFY(service.saveChannel(*authoring::readChannel(theirs), Unconditional()).result());
         document->save();
         QVERIFY(warns(window));
         QCOMPARE(service.channelConfig(window.id())->description, u"Theirs"_s);
@@ -83,16 +83,58 @@ private Q_SLOTS:
         PropertyTree theirs = document->tree();
         theirs.set("description", "Theirs");
         document->save();
-        QVERIFY(window.engine().channels().saveChannel(*authoring::readChannel(theirs)).result());
+        QVERIFY(window.engine()
+                    .channels()
+                    .saveChannel(*authoring::readChannel(theirs), Unconditional())
+                    .result());
         QVERIFY(waitForIdle());
         QCOMPARE(document->channel().description, u"Theirs"_s);
 
         ConfigurationService &service = window.engine().configuration();
         const Alert first = authoring::newAlert(u"A"_s);
-        QVERIFY(await(service.saveAlert(first)) && window.open(u"alerts"_s));
+        QVERIFY(await(service.saveAlert(first, Unconditional())) && window.open(u"alerts"_s));
         QTest::keyClicks(window.find<QLineEdit>("alertName"), u"1"_s);
         window.page()->save();
-        QVERIFY(service.saveAlert(first).result() && warns(window));
+        QVERIFY(service.saveAlert(first, Unconditional()).result() && warns(window));
+    }
+
+    void removalsImportsAndPasswords()
+    {
+        ExampleWindow window;
+        const auto conflicts = [](const auto &future) {
+            const auto result = await(future);
+            return !result && result.error().code == ErrorCode::Conflict;
+        };
+        ConfigurationService &service = window.engine().configuration();
+        const Alert first = authoring::newAlert(u"A"_s);
+        QVERIFY(await(service.saveAlert(first, Unconditional())));
+        const Alert seen = service.alerts().front();
+        QVERIFY(await(service.setAlertEnabled(seen.id, !seen.enabled)));
+        QVERIFY(conflicts(service.removeAlert(seen.id, seen)));
+        QVERIFY(await(service.removeAlert(seen.id, service.alerts().front())));
+
+        const auto file = authoring::prepareImport(u"map.properties"_s, "host=file");
+        QVERIFY(
+            file
+            && await(service.saveConfigurationMap({{u"host"_s, u"old"_s, {}}}, Unconditional())));
+        ChannelService &channels = window.engine().channels();
+        const auto review = await(channels.importUntrusted(file->xml, {}));
+        QVERIFY(review
+                && await(
+                    service.saveConfigurationMap({{u"host"_s, u"theirs"_s, {}}}, Unconditional())));
+        QVERIFY(conflicts(
+            channels.importUntrusted(file->xml, {ImportPart::ConfigurationMap}, review->version)));
+        QCOMPARE(service.configurationMap().at(0).value, u"theirs"_s);
+
+        PublisherService &outbound = window.engine().services().publisher;
+        publisher::Connection remote{u"remote"_s, u"amqp://127.0.0.1:1"_s, u"me"_s, u"old"_s};
+        QVERIFY(await(outbound.saveConnection(remote, Unconditional())));
+        const auto opened = findItemBy(*await(outbound.connections()), &publisher::Connection::name,
+                                       remote.name);
+        remote.password = u"theirs"_s;
+        QVERIFY(await(outbound.saveConnection(remote, opened)));
+        QVERIFY(conflicts(outbound.saveConnection(remote, opened)));
+        QVERIFY(conflicts(outbound.removeConnection(remote.name, opened)));
     }
 
     void alert()
@@ -100,15 +142,16 @@ private Q_SLOTS:
         ExampleWindow window;
         ConfigurationService &service = window.engine().configuration();
         const Alert alert = authoring::newAlert(u"A"_s);
-        QVERIFY(await(service.saveAlert(alert)) && window.open(u"alerts"_s));
+        QVERIFY(await(service.saveAlert(alert, Unconditional())) && window.open(u"alerts"_s));
         auto *name = window.find<QLineEdit>("alertName");
         QTest::keyClicks(name, u"1"_s);
         window.page()->save();
         QTest::keyClicks(name, u"2"_s);
-        QVERIFY(waitForIdle() && await(service.saveAlert(authoring::newAlert(u"Another"_s))));
+        QVERIFY(waitForIdle()
+                && await(service.saveAlert(authoring::newAlert(u"Another"_s), Unconditional())));
         QVERIFY(!warns(window));
 
-        QVERIFY(await(service.saveAlert(alert)) && warns(window));
+        QVERIFY(await(service.saveAlert(alert, Unconditional())) && warns(window));
         QCOMPARE(name->text(), u"A12"_s);
         QVERIFY(window.clickLink(u"Reload"_s) && !window.page()->isModified());
         QCOMPARE(name->text(), u"A"_s);
@@ -123,15 +166,17 @@ private Q_SLOTS:
         window.page()->save();
         blockSize->setValue(200);
         QVERIFY(!warns(window));
-        QVERIFY(await(window.engine().messages().setPrunerSettings({})) && warns(window));
+        QVERIFY(await(window.engine().messages().setPrunerSettings({}, Unconditional()))
+                && warns(window));
         QVERIFY(window.clickLink(u"Reload"_s) && !warns(window));
         QCOMPARE(blockSize->value(), PrunerSettings().blockSize);
 
         blockSize->setValue(300);
         WorkspaceSettings theirs = window.engine().configuration().workspaceSettings();
         theirs.environmentColor = u"#123456"_s;
-        QVERIFY(await(window.engine().configuration().saveWorkspaceSettings(theirs))
-                && warns(window));
+        QVERIFY(
+            await(window.engine().configuration().saveWorkspaceSettings(theirs, Unconditional()))
+            && warns(window));
         window.page()->save();
         QVERIFY(waitForIdle() && !window.page()->isModified());
         QVERIFY(window.engine().configuration().workspaceSettings() == theirs);
@@ -146,8 +191,8 @@ private Q_SLOTS:
         entries.append(QJsonArray{u"host"_s, u"mine"_s});
         window.page()->recover({{u"entries"_s, entries}});
         QVERIFY(!warns(window));
-        QVERIFY(await(
-            window.engine().configuration().saveConfigurationMap({{u"host"_s, u"theirs"_s, {}}})));
+        QVERIFY(await(window.engine().configuration().saveConfigurationMap(
+            {{u"host"_s, u"theirs"_s, {}}}, Unconditional())));
         QVERIFY(warns(window));
     }
 
@@ -167,7 +212,8 @@ private Q_SLOTS:
         QVERIFY(!warns(window));
         QCOMPARE(service.configurationMap().at(0).value, u"second"_s);
 
-        QVERIFY(service.saveConfigurationMap({{u"host"_s, u"theirs"_s, {}}}).result());
+        QVERIFY(
+            service.saveConfigurationMap({{u"host"_s, u"theirs"_s, {}}}, Unconditional()).result());
         save(u"mine"_s);
         QVERIFY(warns(window));
         QCOMPARE(service.configurationMap().at(0).value, u"theirs"_s);
@@ -185,7 +231,7 @@ private Q_SLOTS:
         dialog->open();
         std::vector<LibraryResource> theirs = original;
         theirs.front().description = u"Theirs"_s;
-        QVERIFY(await(service.saveResources(theirs)));
+        QVERIFY(await(service.saveResources(theirs, Unconditional())));
         dialog->accept();
         QVERIFY(warns(window) && service.resources() == theirs);
         dialog->accept();
@@ -198,7 +244,9 @@ private Q_SLOTS:
         BrokerService &service = window.engine().services().broker;
         checkDialog(
             window, u"broker.settings"_s, {},
-            [&](int number) { return service.setSettings({.limits = {.maxMessages = number}}); },
+            [&](int number) {
+                return service.setSettings({.limits = {.maxMessages = number}}, Unconditional());
+            },
             [&] { return await(service.settings())->limits.maxMessages; });
     }
 
@@ -209,7 +257,9 @@ private Q_SLOTS:
         const broker::DestinationName name{broker::DestinationKind::Queue, u"orders"_s};
         checkDialog(
             window, u"broker.editDestination"_s, u"destinations"_s,
-            [&](int number) { return service.saveDestination(name, {.maxNumMsgs = number}); },
+            [&](int number) {
+                return service.saveDestination(name, {.maxNumMsgs = number}, Unconditional());
+            },
             [&] {
                 return findNamed(await(service.status())->destinations, name)->settings.maxNumMsgs;
             });
@@ -222,7 +272,8 @@ private Q_SLOTS:
         checkDialog(
             window, u"broker.editType"_s, u"types"_s,
             [&](int number) {
-                return service.saveDocumentType({.name = u"Order"_s, .timeToLive = number});
+                return service.saveDocumentType({.name = u"Order"_s, .timeToLive = number},
+                                                Unconditional());
             },
             [&] { return await(service.documentTypes())->front().timeToLive; });
     }
@@ -235,7 +286,7 @@ private Q_SLOTS:
             window, u"broker.editConnection"_s, u"outbound"_s,
             [&](int number) {
                 return service.saveConnection(
-                    {.name = publisher::localConnection, .batchSize = number});
+                    {.name = publisher::localConnection, .batchSize = number}, Unconditional());
             },
             [&] { return await(service.connections())->front().batchSize; });
     }
@@ -246,7 +297,9 @@ private Q_SLOTS:
         As4Service &service = window.engine().services().as4;
         checkDialog(
             window, u"as4.settings"_s, {},
-            [&](int number) { return service.saveSettings({.retentionDays = number}); },
+            [&](int number) {
+                return service.saveSettings({.retentionDays = number}, Unconditional());
+            },
             [&] { return await(service.configuration())->settings.retentionDays; });
     }
 
@@ -257,7 +310,8 @@ private Q_SLOTS:
         checkDialog(
             window, u"as4.editPolicy"_s, u"policies"_s,
             [&](int number) {
-                return service.save({{.name = u"P"_s, .retry = {.count = number}}}, {});
+                return service.save({{.name = u"P"_s, .retry = {.count = number}}}, {},
+                                    Unconditional());
             },
             [&] { return await(service.configuration())->policies.front().retry.count; });
     }

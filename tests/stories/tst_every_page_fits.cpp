@@ -74,7 +74,7 @@ void edit(Engine &engine, const ChannelId &id, const std::function<void(Property
     change(document);
     auto edited = authoring::readChannel(std::move(document));
     QVERIFY2(edited.ok(), edited ? "" : qPrintable(edited.error().message));
-    QVERIFY(await(engine.channels().saveChannel(*edited)).ok());
+    QVERIFY(await(engine.channels().saveChannel(*edited, Unconditional())).ok());
 }
 
 void send(Engine &engine, const ChannelId &id, int count)
@@ -94,14 +94,15 @@ ChannelId makeTypical(Engine &engine)
     [&] {
         QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, id)).ok());
         QVERIFY(await(engine.configuration().saveChannelGroups(
-                          {{u"g1"_s, u"Wards"_s, u"All wards"_s, 1, {id}}}))
+                          {{u"g1"_s, u"Wards"_s, u"All wards"_s, 1, {id}}}, Unconditional()))
                     .ok());
         QVERIFY(await(engine.configuration().saveChannelTags(
-                          {{u"t1"_s, u"adt"_s, {30, 120, 200}, {id, waiting}}}))
+                          {{u"t1"_s, u"adt"_s, {30, 120, 200}, {id, waiting}}}, Unconditional()))
                     .ok());
         QVERIFY(await(engine.configuration().saveConfigurationMap(
                           {{u"host"_s, u"lab.test"_s, u"The laboratory's server"_s},
-                           {u"port"_s, u"6661"_s, {}}}))
+                           {u"port"_s, u"6661"_s, {}}},
+                          Unconditional()))
                     .ok());
         CodeTemplate date;
         date.id = u"c1"_s;
@@ -109,11 +110,12 @@ ChannelId makeTypical(Engine &engine)
         date.code = "/**\n * An HL7 date as ISO has it.\n */\nfunction toIso(date) {\n    return "
                     "date.substr(0, 4) + '-' + date.substr(4, 2);\n}\n";
         QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(
-                          {{u"l1"_s, u"Dates"_s, u"Dates of HL7"_s, 1, true, {}, {}, {date}}}))
+                          {{u"l1"_s, u"Dates"_s, u"Dates of HL7"_s, 1, true, {}, {}, {date}}},
+                          Unconditional()))
                     .ok());
         ChannelScripts scripts = engine.configuration().globalScripts();
         scripts.deploy = u"globalMap.put('started', new Date().getTime());\nreturn;"_s;
-        QVERIFY(await(engine.configuration().saveGlobalScripts(scripts)).ok());
+        QVERIFY(await(engine.configuration().saveGlobalScripts(scripts, Unconditional())).ok());
         for (const SampleMessage &sample : sampleMessages()) {
             RawMessage message;
             message.content = sample.content;
@@ -169,7 +171,7 @@ ChannelId makeOverfull(Engine &engine)
         setDependencies(document, {all.begin() + 1, all.begin() + 12});
     });
     [&] {
-        QVERIFY(await(engine.configuration().saveChannelTags(tags)).ok());
+        QVERIFY(await(engine.configuration().saveChannelTags(tags, Unconditional())).ok());
         std::vector<ChannelGroup> groups;
         for (size_t number = 0; number < 10; ++number)
             groups.push_back({u"g%1"_s.arg(number),
@@ -177,11 +179,11 @@ ChannelId makeOverfull(Engine &engine)
                               longName,
                               1,
                               {all[number * 4], all[number * 4 + 1]}});
-        QVERIFY(await(engine.configuration().saveChannelGroups(groups)).ok());
+        QVERIFY(await(engine.configuration().saveChannelGroups(groups, Unconditional())).ok());
         ConfigurationMap map;
         for (int number = 0; number < 200; ++number)
             map.push_back({u"a.key.with.many.parts.%1"_s.arg(number), longName, longName});
-        QVERIFY(await(engine.configuration().saveConfigurationMap(map)).ok());
+        QVERIFY(await(engine.configuration().saveConfigurationMap(map, Unconditional())).ok());
         std::vector<CodeTemplateLibrary> libraries;
         for (int number = 0; number < 20; ++number) {
             CodeTemplate code;
@@ -197,7 +199,8 @@ ChannelId makeOverfull(Engine &engine)
                                  {},
                                  {code}});
         }
-        QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(libraries)).ok());
+        QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(libraries, Unconditional()))
+                    .ok());
     }();
     return id;
 }
@@ -258,10 +261,11 @@ void makeTwelve(Engine &engine, QList<ChannelId> &ids)
     });
     QVERIFY(await(engine.configuration().saveChannelGroups(
         {{u"a"_s, u"Admissions"_s, {}, 1, {ids.begin(), ids.begin() + 5}},
-         {u"r"_s, u"Results"_s, {}, 1, {ids.begin() + 7, ids.end()}}})));
+         {u"r"_s, u"Results"_s, {}, 1, {ids.begin() + 7, ids.end()}}},
+        Unconditional())));
     const CodeTemplate code{u"toIso"_s, "function toIso() {}", allCodeContexts(), u"code"_s};
     QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(
-        {{u"library"_s, u"Dates"_s, {}, 1, true, {}, {}, {code}}})));
+        {{u"library"_s, u"Dates"_s, {}, 1, true, {}, {}, {code}}}, Unconditional())));
     for (const ChannelId &id : ids.first(2)) {
         QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, id)));
         for (const SampleMessage &sample : sampleMessages()) {

@@ -174,7 +174,9 @@ void tst_FixInPreview::savesTemplateAndReplyAsTest()
 
 void tst_FixInPreview::stopsAtBreakpointInCodeTemplate()
 {
-    QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()})).ok());
+    QVERIFY(
+        await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()}, Unconditional()))
+            .ok());
     m_channel = savePreviewChannel(
         engine(),
         previewChannel({scriptStep("Birth",

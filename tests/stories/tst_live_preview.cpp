@@ -297,7 +297,9 @@ private Q_SLOTS:
 
     void unsavedSharedCodeCounts()
     {
-        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()})).ok());
+        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()},
+                                                                         Unconditional()))
+                    .ok());
         start(previewChannel(
             {scriptStep("Use", "var iso = toIso('19440211');\nvar mark = $('mark');")}));
         go(u"codeTemplates"_s, u"t1/4"_s);
@@ -346,7 +348,9 @@ private Q_SLOTS:
 
     void everyStackFrameIsALinkThatShowsTheError()
     {
-        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()})).ok());
+        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()},
+                                                                         Unconditional()))
+                    .ok());
         start(previewChannel({scriptStep("Use", "var none = null;\ntoIso(none);")}));
         sendFailing(admission("First"));
         m_person->window()->previews().setOn(Previews::Option::AutoRun, false);
@@ -403,7 +407,9 @@ private Q_SLOTS:
 
     void referenceInsertsAndSettingsApply()
     {
-        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()})).ok());
+        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()},
+                                                                         Unconditional()))
+                    .ok());
         start(previewChannel({scriptStep("Empty", "")}));
         go(u"steps"_s, u"0/transformer/0/1"_s);
         QVERIFY(m_person->chooseFromMenu("previewOptions", {u"Show the script reference"_s}));

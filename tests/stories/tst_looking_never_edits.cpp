@@ -55,7 +55,7 @@ class LookingNeverEditsTest : public QObject
                 insertSteps(tree, {sourceMetaDataId, part}, {0}, {step});
             }
         }
-        QVERIFY(await(engine.channels().saveChannel(*authoring::readChannel(tree)))
+        QVERIFY(await(engine.channels().saveChannel(*authoring::readChannel(tree), Unconditional()))
                 && waitForIdle());
         (*m_window)->navigateTo({PageId::Channel, m_id});
         m_document = (*m_window)->documents().open(m_id);

@@ -68,7 +68,8 @@ QByteArray channelOfTemplate(size_t index, const TemplateValues &values)
 void tst_Monkey::fill(Workspace &workspace)
 {
     // The monkey can put the broker online.
-    QVERIFY(waitForFinished(workspace.engine().services().broker.setSettings({.port = 0})));
+    QVERIFY(waitForFinished(
+        workspace.engine().services().broker.setSettings({.port = 0}, Unconditional())));
     const int port = freePort();
     const QString folder = QDir::currentPath();
     std::vector<QByteArray> files{

@@ -109,7 +109,7 @@ private Q_SLOTS:
         QVERIFY(imported.ok());
         const Result<ChannelConfig> channel = engine().channels().channelConfig(
             imported->channels.front());
-        QVERIFY(await(engine().channels().saveChannel(*channel)).ok());
+        QVERIFY(await(engine().channels().saveChannel(*channel, Unconditional())).ok());
         QVERIFY(await(
             engine().monitor().recordEvent(u"Import certificate"_s, {{u"alias"_s, u"lab"_s}})));
         engine().flushEvents();
@@ -125,7 +125,7 @@ private Q_SLOTS:
         edited.document.set("properties/plugin", "kept");
         const Alert other = authoring::newAlert(u"Other"_s);
         for (const Alert &alert : {edited, other})
-            QVERIFY(await(engine().configuration().saveAlert(alert)));
+            QVERIFY(await(engine().configuration().saveAlert(alert, Unconditional())));
         open(u"tools.alerts"_s);
         QVERIFY(waitForIdle() && !m_user->page()->isModified());
         QVERIFY(m_user->write("alertSubject", u"Changed"_s));
@@ -250,7 +250,8 @@ private Q_SLOTS:
     void drainsAFailingQueue()
     {
         for (const char *name : {"Archive", "Billing"})
-            QVERIFY(await(engine().channels().saveChannel(RelayChannel{name}.config())));
+            QVERIFY(await(
+                engine().channels().saveChannel(RelayChannel{name}.config(), Unconditional())));
         deploy({.name = "Lab", .targets = {"Archive", "Billing"}, .queues = true});
         for (int number = 0; number < 3; ++number)
             send(u"Lab"_s);
@@ -357,7 +358,7 @@ private:
     std::vector<Alert> alerts() { return engine().configuration().alerts(); }
     void deploy(const RelayChannel &channel)
     {
-        QVERIFY(await(engine().channels().saveChannel(channel.config())));
+        QVERIFY(await(engine().channels().saveChannel(channel.config(), Unconditional())));
         QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, channel.config().id)));
     }
     void send(const ChannelId &id) { QVERIFY(await(engine().messages().send(id, someMessage()))); }

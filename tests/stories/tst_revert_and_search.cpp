@@ -38,7 +38,8 @@ class RevertAndSearchTest : public QObject
     }
     void save(const PropertyTree &document)
     {
-        require(engine().channels().saveChannel(require(authoring::readChannel(document))));
+        require(engine().channels().saveChannel(require(authoring::readChannel(document)),
+                                                Unconditional()));
     }
     QString differences() const { return m_user->see<QPlainTextEdit>("diff")->toPlainText(); }
     SearchResults *results() const { return m_user->see<SearchResults>("searchResults"); }
@@ -74,8 +75,9 @@ class RevertAndSearchTest : public QObject
         CodeTemplateLibrary used = sampleLibrary(u"a"_s, "// Says hello.\nfunction greet(name) {}");
         used.enabledChannels = {id};
         require(engine().configuration().saveCodeTemplateLibraries(
-            {used, sampleLibrary(u"b"_s, "var greet = function () {};")}));
-        require(engine().configuration().saveGlobalScripts({{}, {}, u"greet('all');"_s, {}}));
+            {used, sampleLibrary(u"b"_s, "var greet = function () {};")}, Unconditional()));
+        require(engine().configuration().saveGlobalScripts({{}, {}, u"greet('all');"_s, {}},
+                                                           Unconditional()));
         PropertyTree tree = saved();
         tree.set(stepScriptPath, "// greet\nlocal();\ngreet('greet');\nfunction local() {}");
         save(tree);

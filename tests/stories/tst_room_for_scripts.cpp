@@ -116,9 +116,9 @@ private Q_SLOTS:
 
     void oneKeyGivesEachScriptThePage()
     {
-        QVERIFY(
-            await(m_workspace->engine().configuration().saveCodeTemplateLibraries({datesLibrary()}))
-                .ok());
+        QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries(
+                          {datesLibrary()}, Unconditional()))
+                    .ok());
         start(threeSteps("var one = 1;"));
         for (const auto &[page, path] :
              {std::pair("steps", "0/transformer/2/1"), std::pair("channel", "scripts/deploy/1"),

@@ -37,7 +37,8 @@ class SeeEveryEditTest : public QObject
     Engine &engine() { return m_workspace->engine(); }
     void save(const PropertyTree &tree)
     {
-        require(engine().channels().saveChannel(require(authoring::readChannel(tree))));
+        require(engine().channels().saveChannel(require(authoring::readChannel(tree)),
+                                                Unconditional()));
     }
     std::shared_ptr<ChannelDocument> document() { return m_user->window()->documents().open(id); }
     QByteArray stepValue(int row, const char *key)
@@ -284,7 +285,8 @@ private Q_SLOTS:
     {
         const CodeTemplateLibrary first = sampleLibrary(u"a"_s, "a();");
         const CodeTemplateLibrary second = sampleLibrary(u"b"_s, "b();");
-        require(engine().configuration().saveCodeTemplateLibraries({first, second}));
+        require(
+            engine().configuration().saveCodeTemplateLibraries({first, second}, Unconditional()));
         QVERIFY(open(u"codeTemplates"_s, first.templates[0].id + u"/1"_s, {}));
         m_user->type(u"1"_s);
         QVERIFY(open(u"codeTemplates"_s, second.templates[0].id + u"/1"_s, {}) && undo());

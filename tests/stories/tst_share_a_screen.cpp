@@ -135,7 +135,8 @@ class TestShareAScreen : public QObject
         setMetaDataColumns(document, {{u"FAMILY"_s, MetaDataColumnType::String, u"family"_s}});
         document.set("preprocessingScript",
                      "if (message.charAt(0) == '{') throw 'Not HL7: ' + message; return message;");
-        QVERIFY(await(services.channels.saveChannel(*authoring::readChannel(document))));
+        QVERIFY(await(
+            services.channels.saveChannel(*authoring::readChannel(document), Unconditional())));
         QVERIFY(await(services.deployment.apply(ChannelAction::Deploy, m_window->id())));
         for (const QByteArray &content :
              {admission, QByteArray(admission).replace("4711", "0").replace(name, name + 's'),

@@ -202,7 +202,8 @@ void tst_TestAChannel::catchesARegressionInHistory()
 
 void tst_TestAChannel::usesEditedCodeTemplates()
 {
-    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({datesLibrary()}))
+    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({datesLibrary()},
+                                                                                  Unconditional()))
                 .ok());
     m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"history"_s, u"check"_s}));
     QCOMPARE(barText("historyBar"), u"No differences in 5 messages."_s);
@@ -228,7 +229,8 @@ void tst_TestAChannel::dropsOutdatedResults()
 
     ChannelTest test = savedTests().front();
     test.replies[3] = {SimulatedReply::Kind::Timeout};
-    QVERIFY(await(m_workspace->engine().services().tests.saveTest(m_channel, test)).ok());
+    QVERIFY(await(m_workspace->engine().services().tests.saveTest(m_channel, test, Unconditional()))
+                .ok());
     QCOMPARE(summary(), u"2 passed, 0 failed"_s);
 
     breakTheStep();

@@ -201,7 +201,9 @@ private:
                 .set("name", channel.targets.front());
         if (edit)
             edit(document);
-        need(m_engine->channels().saveChannel(need(authoring::readChannel(document))).result());
+        need(m_engine->channels()
+                 .saveChannel(need(authoring::readChannel(document)), Unconditional())
+                 .result());
         m_deployments[QString::fromUtf8(channel.name)] = 0;
         apply(ChannelAction::Deploy, QString::fromUtf8(channel.name));
     }
@@ -215,7 +217,9 @@ private:
         if (!channels.empty())
             alert.trigger.channels = {false, false, channels, {}, {}};
         alert.conditions = conditions;
-        need(m_engine->configuration().saveAlert(authoring::withUpdatedDocument(alert)).result());
+        need(m_engine->configuration()
+                 .saveAlert(authoring::withUpdatedDocument(alert), Unconditional())
+                 .result());
     }
 
     void build()
@@ -250,7 +254,8 @@ private:
             .saveChannelGroups(
                 {{u"a"_s, u"Admissions"_s, {}, 1, {filtered, queued, direct, ris, pharmacy}},
                  {u"f"_s, u"Finance"_s, {}, 1, {billing, claims}},
-                 {u"r"_s, u"Results"_s, {}, 1, {lab, vitals, clinic, unstored, pruned}}})
+                 {u"r"_s, u"Results"_s, {}, 1, {lab, vitals, clinic, unstored, pruned}}},
+                Unconditional())
             .waitForFinished();
         addAlert(u"Outages"_s, {}, {.maxWaitingMinutes = 45, .maxFailingMinutes = 20});
         addAlert(u"Feeds"_s, {vitals, unstored}, {.maxSilentMinutes = 60});
@@ -280,10 +285,10 @@ private:
         }
         if (m_step == m_broken.first)
             need(m_engine->configuration()
-                     .saveConfigurationMap({{u"broken"_s, u"yes"_s, {}}})
+                     .saveConfigurationMap({{u"broken"_s, u"yes"_s, {}}}, Unconditional())
                      .result());
         if (m_step == m_broken.end) {
-            need(m_engine->configuration().saveConfigurationMap({}).result());
+            need(m_engine->configuration().saveConfigurationMap({}, Unconditional()).result());
             apply(Deploy, claims);
         }
         if (m_step == 33)
@@ -551,7 +556,7 @@ private:
         QVERIFY(exported.simplified().contains(
             "<properties> <entry> <string>millrace.maxWaiting</string> <string>5</string>"));
         QCOMPARE(m_engine->configuration().checkPortability({exported}).result().size(), 2);
-        need(m_engine->configuration().removeAlert(added->id).result());
+        need(m_engine->configuration().removeAlert(added->id, Unconditional()).result());
     }
 
     std::unique_ptr<PostgresServer> m_postgres;

@@ -108,7 +108,8 @@ private Q_SLOTS:
         ExampleWindow window({1280, 720});
         const EngineServices &services = window.engine().services();
         QVERIFY(await(services.broker.goOffline()));
-        QVERIFY(await(services.publisher.saveDocumentType({u"order"_s, publisher::Format::Text})));
+        QVERIFY(await(services.publisher.saveDocumentType({u"order"_s, publisher::Format::Text},
+                                                          Unconditional())));
         QVERIFY(await(services.publisher.publish({u"order"_s, "1"})));
         QVERIFY(window.open(u"dashboard"_s));
         QTRY_COMPARE_WITH_TIMEOUT(window->findChild<QAbstractButton *>(u"statusQueued"_s)->text(),
@@ -177,14 +178,16 @@ private Q_SLOTS:
         ExampleWindow window;
         const EngineServices &services = window.engine().services();
         QVERIFY(await(services.broker.goOffline()));
-        QVERIFY(await(services.publisher.saveDocumentType({u"order"_s, publisher::Format::Text})));
+        QVERIFY(await(services.publisher.saveDocumentType({u"order"_s, publisher::Format::Text},
+                                                          Unconditional())));
         PropertyTree document = services.channels.channelConfig(window.id())->document;
         const MetaDataId added = addDestination(document, u"Publish"_s,
                                                 *findConnectorType(authoring::connectorTypes(),
                                                                    u"Document Publisher"_s,
                                                                    ConnectorMode::Destination));
         connectorElement(document, added)->set("properties/documentType", "order");
-        QVERIFY(await(services.channels.saveChannel(*authoring::readChannel(document))));
+        QVERIFY(await(
+            services.channels.saveChannel(*authoring::readChannel(document), Unconditional())));
         QVERIFY(await(services.deployment.apply(ChannelAction::Deploy, window.id())));
         QVERIFY(await(services.messages.send(window.id(), {adt(1), ContentForm::Text, {}, {}})));
         QVERIFY(window.open(u"messages"_s));

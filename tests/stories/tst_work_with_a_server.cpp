@@ -98,8 +98,8 @@ class tst_WorkWithAServer : public QObject
         document.find("sourceConnector/transformer/elements")
             ->children.front()
             .set("script", "var text = msg;");
-        QVERIFY(
-            await(window.engine().channels().saveChannel(need(authoring::readChannel(document)))));
+        QVERIFY(await(window.engine().channels().saveChannel(need(authoring::readChannel(document)),
+                                                             Unconditional())));
         QVERIFY(window.run(u"servers.refresh"_s));
         QVERIFY(window.run(u"servers.push"_s));
         QVERIFY(!window.find("confirm")->isEnabled()); // The profile is read-only.

@@ -44,7 +44,8 @@ inline PropertyTree previewChannel(std::vector<PropertyTree> steps)
 inline ChannelId savePreviewChannel(Engine &engine, const PropertyTree &document)
 {
     const Result<ChannelConfig> channel = authoring::readChannel(document);
-    return channel && await(engine.channels().saveChannel(*channel)) ? channel->id : ChannelId();
+    return channel && await(engine.channels().saveChannel(*channel, Unconditional())) ? channel->id
+                                                                                      : ChannelId();
 }
 
 /// Returns the library "Dates" with the template "toIso", whose ID is "t1", for all channels.

@@ -79,7 +79,10 @@ public:
     std::vector<Alert> alerts() const override { return {}; }
     QFuture<Result<void>> saveAlert(const Alert &, const Original<Alert> &) override { return {}; }
     QFuture<Result<void>> setAlertEnabled(const QString &, bool) override { return {}; }
-    QFuture<Result<void>> removeAlert(const QString &) override { return {}; }
+    QFuture<Result<void>> removeAlert(const QString &, const Original<Alert> &) override
+    {
+        return {};
+    }
     QFuture<Result<QByteArray>> exportAlert(const QString &) override { return {}; }
     ChannelScripts globalScripts() const override { return {}; }
     QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &,

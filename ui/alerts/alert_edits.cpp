@@ -153,7 +153,7 @@ void AlertEdits::saveNext(std::vector<Edit> edits)
     edits.erase(edits.begin());
     whenReady(this,
               edit.second ? m_service.saveAlert(*edit.second, findAlert(m_originals, edit.first))
-                          : m_service.removeAlert(edit.first),
+                          : m_service.removeAlert(edit.first, findAlert(m_originals, edit.first)),
               [this, edits, id = edit.first, sent = edit.second](const Result<void> &outcome) {
                   if (outcome || outcome.error().code == ErrorCode::NotFound) {
                       std::erase_if(m_originals, [&id](const Alert &old) { return old.id == id; });

@@ -117,7 +117,7 @@ void As4Example::addConfiguration(const as4::Configuration &existing)
     if (missing.policies.empty() && missing.profiles.empty())
         proceed();
     else
-        proceedAfter(m_services.as4.save(missing.policies, missing.profiles));
+        proceedAfter(m_services.as4.save(missing.policies, missing.profiles, Unconditional()));
 }
 
 void As4Example::deploy(const std::function<void()> &next)

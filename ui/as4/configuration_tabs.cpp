@@ -102,7 +102,9 @@ void As4ConfigurationTab::askRemove()
 {
     const QString name = m_table->selectedKey();
     confirm(tr("Remove %1?").arg(name), tr("This cannot be undone."), tr("Remove"),
-            [this, name] { await(remove(name), tr("%1 was not removed.").arg(name)); });
+            [this, name, seen = m_context.feed.configuration()] {
+                await(remove(name, seen), tr("%1 was not removed.").arg(name));
+            });
 }
 
 void As4ConfigurationTab::importFrom(const QString &path)
@@ -134,28 +136,32 @@ void As4ConfigurationTab::askImport(const QString &path, const as4::Configuratio
     QStringList effects{tr("Policies: %1. Profiles: %2.")
                             .arg(imported->policies.size())
                             .arg(imported->profiles.size())};
+    std::vector<as4::Profile> profiles = current.profiles;
+    for (as4::Profile &profile : profiles)
+        profile.passwordVersion = 0; // As in a file.
     const QStringList replaced = replacedNames(current.policies, imported->policies)
-        + replacedNames(current.profiles, imported->profiles);
+        + replacedNames(profiles, imported->profiles);
     if (!replaced.isEmpty())
         effects << tr("This changes %1.").arg(replaced.join(u", "_s));
     if (const QStringList changes = changedSettings(current.settings, imported->settings);
         !changes.isEmpty())
         effects << tr("This changes the AS4 settings (%1).").arg(changes.join(u", "_s));
     confirm(tr("Import %1?").arg(QFileInfo(path).fileName()), effects.join(u' '), tr("Import"),
-            [this, configuration = *imported] { save(configuration); });
+            [this, configuration = *imported, current] { save(configuration, current); });
 }
 
-void As4ConfigurationTab::save(const as4::Configuration &imported)
+void As4ConfigurationTab::save(const as4::Configuration &imported, const as4::Configuration &seen)
 {
-    whenReady(this, m_context.service.save(imported.policies, imported.profiles),
-              [this, settings = imported.settings](const Result<void> &saved) {
-                  if (!saved)
-                      return m_context.bar.show(MessageBar::Kind::Error,
-                                                tr("Nothing was imported."), saved.error().message);
-                  await(m_context.service.saveSettings(settings),
-                        tr("The policies and profiles were imported, but not the settings."),
-                        tr("The configuration was imported."));
-              });
+    whenReady(
+        this, m_context.service.save(imported.policies, imported.profiles, seen),
+        [this, settings = imported.settings, before = seen.settings](const Result<void> &saved) {
+            if (!saved)
+                return m_context.bar.show(MessageBar::Kind::Error, tr("Nothing was imported."),
+                                          saved.error().message);
+            await(m_context.service.saveSettings(settings, before),
+                  tr("The policies and profiles were imported, but not the settings."),
+                  tr("The configuration was imported."));
+        });
 }
 
 void As4ConfigurationTab::exportTo(const QString &path)
@@ -215,9 +221,9 @@ void PoliciesTab::edit(const QString &name, As4Dialogs::Saving saving)
     As4Dialogs::editPolicy(context(), found == all.end() ? as4::Policy() : *found, saving, this);
 }
 
-QFuture<Result<void>> PoliciesTab::remove(const QString &name)
+QFuture<Result<void>> PoliciesTab::remove(const QString &name, const as4::Configuration &seen)
 {
-    return context().service.removePolicy(name);
+    return context().service.removePolicy(name, seen);
 }
 
 ProfilesTab::ProfilesTab(const As4Context &shared, QWidget *parent)
@@ -280,9 +286,9 @@ void ProfilesTab::edit(const QString &name, As4Dialogs::Saving saving)
         this);
 }
 
-QFuture<Result<void>> ProfilesTab::remove(const QString &name)
+QFuture<Result<void>> ProfilesTab::remove(const QString &name, const as4::Configuration &seen)
 {
-    return context().service.removeProfile(name);
+    return context().service.removeProfile(name, seen);
 }
 
 } // namespace millrace::ui

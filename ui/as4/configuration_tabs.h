@@ -29,7 +29,7 @@ protected:
     virtual std::vector<StateRow> rows() const = 0;
     /// Opens the editor for the item `name`, or for a new one if there is no such item.
     virtual void edit(const QString &name, As4Dialogs::Saving saving) = 0;
-    virtual QFuture<Result<void>> remove(const QString &name) = 0;
+    virtual QFuture<Result<void>> remove(const QString &name, const as4::Configuration &seen) = 0;
     const As4Context &context() const { return m_context; }
     const RowTable &table() const { return *m_table; }
 
@@ -37,7 +37,7 @@ private:
     void showSelection();
     void askRemove();
     void askImport(const QString &path, const as4::Configuration &current);
-    void save(const as4::Configuration &imported);
+    void save(const as4::Configuration &imported, const as4::Configuration &seen);
 
     const As4Context m_context;
     RowTable *m_table;
@@ -55,7 +55,7 @@ public:
 private:
     std::vector<StateRow> rows() const override;
     void edit(const QString &name, As4Dialogs::Saving saving) override;
-    QFuture<Result<void>> remove(const QString &name) override;
+    QFuture<Result<void>> remove(const QString &name, const as4::Configuration &seen) override;
 };
 
 /// Lists the exchange profiles. UI thread only.
@@ -72,7 +72,7 @@ private:
     void enableTest();
     std::vector<StateRow> rows() const override;
     void edit(const QString &name, As4Dialogs::Saving saving) override;
-    QFuture<Result<void>> remove(const QString &name) override;
+    QFuture<Result<void>> remove(const QString &name, const as4::Configuration &seen) override;
 
     QAction *m_test = nullptr;
 };

@@ -200,8 +200,9 @@ void DestinationsTab::remove()
     if (destination) {
         confirmDisposal(question.arg(destination->name.name),
                         tr("Its clients are detached and its subscriptions are removed."),
-                        [this, name = destination->name](broker::Disposal disposal) {
-                            await(context().broker.removeDestination(name, disposal),
+                        [this, name = destination->name,
+                         seen = destination->settings](broker::Disposal disposal) {
+                            await(context().broker.removeDestination(name, disposal, seen),
                                   tr("The destination was not removed."));
                         });
     } else {

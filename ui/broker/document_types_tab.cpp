@@ -83,9 +83,10 @@ void DocumentTypesTab::showSelection()
 void DocumentTypesTab::remove()
 {
     const QString name = m_table->selectedKey();
+    const auto seen = findItemBy(m_types, &publisher::DocumentType::name, name);
     confirm(tr("Remove %1?").arg(name), tr("Publishing a document of this type will then fail."),
-            tr("Remove"), [this, name] {
-                await(context().publisher.removeDocumentType(name),
+            tr("Remove"), [this, name, seen] {
+                await(context().publisher.removeDocumentType(name, seen),
                       tr("The document type was not removed."));
             });
 }

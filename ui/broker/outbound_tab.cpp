@@ -128,10 +128,18 @@ void OutboundTab::edit()
 
 void OutboundTab::remove()
 {
-    const QString name = m_table->selectedKey();
-    confirm(tr("Remove %1?").arg(name), tr("This cannot be undone."), tr("Remove"), [this, name] {
-        await(context().publisher.removeConnection(name), tr("The connection was not removed."));
-    });
+    whenReady(this, context().publisher.connections(),
+              [this, name = m_table->selectedKey()](
+                  const Result<std::vector<publisher::Connection>> &all) {
+                  if (!all)
+                      return context().bar.show(MessageBar::Kind::Error, all.error().message);
+                  const auto seen = findItemBy(*all, &publisher::Connection::name, name);
+                  confirm(tr("Remove %1?").arg(name), tr("This cannot be undone."), tr("Remove"),
+                          [this, name, seen] {
+                              await(context().publisher.removeConnection(name, seen),
+                                    tr("The connection was not removed."));
+                          });
+              });
 }
 
 } // namespace millrace::ui

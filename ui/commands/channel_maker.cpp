@@ -93,7 +93,8 @@ void ChannelMaker::prepareDocumentType(const std::function<void()> &next)
                            > 0)
                       onSaved({});
                   else
-                      whenReady(this, m_publisherService.saveDocumentType(type), onSaved);
+                      whenReady(this, m_publisherService.saveDocumentType(type, Unconditional()),
+                                onSaved);
               });
 }
 

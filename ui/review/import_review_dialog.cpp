@@ -115,8 +115,10 @@ void importWithReview(ChannelService &channels, const QString &fileName, const Q
         QObject::connect(dialog, &QDialog::rejected, parent,
                          [finish, outcome] { finish(outcome); });
         QObject::connect(
-            dialog, &QDialog::accepted, parent, [&channels, xml, parent, finish, dialog] {
-                whenReady(parent, channels.importUntrusted(xml, dialog->chosenParts()), finish);
+            dialog, &QDialog::accepted, parent,
+            [&channels, xml, parent, finish, dialog, version = outcome->version] {
+                whenReady(parent, channels.importUntrusted(xml, dialog->chosenParts(), version),
+                          finish);
             });
         dialog->open();
     };

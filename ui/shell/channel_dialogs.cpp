@@ -195,10 +195,12 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
     if (!queued.isEmpty())
         lines << tr("The imported destinations would send the queued messages of %1.")
                      .arg(queued.join(tr(", ")));
-    const auto goOn = [this, ids, unsaved, unsavedNow](Importer::Known choice) {
-        return [this, ids, unsaved, unsavedNow, choice] {
+    const std::function<bool()> isUnchanged = watchRevisions(ids);
+    const auto goOn = [this, ids, unsaved, unsavedNow, isUnchanged](Importer::Known choice) {
+        return [this, ids, unsaved, unsavedNow, isUnchanged, choice] {
             m_importQuestion->dismiss();
-            if (choice == Importer::Known::Replace && unsavedNow().size() > unsaved.size())
+            if (choice == Importer::Known::Replace
+                && (!isUnchanged() || unsavedNow().size() > unsaved.size()))
                 confirmReplace(ids); // There are new edits that the question did not cover.
             else
                 m_importer.goOn(choice);
@@ -496,6 +498,27 @@ void ChannelDialogs::askDeployAll(ChannelCommands::Command command)
     m_question->setFocus(Qt::OtherFocusReason);
 }
 
+std::function<bool()> ChannelDialogs::watchRevisions(const std::vector<ChannelId> &ids)
+{
+    std::map<ChannelId, int> seen;
+    for (const ChannelId &id : ids) {
+        if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id))
+            seen[id] = channel->revision;
+    }
+    return [this, seen] {
+        for (const auto &[id, revision] : seen) {
+            const Result<ChannelConfig> now = m_channelService.channelConfig(id);
+            if (now && now->revision != revision) {
+                m_notice->show(
+                    MessageBar::Kind::Warning,
+                    tr("%1 was changed elsewhere. Check that change first.").arg(now->name));
+                return false;
+            }
+        }
+        return true;
+    };
+}
+
 void ChannelDialogs::askRemove(const ChannelId &id)
 {
     const ChannelSnapshot *channel = m_channels.find(id);
@@ -509,9 +532,10 @@ void ChannelDialogs::askRemove(const ChannelId &id)
     m_question->show(MessageBar::Kind::Warning, tr("Delete %1?").arg(channel->name), lost,
                      {{tr("Export first"), [this, id] { chooseExport({id}); }},
                       {tr("Delete channel and messages"),
-                       [this, id] {
+                       [this, id, isUnchanged = watchRevisions({id})] {
                            m_question->dismiss();
-                           removeUnlessUndelivered(id);
+                           if (isUnchanged())
+                               removeUnlessUndelivered(id);
                        }},
                       {tr("Keep channel"), [this] { m_question->dismiss(); }}});
 }
@@ -542,14 +566,16 @@ void ChannelDialogs::removeUnlessUndelivered(const ChannelId &id)
             const QStringList lines = describeUndelivered(work, {id});
             if (lines.isEmpty())
                 return m_commands.remove(id);
-            m_question->show(MessageBar::Kind::Warning,
-                             tr("Discard the undelivered messages of %1?").arg(m_channels.name(id)),
-                             lines.join(u'\n'),
-                             {{tr("Keep channel"), [this] { m_question->dismiss(); }},
-                              {tr("Discard them and delete"), [this, id] {
-                                   m_question->dismiss();
-                                   m_commands.remove(id);
-                               }}});
+            m_question->show(
+                MessageBar::Kind::Warning,
+                tr("Discard the undelivered messages of %1?").arg(m_channels.name(id)),
+                lines.join(u'\n'),
+                {{tr("Keep channel"), [this] { m_question->dismiss(); }},
+                 {tr("Discard them and delete"), [this, id, isUnchanged = watchRevisions({id})] {
+                      m_question->dismiss();
+                      if (isUnchanged())
+                          m_commands.remove(id);
+                  }}});
         });
 }
 

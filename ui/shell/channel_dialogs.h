@@ -85,6 +85,9 @@ private:
     void confirmRemoveMessages(const std::vector<ChannelId> &ids, QStringList lines);
     static QStringList describeUndelivered(const Result<UndeliveredWork> &work,
                                            const std::vector<ChannelId> &ids);
+    /// Returns a function that tells whether the channels are still as they are now, and otherwise
+    /// tells the user.
+    std::function<bool()> watchRevisions(const std::vector<ChannelId> &ids);
     void removeUnlessUndelivered(const ChannelId &id);
     void askRemoveMessages(const std::vector<ChannelId> &ids);
     void askClearStatistics(const std::vector<ChannelId> &ids);

@@ -38,7 +38,8 @@ void addExampleTest(TestService &service, const PreviewSetup &setup, ChannelTest
                       return;
                   test.expected = recording->results;
                   test.ignored = recording->proposedRules;
-                  whenReady(context, service.saveTest(id, test), [](const Result<QString> &) {});
+                  whenReady(context, service.saveTest(id, test, Unconditional()),
+                            [](const Result<QString> &) {});
               });
 }
 

@@ -476,9 +476,9 @@ void SavedTestsView::rename()
 
 void SavedTestsView::confirmRemoval()
 {
-    const auto remove = [this, key = currentKey()] {
+    const auto remove = [this, key = currentKey(), test = currentEntry()->test] {
         m_bar->dismiss();
-        whenReady(this, m_service.removeTest(key.first, key.second),
+        whenReady(this, m_service.removeTest(key.first, key.second, test),
                   [this](const Result<void> &removed) {
                       if (removed)
                           reload();

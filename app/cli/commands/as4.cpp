@@ -127,7 +127,7 @@ ActionAnswer importAs4Configuration(As4Call &c)
     const as4::Settings before = c.get(&As4Service::configuration).settings;
     const as4::Configuration read = c.valueOf(as4::configurationFromJson(c.input, before));
     const ActionAnswer saved = c.call(&As4Service::save, read.policies, read.profiles,
-                                      Original<as4::Configuration>());
+                                      Unconditional());
     return saved && read.settings != before
         ? c.call(&As4Service::saveSettings, read.settings, before)
         : saved;
@@ -186,9 +186,9 @@ const ActionTable<As4Call> &as4Actions()
             {"export", "Print the configuration, without passwords", ReadAccess,
              [](As4Call &c) { return c.call(&S::configuration); }},
             {"remove-policy NAME", "Remove a policy that no profile uses", Nothing,
-             [](As4Call &c) { return c.call(&S::removePolicy, c.text()); }},
+             [](As4Call &c) { return c.call(&S::removePolicy, c.text(), Unconditional()); }},
             {"remove-profile NAME", "Remove a profile without undelivered transfers", Nothing,
-             [](As4Call &c) { return c.call(&S::removeProfile, c.text()); }},
+             [](As4Call &c) { return c.call(&S::removeProfile, c.text(), Unconditional()); }},
             {"test PROFILE", "Submit a test message, which the partner only acknowledges", Nothing,
              sendAs4Test},
             {"transfers [NAME=VALUE...]", "List transfers, newest first", ReadAccess,

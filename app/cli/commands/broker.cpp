@@ -101,7 +101,11 @@ ActionAnswer disposeOf(BrokerCall &c)
 {
     if (c.isAtAddress()) {
         const broker::DestinationName name = c.address();
-        return c.call(byAddress, name, c.disposal());
+        if constexpr (std::is_invocable_v<decltype(byAddress), BrokerService &,
+                                          broker::DestinationName, broker::Disposal>)
+            return c.call(byAddress, name, c.disposal());
+        else
+            return c.call(byAddress, name, c.disposal(), Unconditional());
     }
     const qint64 id = c.number();
     return c.call(bySubscription, id, c.disposal());

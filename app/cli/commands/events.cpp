@@ -196,7 +196,7 @@ Result<ExitCode> alerts(const CommandLine &line, EngineAccess &engine)
         for (const QString &name : line.values(option)) {
             ASSIGN_OR_RETURN(const QString id, namedAlert(service, name));
             RETURN_IF_ERROR(awaitResult(option == u"--remove"
-                                            ? service.removeAlert(id)
+                                            ? service.removeAlert(id, Unconditional())
                                             : service.setAlertEnabled(id, option == u"--enable")));
         }
     }

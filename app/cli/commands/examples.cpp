@@ -141,7 +141,8 @@ public:
         const publisher::DocumentType type = authoring::exampleDocumentType();
         ASSIGN_OR_RETURN(const auto types, awaitResult(m_services.publisher.documentTypes()));
         if (std::ranges::count(types, type.name, &publisher::DocumentType::name) == 0)
-            RETURN_IF_ERROR(awaitResult(m_services.publisher.saveDocumentType(type)));
+            RETURN_IF_ERROR(
+                awaitResult(m_services.publisher.saveDocumentType(type, Unconditional())));
         // A topic drops what is published before its first subscription exists.
         for (const QString &name : {u"receive"_s, u"publish"_s}) {
             const QByteArray xml = authoring::builtInFile(
@@ -176,7 +177,8 @@ public:
             existing, channels.channelConfig(example::receiverId),
             channels.channelConfig(example::receiptsId));
         if (!missing.policies.empty() || !missing.profiles.empty())
-            RETURN_IF_ERROR(awaitResult(m_services.as4.save(missing.policies, missing.profiles)));
+            RETURN_IF_ERROR(awaitResult(
+                m_services.as4.save(missing.policies, missing.profiles, Unconditional())));
         RETURN_IF_ERROR(add(example::channelFile(u"send"_s, 0, outbox)));
         RETURN_IF_ERROR(deploy());
         const QString file = outbox + u"/ecg-%1.csv"_s.arg(QDateTime::currentMSecsSinceEpoch());

@@ -189,7 +189,8 @@ Result<ExitCode> editPublisherItems(const CommandLine &line, EngineAccess &engin
     if (line.has(u"--remove"_s)) {
         ASSIGN_OR_RETURN(const EngineServices services,
                          engine.open(Need::Write, rpc::Subscription::Status));
-        return exitCodeOf(awaitResult((services.publisher.*remove)(line.value(u"--remove"_s))));
+        return exitCodeOf(
+            awaitResult((services.publisher.*remove)(line.value(u"--remove"_s), Unconditional())));
     }
     if (!line.has(u"--save"_s)) {
         ASSIGN_OR_RETURN(const EngineServices services,

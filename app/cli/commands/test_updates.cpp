@@ -148,7 +148,7 @@ Result<void> saveTests(EngineAccess &engine, const OpenedWorkspace &workspace,
     }
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
     for (const auto &[channel, test] : updates) {
-        RETURN_IF_ERROR(awaitResult(services.tests.saveTest(channel, test)));
+        RETURN_IF_ERROR(awaitResult(services.tests.saveTest(channel, test, Unconditional())));
         printOut(printable(u"Saved \"%1\" in the workspace"_s.arg(test.name)).toUtf8());
     }
     return awaitResult(services.folder.synchronize());

@@ -259,12 +259,13 @@ Result<void> AlertManager::setEnabled(const QString &id, bool enabled)
     return store(std::move(alert));
 }
 
-Result<void> AlertManager::remove(const QString &id)
+Result<void> AlertManager::remove(const QString &id, const Original<Alert> &original)
 {
     const std::lock_guard saving(m_saveMutex);
     Alerts alerts = *current();
     if (!find(alerts, id))
         return noSuchAlert(id);
+    RETURN_IF_ERROR(original.check(findItemBy(alerts, &Alert::id, id)));
     RETURN_IF_ERROR(m_store.removeSetting(alertCategory, id));
     std::erase_if(alerts, [&id](const Alert &alert) { return alert.id == id; });
     const std::lock_guard lock(m_mutex);

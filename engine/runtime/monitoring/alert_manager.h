@@ -61,7 +61,7 @@ public:
     /// Enables or disables an alert. Fails with NotFound.
     Result<void> setEnabled(const QString &id, bool enabled);
     /// Deletes an alert. Fails with NotFound.
-    Result<void> remove(const QString &id);
+    Result<void> remove(const QString &id, const Original<Alert> &original = {});
 
 private:
     using Alerts = std::vector<Alert>;

@@ -54,7 +54,7 @@ public:
     /// Saves and deploys `channel`.
     void deploy(const ChannelConfig &channel)
     {
-        need(m_engine->channels().saveChannel(channel).result());
+        need(m_engine->channels().saveChannel(channel, Unconditional()).result());
         need(m_engine->deployment().apply(ChannelAction::Deploy, channel.id).result());
     }
 
@@ -70,13 +70,13 @@ public:
     /// Saves a test whose expected results and rules are recorded from `channel`, and returns it.
     ChannelTest saveTest(const ChannelConfig &channel, ChannelTest test)
     {
-        need(m_engine->channels().saveChannel(channel).result());
+        need(m_engine->channels().saveChannel(channel, Unconditional()).result());
         const TestRecording recording = need(tests().recordTest({channel}, test).result());
         if (!recording.obstacle.text.isEmpty())
             qFatal("%s", qPrintable(recording.obstacle.text));
         test.expected = recording.results;
         test.ignored += recording.proposedRules;
-        test.folder = need(tests().saveTest(id, test).result());
+        test.folder = need(tests().saveTest(id, test, Unconditional()).result());
         return test;
     }
 

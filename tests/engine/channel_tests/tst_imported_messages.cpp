@@ -53,7 +53,7 @@ private Q_SLOTS:
         const auto all = processElsewhere(
             script, {LabWorkspace::message(1), LabWorkspace::message(2), LabWorkspace::message(3)});
         LabWorkspace lab;
-        need(lab.engine().channels().saveChannel(lab.channel(script)).result());
+        need(lab.engine().channels().saveChannel(lab.channel(script), Unconditional()).result());
         const QByteArray newest = messageToXml(all[2]) + messageToXml(all[1]);
         QCOMPARE(importText(lab, "<list>" + newest + "</list>").done, 2);
         QCOMPARE(need(lab.engine().messages().loadMessage(lab.id, 1).result()).importId,
@@ -85,7 +85,7 @@ private Q_SLOTS:
         auto all = processElsewhere(script, {LabWorkspace::message(1), LabWorkspace::message(2)});
         all[1].message.connectorMessages[1].status = MessageStatus::Queued;
         LabWorkspace lab;
-        need(lab.engine().channels().saveChannel(lab.channel(script)).result());
+        need(lab.engine().channels().saveChannel(lab.channel(script), Unconditional()).result());
         QCOMPARE(importText(lab, messageToXml(all[0]) + messageToXml(all[1])).done, 2);
         QCOMPARE(check(lab, script).changed, 0);
         lab.deploy(lab.channel(script));

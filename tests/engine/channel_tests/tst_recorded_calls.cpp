@@ -347,7 +347,7 @@ private Q_SLOTS:
             {{"id", "lookup"},
              {"name", "Lookup"},
              {"sourceConnector/properties/sourceConnectorProperties/responseVariable", "answer"}});
-        need(m_lab->engine().channels().saveChannel(target).result());
+        need(m_lab->engine().channels().saveChannel(target, Unconditional()).result());
         const auto received = [this] {
             return need(m_lab->engine().messages().messageIds(u"lookup"_s, 1, 10).result()).size();
         };
@@ -393,7 +393,7 @@ private Q_SLOTS:
         QVERIFY(stored.expected[u"source/response"_s].contains("|20010203040506"));
         QCOMPARE(failures(stamping, stored), QStringList());
         test.clock = u"noon"_s;
-        QVERIFY(!m_lab->tests().saveTest(m_lab->id, test).result());
+        QVERIFY(!m_lab->tests().saveTest(m_lab->id, test, Unconditional()).result());
     }
 
     void thePreviewAndTheHistoryCheckReplayWhatIsSaved()
@@ -411,7 +411,8 @@ private Q_SLOTS:
         QCOMPARE(check({.channel = reading, .calls = real.recording}).checked, 2);
 
         need(m_lab->tests()
-                 .saveTest(m_lab->id, record({.channel = reading, .recorded = recordableEffects}))
+                 .saveTest(m_lab->id, record({.channel = reading, .recorded = recordableEffects}),
+                           Unconditional())
                  .result());
         QCOMPARE(resultOf(preview({reading})), u"a"_s);
         QCOMPARE(check({reading}).checked, 1);

@@ -191,11 +191,12 @@ private Q_SLOTS:
     void keepsTestsEncryptedAndRemovesThemWithTheChannel()
     {
         const ChannelConfig channel = m_lab->channel(upperCase);
-        QCOMPARE(m_lab->tests().saveTest(m_lab->id, m_admission).result().error().code,
-                 ErrorCode::NotFound);
+        QCOMPARE(
+            m_lab->tests().saveTest(m_lab->id, m_admission, Unconditional()).result().error().code,
+            ErrorCode::NotFound);
         m_lab->saveTest(channel, m_admission);
         const ChannelTest second = m_lab->saveTest(channel, {.name = u"B"_s, .input = "x"});
-        need(m_lab->tests().removeTest(m_lab->id, second.folder).result());
+        need(m_lab->tests().removeTest(m_lab->id, second.folder, Unconditional()).result());
         QCOMPARE(stored().size(), 1u);
         for (QDirIterator files(m_lab->path("data"), QDir::Files); files.hasNext();) {
             QFile file(files.next());

@@ -115,7 +115,7 @@ void TestPruner::settingsAreKept()
     settings.archives = true;
     settings.archiveFolder = u"/archive"_s;
     settings.eventDays = 90;
-    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings, Unconditional()).result());
     open();
     QCOMPARE(*m_engine->messages().prunerSettings().result(), settings);
 }
@@ -142,7 +142,7 @@ void TestPruner::badSettingsAreNamed()
     settings.schedule = schedule;
     settings.blockSize = blockSize;
     settings.archives = archives;
-    const auto saved = m_engine->messages().setPrunerSettings(settings).result();
+    const auto saved = m_engine->messages().setPrunerSettings(settings, Unconditional()).result();
     QVERIFY(!saved);
     QCOMPARE(saved.error().code, ErrorCode::Invalid);
     QVERIFY2(saved.error().message.contains(named), qPrintable(saved.error().message));
@@ -213,7 +213,7 @@ void TestPruner::archiveCanBeImported()
     PrunerSettings settings;
     settings.archives = true;
     settings.archiveFolder = m_folder->filePath(u"archive"_s);
-    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings, Unconditional()).result());
     send(id, "one");
     send(id, "two");
     const QByteArray before = messageToDocument(
@@ -247,7 +247,7 @@ void TestPruner::failedArchivePrunesNothing()
     PrunerSettings settings;
     settings.archives = true;
     settings.archiveFolder = file.fileName();
-    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings, Unconditional()).result());
     send(id, "one");
     const auto reports = m_engine->messages().prune().result();
     QVERIFY(reports->front().problem.contains(u"archive"_s));
@@ -262,10 +262,10 @@ void TestPruner::runsOnSchedule()
     PrunerSettings settings;
     settings.schedule = u"* * * * * ?"_s; // each second
     settings.enabled = true;
-    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings, Unconditional()).result());
     QTRY_VERIFY_WITH_TIMEOUT(ids(id).empty(), pollTimeoutMs);
     settings.enabled = false;
-    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings, Unconditional()).result());
 }
 
 void TestPruner::eventIncludesCounts()
@@ -309,14 +309,15 @@ void TestPruner::prunesOldEvents()
     QTRY_VERIFY_WITH_TIMEOUT(QDateTime::currentMSecsSinceEpoch() > logged, pollTimeoutMs);
     PrunerSettings settings;
     settings.eventDays = 0;
-    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings, Unconditional()).result());
     QVERIFY(m_engine->messages().prune().result());
     const auto first = [this] { return m_engine->monitor().serverEvents({}).result()->front().id; };
     m_engine->flushEvents();
     QVERIFY(first() > 3);
     settings.eventDays = -1;
-    QCOMPARE(m_engine->messages().setPrunerSettings(settings).result().error().code,
-             ErrorCode::Invalid);
+    QCOMPARE(
+        m_engine->messages().setPrunerSettings(settings, Unconditional()).result().error().code,
+        ErrorCode::Invalid);
 }
 
 MILLRACE_TEST(TestPruner)

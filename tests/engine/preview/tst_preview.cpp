@@ -191,7 +191,7 @@ private Q_SLOTS:
                         " $g('call', function() { $g('called', 1); }); $gc('n', 1); }");
         f->document.set("properties/clearGlobalChannelMap", "false");
         const ChannelConfig deployed = f->channel();
-        QVERIFY(f->engine->channels().saveChannel(deployed).result());
+        QVERIFY(f->engine->channels().saveChannel(deployed, Unconditional()).result());
         QVERIFY(f->engine->deployment().apply(ChannelAction::Deploy, deployed.id).result());
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::LocalHost));
@@ -289,7 +289,8 @@ private Q_SLOTS:
 
         WorkspaceSettings settings = f->engine->configuration().workspaceSettings();
         settings.scriptsMayUseFiles = false;
-        QVERIFY(f->engine->configuration().saveWorkspaceSettings(settings).result());
+        QVERIFY(
+            f->engine->configuration().saveWorkspaceSettings(settings, Unconditional()).result());
         const PreviewResult result = f->run();
         QVERIFY(result.errors.at(0).text.contains(u"Scripts of this workspace may not"_s));
         QVERIFY(result.blocked.empty());
@@ -299,7 +300,7 @@ private Q_SLOTS:
     void routesIfAllowed()
     {
         const ChannelConfig target = f->channel();
-        QVERIFY(f->engine->channels().saveChannel(target).result());
+        QVERIFY(f->engine->channels().saveChannel(target, Unconditional()).result());
         QVERIFY(f->engine->deployment().apply(ChannelAction::Deploy, target.id).result());
         f->document.set("id", "other");
         f->addStep("router.routeMessage('" + target.name.toUtf8()

@@ -50,7 +50,7 @@ class tst_Publishing : public QObject
     Message process()
     {
         const ChannelConfig channel = f->channel();
-        require(f->engine->channels().saveChannel(channel));
+        require(f->engine->channels().saveChannel(channel, Unconditional()));
         require(f->engine->deployment().apply(ChannelAction::Deploy, channel.id));
         RawMessage raw;
         raw.content = PreviewFixture::sample;
@@ -83,10 +83,11 @@ private Q_SLOTS:
         f = std::make_unique<PreviewFixture>();
         broker::Settings settings;
         settings.port = 0;
-        require(brokers().setSettings(settings));
-        require(documents().saveDocumentType({u"order"_s}));
+        require(brokers().setSettings(settings, Unconditional()));
+        require(documents().saveDocumentType({u"order"_s}, Unconditional()));
         require(documents().saveDocumentType(
-            {u"tick"_s, publisher::Format::Json, {}, publisher::StorageType::Volatile}));
+            {u"tick"_s, publisher::Format::Json, {}, publisher::StorageType::Volatile},
+            Unconditional()));
     }
 
     void cleanup() { f.reset(); }
@@ -176,11 +177,13 @@ private Q_SLOTS:
 
     void externalBrokersNeedTheNetworkPermission()
     {
-        require(documents().saveConnection({u"remote"_s, u"amqp://127.0.0.1:1"_s}));
-        require(documents().saveDocumentType({.name = u"far"_s, .connection = u"remote"_s}));
+        require(
+            documents().saveConnection({u"remote"_s, u"amqp://127.0.0.1:1"_s}, Unconditional()));
+        require(documents().saveDocumentType({.name = u"far"_s, .connection = u"remote"_s},
+                                             Unconditional()));
         WorkspaceSettings settings = f->engine->configuration().workspaceSettings();
         settings.scriptsMayUseNetwork = false;
-        require(f->engine->configuration().saveWorkspaceSettings(settings));
+        require(f->engine->configuration().saveWorkspaceSettings(settings, Unconditional()));
         f->addStep("publisher.deliver('order', 'lab', '<a/>'); publisher.publish('far', '<a/>');");
         QVERIFY(process().connectorMessages.front().processingError.contains(u"SecurityException"));
         QCOMPARE(waitingAt(u"client.lab"_s), QByteArrayList{"<a/>"});

@@ -162,7 +162,8 @@ private Q_SLOTS:
         Fixture f;
         const auto remote = f.attach();
         ChannelService &channels = remote->services().channels;
-        require(channels.saveChannel(require(authoring::readChannel(sampleChannel("a", "A")))));
+        require(channels.saveChannel(require(authoring::readChannel(sampleChannel("a", "A"))),
+                                     Unconditional()));
         QCOMPARE(channels.channelIdByName(u"A"_s), u"a"_s);
         QVERIFY(require(channels.channelConfig(u"a"_s)).document
                 == f.workspace.channel(u"a"_s).document);
@@ -179,7 +180,8 @@ private Q_SLOTS:
                                   Subscription::Status);
         require(remote.attached());
         ChannelService &channels = remote.services().channels;
-        require(channels.saveChannel(require(authoring::readChannel(sampleChannel("b", "B")))));
+        require(channels.saveChannel(require(authoring::readChannel(sampleChannel("b", "B"))),
+                                     Unconditional()));
         QCOMPARE(channels.channelIdByName(u"A"_s), u"a"_s);
         QCOMPARE(channels.channelIdByName(u"B"_s), u"b"_s);
         QVERIFY(!channels.channelConfig(u"a"_s));
@@ -253,7 +255,8 @@ private Q_SLOTS:
         require(
             services.channels.saveChannel(mine, require(services.channels.channelConfig(u"a"_s))));
 
-        require(f.workspace->configuration().saveConfigurationMap({{u"k"_s, u"theirs"_s, {}}}));
+        require(f.workspace->configuration().saveConfigurationMap({{u"k"_s, u"theirs"_s, {}}},
+                                                                  Unconditional()));
         QVERIFY(!services.configuration.saveConfigurationMap({}, ConfigurationMap()).result());
         ConfigurationMap previous = services.configuration.configurationMap();
         // A client's own saves do not conflict, even if it does not wait for them.

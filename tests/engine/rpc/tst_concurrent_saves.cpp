@@ -75,7 +75,7 @@ private Q_SLOTS:
         ConfigurationService &service = clients.workspace->configuration();
         std::vector<LibraryResource> initial = service.resources();
         initial.front().description.clear();
-        require(service.saveResources(initial));
+        require(service.saveResources(initial, Unconditional()));
         checkNothingIsLost(
             clients, [](const EngineServices &from) { return from.configuration.resources(); },
             [](std::vector<LibraryResource> &all) -> QString & { return all.front().description; },
@@ -104,7 +104,8 @@ private Q_SLOTS:
         Clients clients;
         clients.workspace.save(sampleChannel("a", "A"));
         require(clients.workspace->services().tests.saveTest(
-            u"a"_s, {.name = u"T"_s, .input = "in", .ignored = {u"source/channelMap/k"_s}}));
+            u"a"_s, {.name = u"T"_s, .input = "in", .ignored = {u"source/channelMap/k"_s}},
+            Unconditional()));
         checkNothingIsLost(
             clients,
             [](const EngineServices &from) { return require(from.tests.tests(u"a"_s)).at(0); },

@@ -182,7 +182,7 @@ private:
     }
     Result<void> save(const ChannelConfig &config)
     {
-        auto saved = m_engine->channels().saveChannel(config);
+        auto saved = m_engine->channels().saveChannel(config, Unconditional());
         saved.waitForFinished();
         return saved.result();
     }
@@ -632,7 +632,8 @@ void TestChannelCheck::aDestinationIsNeverLeftOut()
     library.includeNewChannels = true;
     library.templates = {
         {u"f"_s, "function f( {", {CodeContext::ResponseTransformer}, u"template"_s}};
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({library}).result());
+    QVERIFY(
+        m_engine->configuration().saveCodeTemplateLibraries({library}, Unconditional()).result());
     const ChannelConfig config = channel([](PropertyTree &c) {
         PropertyTree &second = destination(c, 1);
         std::erase_if(second.children, [](const PropertyTree &child) {
@@ -924,12 +925,13 @@ void TestChannelCheck::checksSharedCodeAndExports()
     ChannelScripts global;
     global.undeploy = u"class A {}"_s;
     QVERIFY(save(config).ok());
-    QVERIFY(configuration
-                .saveCodeTemplateLibraries(
-                    {{u"l"_s, u"Shims"_s, {}, 1, false, {config.id}, {}, {polyfill}}})
-                .result()
-                .ok());
-    QVERIFY(configuration.saveGlobalScripts(global).result().ok());
+    QVERIFY(
+        configuration
+            .saveCodeTemplateLibraries(
+                {{u"l"_s, u"Shims"_s, {}, 1, false, {config.id}, {}, {polyfill}}}, Unconditional())
+            .result()
+            .ok());
+    QVERIFY(configuration.saveGlobalScripts(global, Unconditional()).result().ok());
 
     const auto placesIn = [&](const QFuture<Result<QByteArray>> &exported) {
         QStringList places = configuration.checkPortability({*exported.result()}).result();
@@ -949,7 +951,9 @@ void TestChannelCheck::checksSharedCodeAndExports()
     QCOMPARE(placesIn(configuration.exportWorkspace()),
              (QStringList{inChannel, inTemplate, u"Global undeploy script, line 1"_s}));
 
-    QVERIFY(configuration.saveWorkspaceSettings({.portabilityWarnings = false}).result().ok());
+    QVERIFY(configuration.saveWorkspaceSettings({.portabilityWarnings = false}, Unconditional())
+                .result()
+                .ok());
     QCOMPARE(found(config), QByteArrayList());
     QCOMPARE(placesIn(configuration.exportWorkspace()), QStringList());
 }

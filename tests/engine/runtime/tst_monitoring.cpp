@@ -133,7 +133,9 @@ private Q_SLOTS:
 
     void queueTellsWhyAndWhenAndCanBeRetried()
     {
-        QVERIFY(m_engine->channels().saveChannel(RelayChannel{"end"}.config()).result());
+        QVERIFY(m_engine->channels()
+                    .saveChannel(RelayChannel{"end"}.config(), Unconditional())
+                    .result());
         deploy({.name = "in", .targets = {"end"}, .queues = true});
         send(u"in"_s);
         send(u"in"_s);
@@ -158,7 +160,9 @@ private Q_SLOTS:
 
     void anOutageEndsWithASuccessAndNothingElse()
     {
-        QVERIFY(m_engine->channels().saveChannel(RelayChannel{"end"}.config()).result());
+        QVERIFY(m_engine->channels()
+                    .saveChannel(RelayChannel{"end"}.config(), Unconditional())
+                    .result());
         deploy({.name = "in", .targets = {"end"}});
         send(u"in"_s);
         QCOMPARE(attention(), u"failing 1"_s);
@@ -261,7 +265,9 @@ private Q_SLOTS:
         const auto sent = m_engine->messages().send(u"in"_s, message);
         QTRY_VERIFY_WITH_TIMEOUT(!m_engine->monitor().sharedMaps().result()->at(0).values.isEmpty(),
                                  pollTimeoutMs);
-        QVERIFY(m_engine->channels().saveChannel(RelayChannel{"in"}.config()).result());
+        QVERIFY(m_engine->channels()
+                    .saveChannel(RelayChannel{"in"}.config(), Unconditional())
+                    .result());
         const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, u"in"_s);
         const std::vector<ChannelWork> expected{{ChannelWork::Kind::Transformer, 1, 0}};
         QTRY_VERIFY_WITH_TIMEOUT(snapshot(u"in"_s).waitingFor == expected, pollTimeoutMs);
@@ -274,7 +280,7 @@ private Q_SLOTS:
     {
         const RelayChannel channel{.name = "in",
                                    .deployScript = "while (true) java.lang.Thread.sleep(50);"};
-        QVERIFY(m_engine->channels().saveChannel(channel.config()).result());
+        QVERIFY(m_engine->channels().saveChannel(channel.config(), Unconditional()).result());
         const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, u"in"_s);
         const std::vector<ChannelWork> expected{{ChannelWork::Kind::DeployScript}};
         QTRY_VERIFY_WITH_TIMEOUT(snapshot(u"in"_s).waitingFor == expected, pollTimeoutMs);
@@ -350,7 +356,8 @@ private Q_SLOTS:
 private:
     void deploy(const RelayChannel &channel)
     {
-        Result<void> state = m_engine->channels().saveChannel(channel.config()).result();
+        Result<void> state =
+            m_engine->channels().saveChannel(channel.config(), Unconditional()).result();
         if (state)
             state =
                 m_engine->deployment().apply(ChannelAction::Deploy, channel.config().id).result();
@@ -408,7 +415,9 @@ private:
     }
     Result<void> save(const Alert &alert)
     {
-        return m_engine->configuration().saveAlert(authoring::withUpdatedDocument(alert)).result();
+        return m_engine->configuration()
+            .saveAlert(authoring::withUpdatedDocument(alert), Unconditional())
+            .result();
     }
     MessageTrace trace(const ChannelId &id, MessageId message)
     {

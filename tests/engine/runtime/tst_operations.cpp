@@ -253,7 +253,7 @@ void tst_Operations::redeployClearsGlobalMapIfConfigured()
                 .workspaceSettings()
                 .clearGlobalMapAtRedeploy); // unless said otherwise
     QVERIFY(m_engine->configuration()
-                .saveWorkspaceSettings({.clearGlobalMapAtRedeploy = clears})
+                .saveWorkspaceSettings({.clearGlobalMapAtRedeploy = clears}, Unconditional())
                 .result());
     make({.name = u"a"_s,
           .needs = {},
@@ -917,9 +917,10 @@ void tst_Operations::alertsAndSettingsSurviveReopening()
     QVERIFY2(taken.error().message.contains(u"already an alert named \"a\""_s),
              qPrintable(taken.error().message));
     QVERIFY(m_engine->configuration().setAlertEnabled(u"id-b"_s, false).result());
-    QVERIFY(!m_engine->configuration().removeAlert(u"none"_s).result());
+    QVERIFY(!m_engine->configuration().removeAlert(u"none"_s, Unconditional()).result());
     QVERIFY(m_engine->configuration()
-                .saveWorkspaceSettings({.deployAtStart = false, .clearGlobalMapAtRedeploy = false})
+                .saveWorkspaceSettings({.deployAtStart = false, .clearGlobalMapAtRedeploy = false},
+                                       Unconditional())
                 .result());
     import(globalScriptsXml("logger.info('x');", {}));
     const QByteArray file = *m_engine->configuration().exportAlert(u"id-b"_s).result();
@@ -932,7 +933,7 @@ void tst_Operations::alertsAndSettingsSurviveReopening()
     QVERIFY(!m_engine->configuration().workspaceSettings().deployAtStart);
     QVERIFY(!m_engine->configuration().workspaceSettings().clearGlobalMapAtRedeploy);
     QCOMPARE(m_engine->configuration().globalScripts().deploy, u"logger.info('x');"_s);
-    QVERIFY(m_engine->configuration().removeAlert(u"id-b"_s).result());
+    QVERIFY(m_engine->configuration().removeAlert(u"id-b"_s, Unconditional()).result());
     open();
     QCOMPARE(m_engine->configuration().alerts().size(), size_t(1));
 }
@@ -1021,7 +1022,7 @@ void tst_Operations::announcesAlertAndGlobalScriptChanges()
     import(alertXml("a", "Channel", "x", "t"));
     m_engine->flushNotifications();
     QCOMPARE(changed.size(), 2);
-    QVERIFY(m_engine->configuration().removeAlert(u"id-a"_s).result());
+    QVERIFY(m_engine->configuration().removeAlert(u"id-a"_s, Unconditional()).result());
     m_engine->flushNotifications();
     QCOMPARE(changed.size(), 3);
 }

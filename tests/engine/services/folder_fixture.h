@@ -116,7 +116,8 @@ public:
     }
     void save(const PropertyTree &document)
     {
-        require(m_engine->channels().saveChannel(require(authoring::readChannel(document))));
+        require(m_engine->channels().saveChannel(require(authoring::readChannel(document)),
+                                                 Unconditional()));
     }
     /// Saves a channel with one element changed.
     void change(const ChannelId &id, const QByteArray &element, const QByteArray &text)

@@ -279,9 +279,9 @@ void TestEngine::theLargestRevisionStays()
     }
     QCOMPARE(snapshot(id).revision, std::numeric_limits<int>::max());
     std::vector<ChannelGroup> groups{{u"g"_s, u"Lab"_s, {}, std::numeric_limits<int>::max(), {}}};
-    QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
+    QVERIFY(m_engine->configuration().saveChannelGroups(groups, Unconditional()).result());
     groups[0].name = u"Ward"_s;
-    QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
+    QVERIFY(m_engine->configuration().saveChannelGroups(groups, Unconditional()).result());
     QCOMPARE(m_engine->configuration().channelGroups()[0].revision,
              std::numeric_limits<int>::max());
 }

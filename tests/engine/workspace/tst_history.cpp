@@ -78,10 +78,12 @@ private Q_SLOTS:
                "CREATE TRIGGER refuse BEFORE INSERT ON configuration WHEN new.category LIKE "
                "'revisionDocuments/%' BEGIN SELECT RAISE(ABORT, 'refused'); END");
         const auto renamed = require(authoring::readChannel(sampleChannel("one", "Other")));
-        QVERIFY(!workspace->channels().saveChannel(renamed).result());
-        QVERIFY(!workspace->configuration().saveGlobalScripts({u"a();"_s, {}, {}, {}}).result());
+        QVERIFY(!workspace->channels().saveChannel(renamed, Unconditional()).result());
         QVERIFY(!workspace->configuration()
-                     .saveCodeTemplateLibraries({sampleLibrary(u"a"_s, "1;")})
+                     .saveGlobalScripts({u"a();"_s, {}, {}, {}}, Unconditional())
+                     .result());
+        QVERIFY(!workspace->configuration()
+                     .saveCodeTemplateLibraries({sampleLibrary(u"a"_s, "1;")}, Unconditional())
                      .result());
         workspace.reopen();
         QCOMPARE(workspace.channel(id).name, u"One"_s);
@@ -124,8 +126,9 @@ private Q_SLOTS:
         workspace.change(id, "description", "New");
         CodeTemplateLibrary library = sampleLibrary(u"a"_s, "function greet() {}");
         library.enabledChannels = {id};
-        require(configuration.saveCodeTemplateLibraries({library}));
-        require(configuration.saveChannelGroups({{u"g"_s, u"Group"_s, {}, 1, {id}}}));
+        require(configuration.saveCodeTemplateLibraries({library}, Unconditional()));
+        require(
+            configuration.saveChannelGroups({{u"g"_s, u"Group"_s, {}, 1, {id}}}, Unconditional()));
         require(workspace->channels().removeChannel(id));
         const HistoryEntry entry = require(workspace->history().subjects()).back();
         QVERIFY(entry.subject == subject && entry.isDeleted && entry.name == u"One");
@@ -149,15 +152,16 @@ private Q_SLOTS:
             return require(tests.tests(id));
         };
         workspace.save(sampleChannel("one", "One"));
-        const QString folder = require(tests.saveTest(id, {.name = u"A"_s, .input = "x"}));
+        const QString folder = require(
+            tests.saveTest(id, {.name = u"A"_s, .input = "x"}, Unconditional()));
         const std::vector<ChannelTest> restored = removeAndRestore();
         QCOMPARE(restored.size(), 1u);
         QCOMPARE(restored[0].input, "x");
 
-        require(tests.removeTest(id, folder));
+        require(tests.removeTest(id, folder, Unconditional()));
         QVERIFY(removeAndRestore().empty());
 
-        require(tests.saveTest(id, {.name = u"A"_s, .input = "x"}));
+        require(tests.saveTest(id, {.name = u"A"_s, .input = "x"}, Unconditional()));
         require(workspace->channels().removeChannel(id));
         require(workspace->history().clear(subject));
         workspace.save(sampleChannel("one", "One"));
@@ -181,17 +185,17 @@ private Q_SLOTS:
         ConfigurationService &configuration = workspace->configuration();
         const HistorySubject first{HistorySubject::Kind::Library, u"a"_s};
         require(configuration.saveCodeTemplateLibraries(
-            {sampleLibrary(u"a"_s, "1;"), sampleLibrary(u"b"_s, "1;")}));
+            {sampleLibrary(u"a"_s, "1;"), sampleLibrary(u"b"_s, "1;")}, Unconditional()));
         require(configuration.saveCodeTemplateLibraries(
-            {sampleLibrary(u"a"_s, "2;"), sampleLibrary(u"b"_s, "1;")}));
+            {sampleLibrary(u"a"_s, "2;"), sampleLibrary(u"b"_s, "1;")}, Unconditional()));
         QCOMPARE(outline(workspace, first), u"2:saved 1:saved"_s);
         QCOMPARE(outline(workspace, {HistorySubject::Kind::Library, u"b"_s}), u"1:saved"_s);
-        require(configuration.saveCodeTemplateLibraries({}));
+        require(configuration.saveCodeTemplateLibraries({}, Unconditional()));
         require(workspace->history().revert(first, 1));
         QCOMPARE(configuration.codeTemplateLibraries().at(0).templates.at(0).code, "1;");
 
-        require(configuration.saveGlobalScripts({{}, {}, u"a();\r\n"_s, {}}));
-        require(configuration.saveGlobalScripts({{}, {}, u"b();"_s, {}}));
+        require(configuration.saveGlobalScripts({{}, {}, u"a();\r\n"_s, {}}, Unconditional()));
+        require(configuration.saveGlobalScripts({{}, {}, u"b();"_s, {}}, Unconditional()));
         require(workspace->history().revert({}, 2));
         QCOMPARE(configuration.globalScripts().deploy, u"a();\r\n"_s);
         QCOMPARE(outline(workspace, {}), u"4:reverted 3:saved 2:saved 1:earlier"_s);

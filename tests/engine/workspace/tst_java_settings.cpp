@@ -88,12 +88,13 @@ private:
     Result<void> save(const LibraryResource &resource)
     {
         return configuration()
-            .saveResources(withResource(configuration().resources(), resource))
+            .saveResources(withResource(configuration().resources(), resource), Unconditional())
             .result();
     }
     Result<void> deploy(const ChannelConfig &channel)
     {
-        const Result<void> saved = m_engine->channels().saveChannel(channel).result();
+        const Result<void> saved =
+            m_engine->channels().saveChannel(channel, Unconditional()).result();
         return saved ? m_engine->deployment().apply(ChannelAction::Deploy, channel.id).result()
                      : saved;
     }
@@ -199,7 +200,9 @@ void TestJavaSettings::chooses()
     if (setup.contains(u"jar"))
         touch(u"data/custom-lib/own.jar"_s);
     if (setup.contains(u"sandbox"))
-        QVERIFY(configuration().saveWorkspaceSettings({.scriptsMayRunPrograms = false}).result());
+        QVERIFY(configuration()
+                    .saveWorkspaceSettings({.scriptsMayRunPrograms = false}, Unconditional())
+                    .result());
     const ChannelConfig channel = channelWith(script, JavaMode(mode));
     QCOMPARE(choiceFor(channel).usesJvm, usesJvm);
     const QString text = problemText(channel);
@@ -390,12 +393,12 @@ void TestJavaSettings::searchesEveryKindOfScript()
     destinations.front().find("responseTransformer/elements")->children = {step};
 
     QVERIFY(configuration()
-                .saveGlobalScripts({u"org.global.A"_s, {}, u"org.notMine.A"_s, {}})
+                .saveGlobalScripts({u"org.global.A"_s, {}, u"org.notMine.A"_s, {}}, Unconditional())
                 .result());
     CodeTemplateLibrary library{u"l"_s, u"Library"_s, {}, 1, true, {}, {}, {}};
     library.templates = {{u"f"_s, "function f() { org.template.A } function g() { org.unused.A }",
                           allCodeContexts(), u"t"_s}};
-    QVERIFY(configuration().saveCodeTemplateLibraries({library}).result());
+    QVERIFY(configuration().saveCodeTemplateLibraries({library}, Unconditional()).result());
 
     QStringList names;
     for (const ChannelProblem &problem : problemsOf(*authoring::readChannel(document)))
@@ -438,7 +441,7 @@ void TestJavaSettings::rejectsInvalidResources()
     QVERIFY(!save({u"b"_s, u" "_s, {}, u"x"_s}));
     QVERIFY(!save({u"b"_s, u"B"_s, {}, {}}));
     QVERIFY(!save({defaultResourceId, u"Renamed"_s, {}, u"x"_s}));
-    QVERIFY(!configuration().saveResources({}).result());
+    QVERIFY(!configuration().saveResources({}, Unconditional()).result());
     open(u"data"_s);
     QCOMPARE(configuration().resources(), withDefaultResource({{u"a"_s, u"A"_s, {}, u"x"_s}}));
 }
@@ -501,14 +504,14 @@ void TestJavaSettings::globalScriptsHaveTheirOwnResources()
                   .isIncludedWithGlobalScripts = true}));
     ChannelScripts scripts;
     scripts.deploy = u"globalMap.put('a', 1)"_s;
-    QVERIFY(configuration().saveGlobalScripts(scripts).result());
+    QVERIFY(configuration().saveGlobalScripts(scripts, Unconditional()).result());
     QVERIFY(deploy(channelWith("1")));
     QVERIFY(std::ranges::any_of(Log::after(0), [](const LogEntry &entry) {
         return entry.text.startsWith(u"Global deploy script was not run. Resource \"A\"");
     }));
 
     scripts.preprocessing = scripts.deploy;
-    QVERIFY(configuration().saveGlobalScripts(scripts).result());
+    QVERIFY(configuration().saveGlobalScripts(scripts, Unconditional()).result());
     QCOMPARE(choiceFor(channelWith("1")), (JavaChoice{false, Reason::Libraries, u"A"_s}));
 }
 

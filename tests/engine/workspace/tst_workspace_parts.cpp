@@ -179,7 +179,7 @@ void tst_WorkspaceParts::channelsShareTheWorkspacesLibraries()
     import(channelXml("two", "typeof f"));
     CodeTemplateLibrary dates = library(u"dates"_s, "function f() { return 'first'; }");
     dates.setEnabledFor(u"one"_s, true);
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}, Unconditional()).result());
     deploy(u"one"_s);
     deploy(u"two"_s);
     QCOMPARE(made(u"one"_s), u"first"_s);
@@ -187,7 +187,7 @@ void tst_WorkspaceParts::channelsShareTheWorkspacesLibraries()
 
     // A change is there from the next deployment on, and counts as a revision.
     dates.templates[0].code = "function f() { return 'second'; }";
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}, Unconditional()).result());
     QCOMPARE(made(u"one"_s), u"first"_s);
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"second"_s);
@@ -208,12 +208,16 @@ void tst_WorkspaceParts::lastSaveWins()
     std::vector<QFuture<Result<QStringList>>> savedScripts;
     for (int number = 1; number <= last; ++number) {
         const QString name = QString::number(number);
-        saved.push_back(m_engine->configuration().saveChannelGroups({{u"g"_s, name, {}, 1, {}}}));
-        saved.push_back(m_engine->configuration().saveChannelTags({{u"t"_s, name, {}, {}}}));
-        saved.push_back(m_engine->configuration().saveConfigurationMap({{u"key"_s, name, {}}}));
+        saved.push_back(m_engine->configuration().saveChannelGroups({{u"g"_s, name, {}, 1, {}}},
+                                                                    Unconditional()));
+        saved.push_back(
+            m_engine->configuration().saveChannelTags({{u"t"_s, name, {}, {}}}, Unconditional()));
+        saved.push_back(m_engine->configuration().saveConfigurationMap({{u"key"_s, name, {}}},
+                                                                       Unconditional()));
         ChannelScripts scripts;
         scripts.deploy = name;
-        savedScripts.push_back(m_engine->configuration().saveGlobalScripts(scripts));
+        savedScripts.push_back(
+            m_engine->configuration().saveGlobalScripts(scripts, Unconditional()));
     }
     for (QFuture<Result<void>> &each : saved)
         QVERIFY(each.result());
@@ -238,7 +242,7 @@ void tst_WorkspaceParts::reportsCodeChangedSinceDeploy()
     };
     CodeTemplateLibrary dates = library(u"dates"_s, "function f() { return 'first'; }");
     dates.setEnabledFor(u"one"_s, true);
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}, Unconditional()).result());
     deploy(u"one"_s);
     deploy(u"two"_s);
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
@@ -246,7 +250,7 @@ void tst_WorkspaceParts::reportsCodeChangedSinceDeploy()
     QSignalSpy told(&m_engine->channels(), &ChannelService::channelsChanged);
     const QString name = u"%1 / %2"_s.arg(dates.name, dates.templates[0].name);
     dates.templates[0].code = "function f() { return 'second'; }";
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}, Unconditional()).result());
     QCOMPARE(snapshot("one").changedCode, QStringList(name));
     QVERIFY(snapshot("one").isChangedSinceDeployed());
     QCOMPARE(snapshot("one").deployedRevision, snapshot("one").revision);
@@ -267,11 +271,11 @@ void tst_WorkspaceParts::reportsCodeChangedSinceDeploy()
     CodeTemplate global{u"global"_s, "var y;", {CodeContext::GlobalDeploy}, u"g"_s};
     dates.templates.push_back(snippet);
     dates.templates.push_back(global);
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}, Unconditional()).result());
     QCOMPARE(snapshot("one").changedCode, QStringList());
     const auto on = m_engine->configuration().exportCodeTemplateLibrary(dates.id).result();
     dates.setEnabledFor(u"one"_s, false);
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}, Unconditional()).result());
     QCOMPARE(snapshot("one").changedCode.size(), 1);
     deploy(u"one"_s);
     QCOMPARE(snapshot("one").changedCode, QStringList());
@@ -279,16 +283,16 @@ void tst_WorkspaceParts::reportsCodeChangedSinceDeploy()
     import(*on);
     QCOMPARE(snapshot("one").changedCode.size(), 1);
     dates.setEnabledFor(u"one"_s, false);
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}, Unconditional()).result());
     QCOMPARE(snapshot("one").changedCode, QStringList());
 
     // Global pre- and postprocessor are in all channels; the deploy script is in none.
     ChannelScripts scripts;
     scripts.deploy = u"var z;"_s;
-    QVERIFY(m_engine->configuration().saveGlobalScripts(scripts).result());
+    QVERIFY(m_engine->configuration().saveGlobalScripts(scripts, Unconditional()).result());
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
     scripts.preprocessing = u"return message;"_s;
-    QVERIFY(m_engine->configuration().saveGlobalScripts(scripts).result());
+    QVERIFY(m_engine->configuration().saveGlobalScripts(scripts, Unconditional()).result());
     QCOMPARE(snapshot("two").changedCode, QStringList(u"Global preprocessor"_s));
     deploy(u"two"_s);
     QVERIFY(!snapshot("two").isChangedSinceDeployed());
@@ -440,7 +444,8 @@ void tst_WorkspaceParts::anOlderLibraryReplacesNothing()
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'first'; }")));
     std::vector<CodeTemplateLibrary> libraries = m_engine->configuration().codeTemplateLibraries();
     libraries[0].templates[0].code = "function f() { return 'edited'; }";
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries(libraries).result());
+    QVERIFY(
+        m_engine->configuration().saveCodeTemplateLibraries(libraries, Unconditional()).result());
     const ImportOutcome outcome = import(
         channelXml("two", "f()", bundled("lib", "function f() { return 'first'; }")));
     QCOMPARE(outcome.warnings.size(), 1);
@@ -508,11 +513,13 @@ void tst_WorkspaceParts::globalScriptsSeeLibraries()
 {
     import(channelXml("one", "globalMap.get('deployed')"));
     QVERIFY(m_engine->configuration()
-                .saveCodeTemplateLibraries({library(u"l"_s, "function f() { return 'by f'; }")})
+                .saveCodeTemplateLibraries({library(u"l"_s, "function f() { return 'by f'; }")},
+                                           Unconditional())
                 .result());
-    QVERIFY(m_engine->configuration()
-                .saveGlobalScripts({{}, {}, u"globalMap.put('deployed', f());"_s, {}})
-                .result());
+    QVERIFY(
+        m_engine->configuration()
+            .saveGlobalScripts({{}, {}, u"globalMap.put('deployed', f());"_s, {}}, Unconditional())
+            .result());
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"by f"_s);
 }
@@ -521,12 +528,13 @@ void tst_WorkspaceParts::scriptsSeeTheConfigurationMapAtOnce()
 {
     import(channelXml("one", "$cfg('host') + '/' + configurationMap.get('none')"));
     QVERIFY(m_engine->configuration()
-                .saveConfigurationMap({{u"host"_s, u"lab.test"_s, u"the lab"_s}})
+                .saveConfigurationMap({{u"host"_s, u"lab.test"_s, u"the lab"_s}}, Unconditional())
                 .result());
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"lab.test/null"_s);
-    QVERIFY(
-        m_engine->configuration().saveConfigurationMap({{u"host"_s, u"ward.test"_s, {}}}).result());
+    QVERIFY(m_engine->configuration()
+                .saveConfigurationMap({{u"host"_s, u"ward.test"_s, {}}}, Unconditional())
+                .result());
     QCOMPARE(made(u"one"_s), u"ward.test/null"_s);
     open(u"data"_s);
     QCOMPARE(m_engine->configuration().configurationMap(),
@@ -549,8 +557,9 @@ void tst_WorkspaceParts::settingsRestrictScripts()
     import(channelXml("one", exists));
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"true"_s);
-    QVERIFY(
-        m_engine->configuration().saveWorkspaceSettings({.scriptsMayUseFiles = false}).result());
+    QVERIFY(m_engine->configuration()
+                .saveWorkspaceSettings({.scriptsMayUseFiles = false}, Unconditional())
+                .result());
     QCOMPARE(made(u"one"_s), u"true"_s); // until it is deployed again
     deploy(u"one"_s);
     const QString refused = made(u"one"_s);
@@ -563,7 +572,9 @@ void tst_WorkspaceParts::settingsRestrictScripts()
 void tst_WorkspaceParts::scriptsThatTakeTooLongAreEnded()
 {
     import(channelXml("one", "(function () { for (;;) {} })()"));
-    QVERIFY(m_engine->configuration().saveWorkspaceSettings({.scriptSeconds = 1}).result());
+    QVERIFY(m_engine->configuration()
+                .saveWorkspaceSettings({.scriptSeconds = 1}, Unconditional())
+                .result());
     deploy(u"one"_s);
     const QString error = made(u"one"_s);
     QVERIFY2(error.contains(u"time limit"_s), qPrintable(error));
@@ -575,12 +586,12 @@ void tst_WorkspaceParts::groupsAndTagsAreKept()
     import(channelXml("two", "1"));
     std::vector<ChannelGroup> groups{{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s}},
                                      {u"g2"_s, u"Ward"_s, {}, 1, {}}};
-    QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
+    QVERIFY(m_engine->configuration().saveChannelGroups(groups, Unconditional()).result());
     moveToGroup(groups, {u"one"_s, u"two"_s}, u"g2"_s);
     groups[0].name = u"Laboratory"_s;
-    QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
+    QVERIFY(m_engine->configuration().saveChannelGroups(groups, Unconditional()).result());
     QVERIFY(m_engine->configuration()
-                .saveChannelTags({{u"t"_s, u"Test"_s, {9, 8, 7, 255}, {u"two"_s}}})
+                .saveChannelTags({{u"t"_s, u"Test"_s, {9, 8, 7, 255}, {u"two"_s}}}, Unconditional())
                 .result());
     open(u"data"_s);
     const auto kept = m_engine->configuration().channelGroups();
@@ -596,7 +607,7 @@ void tst_WorkspaceParts::groupsAreExportedWithTheirChannels()
     import(channelXml("one", "1", bundled("lib", "function f() {}")));
     import(channelXml("two", "1"));
     QVERIFY(m_engine->configuration()
-                .saveChannelGroups({{u"g1"_s, u"Lab"_s, u"text"_s, 1, {u"one"_s}}})
+                .saveChannelGroups({{u"g1"_s, u"Lab"_s, u"text"_s, 1, {u"one"_s}}}, Unconditional())
                 .result());
     const auto file = m_engine->channels().exportChannelGroup(u"g1"_s).result();
     QVERIFY(file);
@@ -615,7 +626,7 @@ void tst_WorkspaceParts::aRemovedChannelIsForgotten()
 {
     import(channelXml("one", "1", bundled("lib", "function f() {}")));
     QVERIFY(m_engine->configuration()
-                .saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s}}})
+                .saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s}}}, Unconditional())
                 .result());
     QVERIFY(m_engine->channels().removeChannel(u"one"_s).result());
     QVERIFY(m_engine->configuration().channelGroups()[0].channels.empty());
@@ -642,20 +653,22 @@ void tst_WorkspaceParts::aBackupMakesTheSameWorkspace()
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'kept'; }")));
     import(channelXml("two", "1", "<dependencyIds><string>one</string></dependencyIds>"));
     QVERIFY(m_engine->configuration()
-                .saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"two"_s}}})
+                .saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"two"_s}}}, Unconditional())
                 .result());
-    QVERIFY(m_engine->configuration().saveConfigurationMap({{u"k"_s, u"v"_s, u"c"_s}}).result());
     QVERIFY(m_engine->configuration()
-                .saveGlobalScripts({{}, {}, u"logger.info('up');"_s, {}})
+                .saveConfigurationMap({{u"k"_s, u"v"_s, u"c"_s}}, Unconditional())
+                .result());
+    QVERIFY(m_engine->configuration()
+                .saveGlobalScripts({{}, {}, u"logger.info('up');"_s, {}}, Unconditional())
                 .result());
     const WorkspaceSettings settings{.deployAtStart = false,
                                      .scriptsMayRunPrograms = false,
                                      .scriptSeconds = 20,
                                      .scriptMegabytes = 64};
-    QVERIFY(m_engine->configuration().saveWorkspaceSettings(settings).result());
+    QVERIFY(m_engine->configuration().saveWorkspaceSettings(settings, Unconditional()).result());
     PrunerSettings pruner;
     pruner.blockSize = 500;
-    QVERIFY(m_engine->messages().setPrunerSettings(pruner).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(pruner, Unconditional()).result());
     const auto backup = m_engine->configuration().exportWorkspace().result();
     QVERIFY(backup);
 
@@ -676,7 +689,9 @@ void tst_WorkspaceParts::aBackupMakesTheSameWorkspace()
 void tst_WorkspaceParts::signalsChanges()
 {
     QSignalSpy changed(&m_engine->configuration(), &ConfigurationService::workspaceChanged);
-    QVERIFY(m_engine->configuration().saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {}}}).result());
+    QVERIFY(m_engine->configuration()
+                .saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {}}}, Unconditional())
+                .result());
     m_engine->flushNotifications();
     QCOMPARE(changed.count(), 1);
     import("<channelTag><id>t</id><name>Tag</name></channelTag>");
@@ -686,17 +701,24 @@ void tst_WorkspaceParts::signalsChanges()
 
 void tst_WorkspaceParts::rejectsInvalidInput()
 {
-    QVERIFY(!m_engine->configuration().saveChannelGroups({{u"g1"_s, u" "_s, {}, 1, {}}}).result());
     QVERIFY(!m_engine->configuration()
-                 .saveCodeTemplateLibraries({library(u"a"_s, {}), library(u"a"_s, {})})
+                 .saveChannelGroups({{u"g1"_s, u" "_s, {}, 1, {}}}, Unconditional())
                  .result());
-    QVERIFY(!m_engine->configuration().saveConfigurationMap({{u" "_s, {}, {}}}).result());
-    QVERIFY(!m_engine->configuration().saveWorkspaceSettings({.scriptMegabytes = 1}).result());
+    QVERIFY(
+        !m_engine->configuration()
+             .saveCodeTemplateLibraries({library(u"a"_s, {}), library(u"a"_s, {})}, Unconditional())
+             .result());
+    QVERIFY(!m_engine->configuration()
+                 .saveConfigurationMap({{u" "_s, {}, {}}}, Unconditional())
+                 .result());
+    QVERIFY(!m_engine->configuration()
+                 .saveWorkspaceSettings({.scriptMegabytes = 1}, Unconditional())
+                 .result());
     QVERIFY(m_engine->configuration().channelGroups().empty());
     // Of a file with one bad and one good part, the good one is taken.
     CodeTemplateLibrary other = library(u"b"_s, {});
     other.name = u"Library lib"_s;
-    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({other}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({other}, Unconditional()).result());
     const auto outcome =
         m_engine->channels()
             .importXml("<serverConfiguration version=\"4.5.2\"><channelGroups><channelGroup "
@@ -762,23 +784,25 @@ void tst_WorkspaceParts::reportsAndPreservesUnreadableParts()
             std::vector<ChannelGroup> groups = m_engine->configuration().channelGroups();
             QCOMPARE(groups.size(), expected);
             groups.push_back({QString::number(i), QString::number(i), {}, 1, {}});
-            QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
+            QVERIFY(m_engine->configuration().saveChannelGroups(groups, Unconditional()).result());
         } else if (name == QLatin1String("channelTags")) {
             std::vector<ChannelTag> tags = m_engine->configuration().channelTags();
             QCOMPARE(tags.size(), expected);
             tags.push_back({QString::number(i), QString::number(i), {}, {}});
-            QVERIFY(m_engine->configuration().saveChannelTags(tags).result());
+            QVERIFY(m_engine->configuration().saveChannelTags(tags, Unconditional()).result());
         } else if (name == QLatin1String("codeTemplateLibraries")) {
             std::vector<CodeTemplateLibrary> libraries =
                 m_engine->configuration().codeTemplateLibraries();
             QCOMPARE(libraries.size(), expected);
             libraries.push_back(library(QString::number(i), {}));
-            QVERIFY(m_engine->configuration().saveCodeTemplateLibraries(libraries).result());
+            QVERIFY(m_engine->configuration()
+                        .saveCodeTemplateLibraries(libraries, Unconditional())
+                        .result());
         } else {
             ConfigurationMap map = m_engine->configuration().configurationMap();
             QCOMPARE(map.size(), expected);
             map.push_back({QString::number(i), {}, {}});
-            QVERIFY(m_engine->configuration().saveConfigurationMap(map).result());
+            QVERIFY(m_engine->configuration().saveConfigurationMap(map, Unconditional()).result());
         }
         const auto now = openStore()->configuration().setting(category, name);
         QVERIFY(now && *now);

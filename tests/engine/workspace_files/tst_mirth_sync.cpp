@@ -193,8 +193,9 @@ private Q_SLOTS:
         QCOMPARE(repo.sync(), QStringList());
         const ProjectFolder project = require(ProjectFolder::read(repo.root));
         ConfigurationService &configuration = repo->configuration();
-        require(configuration.saveCodeTemplateLibraries(configuration.codeTemplateLibraries()));
-        require(configuration.saveChannelGroups(configuration.channelGroups()));
+        require(configuration.saveCodeTemplateLibraries(configuration.codeTemplateLibraries(),
+                                                        Unconditional()));
+        require(configuration.saveChannelGroups(configuration.channelGroups(), Unconditional()));
         const auto changesOneLine = [&repo](const FilePlace &place, const QString &line) {
             const QStringList changed = repo.sync();
             const QStringList lines = repo.newLines(place.path);
@@ -239,13 +240,13 @@ private Q_SLOTS:
         for (CodeTemplateLibrary &library : libraries) {
             for (CodeTemplate &code : library.templates) {
                 code.code.prepend("/* edit */");
-                require(configuration.saveCodeTemplateLibraries(libraries));
+                require(configuration.saveCodeTemplateLibraries(libraries, Unconditional()));
                 QVERIFY(changesOneLine(*project.placeOfTemplate(code.id, 1), u"/* edit */"_s));
             }
         }
         ChannelScripts global = configuration.globalScripts();
         global.deploy.prepend(u"/* edit */"_s);
-        require(configuration.saveGlobalScripts(global));
+        require(configuration.saveGlobalScripts(global, Unconditional()));
         QVERIFY(changesOneLine(*project.placeOf({}, {{}, ProblemPart::Scripts, u"Deploy"_s, 1}),
                                u"/* edit */"_s));
     }
@@ -307,7 +308,8 @@ private Q_SLOTS:
     void aChannelsFilesFollowItsNameAndGroup()
     {
         Repository repo;
-        require(repo->services().tests.saveTest(id, {.name = u"First"_s, .input = "x"}));
+        require(repo->services().tests.saveTest(id, {.name = u"First"_s, .input = "x"},
+                                                Unconditional()));
         const QString tests = u"Millrace/tests/one.one/first/"_s;
         QCOMPARE(repo.sync(),
                  (QStringList{u'+' + tests + u"input.txt"_s, u'+' + tests + u"test.json"_s}));
@@ -320,7 +322,7 @@ private Q_SLOTS:
 
         std::vector<ChannelGroup> groups = repo->configuration().channelGroups();
         groups[0].channels.push_back(u"two"_s);
-        require(repo->configuration().saveChannelGroups(groups));
+        require(repo->configuration().saveChannelGroups(groups, Unconditional()));
         QCOMPARE(repo.sync().size(), 7);
         QCOMPARE(repo.content(groupFolder + u"Two.xml"_s),
                  repo.previous[u"Channels/Default Group/Two.xml"_s]);
@@ -329,7 +331,7 @@ private Q_SLOTS:
                               u"<revision>0</revision>"_s, u"</channel>"_s}));
 
         groups[0].name = u"..\\Ärzte"_s;
-        require(repo->configuration().saveChannelGroups(groups));
+        require(repo->configuration().saveChannelGroups(groups, Unconditional()));
         QCOMPARE(repo.sync().size(), 14);
         QVERIFY(repo.content(u"Channels/%2E.%5CÄrzte/index.xml"_s).contains("<revision>4<"));
         QVERIFY(repo.matchesClone(id));
@@ -338,7 +340,7 @@ private Q_SLOTS:
         const QStringList changes = repo.sync();
         QCOMPARE(changes.size(), 6);
         QVERIFY(changes.contains(u'-' + tests + u"test.json"_s));
-        require(repo->configuration().saveChannelGroups({}));
+        require(repo->configuration().saveChannelGroups({}, Unconditional()));
         repo.sync();
         QCOMPARE(repo.content(u"Channels/Default Group/Two.xml"_s),
                  sampleFiles(Version::Three)[u"Channels/Default Group/Two.xml"_s]);
@@ -396,7 +398,7 @@ private Q_SLOTS:
         std::vector<CodeTemplateLibrary> libraries = configuration.codeTemplateLibraries();
         libraries.insert(libraries.begin(), sampleLibrary(u"z"_s, "function z() {}"));
         libraries[0].templates[0].name = u"Z"_s;
-        require(configuration.saveCodeTemplateLibraries(libraries));
+        require(configuration.saveCodeTemplateLibraries(libraries, Unconditional()));
         const QString other = u"CodeTemplates/Library z/"_s;
         QCOMPARE(repo.sync(),
                  (QStringList{u'+' + other + u"Z.xml"_s, u'+' + other + u"Z/Z.js"_s,
@@ -405,25 +407,25 @@ private Q_SLOTS:
 
         libraries[0].templates.push_back(libraries[1].templates[0]);
         libraries[1].templates.clear();
-        require(configuration.saveCodeTemplateLibraries(libraries));
+        require(configuration.saveCodeTemplateLibraries(libraries, Unconditional()));
         QCOMPARE(repo.sync().size(), 6);
         QCOMPARE(repo.content(other + u"Greet.xml"_s),
                  repo.previous[libraryFolder + u"Greet.xml"_s]);
         QVERIFY(repo.content(libraryFolder + u"index.xml"_s).contains("<id>missing</id>"));
-        require(configuration.saveCodeTemplateLibraries({}));
+        require(configuration.saveCodeTemplateLibraries({}, Unconditional()));
         repo.sync();
         QCOMPARE(contentsBelow(repo.file(u"CodeTemplates"_s)).keys(),
                  (QStringList{u"Default Group/Unlisted.xml"_s,
                               u"Default Group/Unlisted/Unlisted.js"_s}));
 
-        require(configuration.saveGlobalScripts({}));
+        require(configuration.saveGlobalScripts({}, Unconditional()));
         QCOMPARE(repo.sync(), QStringList(u"GlobalScripts/globalScripts/Deploy.js"_s));
-        require(configuration.removeAlert(u"a"_s));
+        require(configuration.removeAlert(u"a"_s, Unconditional()));
         QCOMPARE(repo.sync(), QStringList(u"-Alerts/Down.xml"_s));
 
         std::vector<ChannelTag> tags = configuration.channelTags();
         tags[0].channels = {u"two"_s};
-        require(configuration.saveChannelTags(tags));
+        require(configuration.saveChannelTags(tags, Unconditional()));
         const QString second = u"Channels/Default Group/Two.xml"_s;
         QCOMPARE(repo.sync(), (QStringList{second, channelFile}));
         QCOMPARE(repo.newLines(channelFile), QStringList(u"<channelTags/>"_s));
@@ -473,7 +475,7 @@ private Q_SLOTS:
         QCOMPARE(repo.sync(), QStringList());
         std::vector<ChannelGroup> groups = repo->configuration().channelGroups();
         groups[0].description = u"Both"_s;
-        require(repo->configuration().saveChannelGroups(groups));
+        require(repo->configuration().saveChannelGroups(groups, Unconditional()));
         repo.change(id, "description", "Edited");
         repo.change(u"two"_s, password, "changed");
         require(repo->folder().synchronize());
@@ -485,9 +487,9 @@ private Q_SLOTS:
                               u"<password>changed</password>"_s}));
         QCOMPARE(repo->folder().status().possibleSecrets.size(), 1);
 
-        require(repo->configuration().saveChannelGroups({}));
+        require(repo->configuration().saveChannelGroups({}, Unconditional()));
         QVERIFY(repo.sync().join(u'\n').endsWith(u"--disk-mode code or items."));
-        require(repo->configuration().saveChannelGroups(groups));
+        require(repo->configuration().saveChannelGroups(groups, Unconditional()));
         require(repo->channels().removeChannel(u"two"_s));
         QCOMPARE(repo.sync(), QStringList(index));
         QVERIFY(!repo.content(index).contains("<id>two</id>"));

@@ -197,7 +197,8 @@ private Q_SLOTS:
                 "<headers><entry><string>Authorization</string><list><string>Bearer hunter4"
                 "</string></list></entry></headers>")));
         workspace.save(tree);
-        require(workspace->configuration().saveConfigurationMap({{u"k"_s, u"hunter5"_s, {}}}));
+        require(workspace->configuration().saveConfigurationMap({{u"k"_s, u"hunter5"_s, {}}},
+                                                                Unconditional()));
         QCOMPARE(workspace.sync(), QString());
         for (const QByteArray &content : contentsBelow(workspace.root))
             QVERIFY(!content.contains("hunter"));
@@ -428,7 +429,7 @@ private Q_SLOTS:
         workspace.save(sampleChannel("two", "Two"));
         CodeTemplateLibrary library = sampleLibrary(u"a"_s, "old();");
         library.enabledChannels = {id};
-        require(workspace->configuration().saveCodeTemplateLibraries({library}));
+        require(workspace->configuration().saveCodeTemplateLibraries({library}, Unconditional()));
         QCOMPARE(workspace.sync(), QString());
         const QString file = u"code-templates/library-a/greet.js"_s;
         putContent(workspace.file(file), "changed();");
@@ -449,7 +450,7 @@ private Q_SLOTS:
         Linked origin;
         const QByteArray schema = R"({"type": "object"})";
         require(origin->services().publisher.saveDocumentType(
-            {u"Order"_s, publisher::Format::Json, schema}));
+            {u"Order"_s, publisher::Format::Json, schema}, Unconditional()));
         as4::Policy policy{u"plain"_s};
         policy.security.signs = policy.security.encrypts = policy.receipts.enabled = false;
         policy.receipts.isSigned = policy.receipts.nonRepudiation = false;
@@ -464,7 +465,7 @@ private Q_SLOTS:
         profile.channel = id;
         profile.pullUser = u"them"_s;
         profile.pullPassword = u"hunter7"_s;
-        require(origin->services().as4.save({policy}, {profile}));
+        require(origin->services().as4.save({policy}, {profile}, Unconditional()));
         QCOMPARE(origin.sync(), QString());
         QCOMPARE(contentOf(origin.file(u"document-types/order.json"_s)), schema);
         const FileSet files = contentsBelow(origin.root);
@@ -492,10 +493,12 @@ private Q_SLOTS:
         ConfigurationService &configuration = workspace->configuration();
         CodeTemplateLibrary library = sampleLibrary(u"a"_s, "old();");
         library.enabledChannels = {id};
-        require(configuration.saveCodeTemplateLibraries({library, sampleLibrary(u"0"_s, "1;")}));
-        require(configuration.saveGlobalScripts({{}, {}, u"old();"_s, {}}));
-        require(configuration.saveChannelGroups({{u"g"_s, u"Old"_s, {}, 1, {id}}}));
-        require(configuration.saveChannelTags({{u"t"_s, u"Tag"_s, {}, {id}}}));
+        require(configuration.saveCodeTemplateLibraries({library, sampleLibrary(u"0"_s, "1;")},
+                                                        Unconditional()));
+        require(configuration.saveGlobalScripts({{}, {}, u"old();"_s, {}}, Unconditional()));
+        require(
+            configuration.saveChannelGroups({{u"g"_s, u"Old"_s, {}, 1, {id}}}, Unconditional()));
+        require(configuration.saveChannelTags({{u"t"_s, u"Tag"_s, {}, {id}}}, Unconditional()));
         QCOMPARE(workspace.sync(), QString());
 
         putContent(workspace.file(u"code-templates/library-a/greet.js"_s), "changed();");
@@ -542,7 +545,7 @@ private Q_SLOTS:
         Linked workspace;
         CodeTemplateLibrary library = sampleLibrary(u"a"_s, "old();");
         library.name = u"Tests"_s;
-        require(workspace->configuration().saveCodeTemplateLibraries({library}));
+        require(workspace->configuration().saveCodeTemplateLibraries({library}, Unconditional()));
         QCOMPARE(workspace.sync(), QString());
         const QString file = workspace.file(u"code-templates/tests/greet.js"_s);
         QCOMPARE(contentOf(file), "old();");
@@ -643,7 +646,7 @@ private Q_SLOTS:
         QCOMPARE(places(), QStringList());
         workspace.change(id, stepScriptPath, "var a = 1;\nvar password = 'swordfish';");
         require(workspace->configuration().saveCodeTemplateLibraries(
-            {sampleLibrary(u"a"_s, "var apiKey = 'swordfish';")}));
+            {sampleLibrary(u"a"_s, "var apiKey = 'swordfish';")}, Unconditional()));
         QCOMPARE(workspace.sync(), QString());
         const QString inTemplate = u"code-templates/library-a/greet.js:1"_s;
         QCOMPARE(places(), (QStringList{script + u":2"_s, inTemplate}));

@@ -33,11 +33,11 @@ public:
         saved.settings = settings;
         return note(u"saveSettings"_s);
     }
-    Answer<void> removePolicy(const QString &name) override
+    Answer<void> removePolicy(const QString &name, const Original<as4::Configuration> &) override
     {
         return note(u"removePolicy "_s + name);
     }
-    Answer<void> removeProfile(const QString &name) override
+    Answer<void> removeProfile(const QString &name, const Original<as4::Configuration> &) override
     {
         return note(u"removeProfile "_s + name);
     }

@@ -52,7 +52,7 @@ private Q_SLOTS:
         // Opening it again keeps the user's changes, and sends nothing.
         as4::Configuration changed = *await(services.as4.configuration());
         changed.policies.at(0).retry.count = 99;
-        QVERIFY(await(services.as4.save(changed.policies, {})));
+        QVERIFY(await(services.as4.save(changed.policies, {}, Unconditional())));
         QVERIFY(choose(u"Stop the archive"_s));
         example.open();
         QVERIFY(waitForIdle());

@@ -63,8 +63,8 @@ public:
     {
         return note(u"purge "_s + name.address() + text(disposal), qint64(7));
     }
-    Answer<void> removeDestination(const broker::DestinationName &name,
-                                   broker::Disposal disposal) override
+    Answer<void> removeDestination(const broker::DestinationName &name, broker::Disposal disposal,
+                                   const Original<broker::DestinationSettings> &) override
     {
         return note(u"remove "_s + name.address() + text(disposal));
     }
@@ -167,7 +167,8 @@ public:
         types = {type};
         return note(u"save "_s + type.name);
     }
-    Answer<void> removeDocumentType(const QString &name) override
+    Answer<void> removeDocumentType(const QString &name,
+                                    const Original<publisher::DocumentType> &) override
     {
         return note(u"remove "_s + name);
     }
@@ -180,7 +181,8 @@ public:
     {
         return note(u"save %1 %2"_s.arg(connection.name, connection.password.value_or(u"same"_s)));
     }
-    Answer<void> removeConnection(const QString &name) override
+    Answer<void> removeConnection(const QString &name,
+                                  const Original<publisher::Connection> &) override
     {
         return note(u"remove "_s + name);
     }

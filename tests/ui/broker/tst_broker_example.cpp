@@ -26,7 +26,7 @@ private Q_SLOTS:
     {
         Workspace workspace;
         const EngineServices &services = workspace.engine().services();
-        QVERIFY(await(services.broker.setSettings({.port = 0})));
+        QVERIFY(await(services.broker.setSettings({.port = 0}, Unconditional())));
         ChannelList channels(services.channels, services.configuration);
         ChannelMaker maker(services.channels, services.deployment, services.messages,
                            services.configuration, services.publisher, channels);

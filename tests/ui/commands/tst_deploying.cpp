@@ -27,7 +27,9 @@ bool addLibraries(ExampleWindow &window)
                                 name};
         libraries.push_back({name + u" library"_s, name, {}, 1, name == u"used"_s, {}, {}, {code}});
     }
-    return await(window.engine().configuration().saveCodeTemplateLibraries(libraries)).ok();
+    return await(window.engine().configuration().saveCodeTemplateLibraries(libraries,
+                                                                           Unconditional()))
+        .ok();
 }
 
 bool typeCode(ExampleWindow &window, const QString &page, const QString &script)

@@ -304,12 +304,16 @@ void tst_Dashboard::changedCodeIsNotDeployed()
     const ChannelId id = import(u"Shares"_s, freePort());
     CodeTemplateLibrary dates{
         u"l1"_s, u"Dates"_s, {}, 1, true, {}, {}, {{u"toIso"_s, "1", allCodeContexts(), u"t1"_s}}};
-    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({dates})).ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({dates},
+                                                                                  Unconditional()))
+                .ok());
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
     QVERIFY(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty());
     dates.templates[0].code = "2";
-    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({dates})).ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({dates},
+                                                                                  Unconditional()))
+                .ok());
     QVERIFY(waitForIdle());
     QCOMPARE(cell(u"Shares"_s, 0).data(TagRole).toString(), u"code edited"_s);
     QCOMPARE(cell(u"Shares"_s, 0).data(Qt::ToolTipRole).toString(),

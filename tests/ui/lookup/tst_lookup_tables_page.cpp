@@ -51,7 +51,7 @@ private Q_SLOTS:
     {
         m_workspace = std::make_unique<Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
-        QVERIFY(await(service().saveLookupTables({m_sex})).ok());
+        QVERIFY(await(service().saveLookupTables({m_sex}, Unconditional())).ok());
         m_page = std::make_unique<LookupTablesPage>(service());
         m_page->resize(900, 640);
         m_page->show();
@@ -99,10 +99,12 @@ private Q_SLOTS:
 
     void changesFromElsewhereDoNotReplaceEdits()
     {
-        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}})).ok() && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok()
+                && waitForIdle());
         QCOMPARE(names()->count(), 2);
         rows()->item(0, 1)->setText(u"f"_s);
-        QVERIFY(await(service().saveLookupTables({{u"Sex"_s}})).ok() && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({{u"Sex"_s}}, Unconditional())).ok()
+                && waitForIdle());
         QVERIFY(notice().contains(u"changed elsewhere"));
         QCOMPARE(rows()->item(0, 1)->text(), u"f"_s);
     }
@@ -111,9 +113,11 @@ private Q_SLOTS:
     {
         const LookupTable race{u"Race"_s};
         const LookupTable ward{u"Ward"_s, u"changed"_s};
-        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}})).ok() && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok()
+                && waitForIdle());
         rows()->item(0, 1)->setText(u"f"_s);
-        QVERIFY(await(service().saveLookupTables({race, m_sex, ward})).ok() && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({race, m_sex, ward}, Unconditional())).ok()
+                && waitForIdle());
         QVERIFY(!notice().contains(u"changed elsewhere"));
         m_page->undoStack()->undo();
         QCOMPARE(names()->count(), 3);
@@ -131,7 +135,7 @@ private Q_SLOTS:
         for (const bool isSexChanged : {false, true}) {
             m_page.reset();
             const LookupTable sex = isSexChanged ? LookupTable{u"Sex"_s} : m_sex;
-            QVERIFY(await(service().saveLookupTables({sex, ward})).ok());
+            QVERIFY(await(service().saveLookupTables({sex, ward}, Unconditional())).ok());
             m_page = std::make_unique<LookupTablesPage>(service());
             m_page->recover(state);
             QVERIFY(waitForIdle());
@@ -145,7 +149,8 @@ private Q_SLOTS:
         rows()->setFocus();
         rows()->editItem(rows()->item(1, 1));
         QTest::keyClicks(QApplication::focusWidget(), u"m"_s);
-        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}})).ok() && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok()
+                && waitForIdle());
         QCOMPARE(names()->count(), 2);
         QVERIFY(save());
         QCOMPARE(stored().front().values.last(), u"m"_s);

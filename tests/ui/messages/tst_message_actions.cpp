@@ -320,7 +320,9 @@ void tst_MessageActions::savePreprocessor(const char *script)
 {
     PropertyTree document = m_engine->channels().channelConfig(m_channel)->document;
     document.set("preprocessingScript", script);
-    QVERIFY(m_engine->channels().saveChannel(*authoring::readChannel(document)).result());
+    QVERIFY(m_engine->channels()
+                .saveChannel(*authoring::readChannel(document), Unconditional())
+                .result());
 }
 
 void tst_MessageActions::deploysAndReprocesses()
@@ -718,7 +720,7 @@ void tst_MessageActions::deletesOneQueueAndSaysSo()
 {
     const RelayChannel lab{.name = "Lab", .targets = {"Archive", "Billing"}, .queues = true};
     m_channel = u"Lab"_s;
-    QVERIFY(m_engine->channels().saveChannel(lab.config()).result());
+    QVERIFY(m_engine->channels().saveChannel(lab.config(), Unconditional()).result());
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
     send(1, 3);
     open();

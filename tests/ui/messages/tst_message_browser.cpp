@@ -351,7 +351,8 @@ void tst_MessageBrowser::errorLeadsToItsScript()
     library.id = u"l1"_s;
     library.name = u"Dates"_s;
     library.templates = {{u"toIso"_s, "function toIso() {}", {}, u"t1"_s}};
-    QVERIFY(await(m_engine->configuration().saveCodeTemplateLibraries({library})).ok());
+    QVERIFY(await(m_engine->configuration().saveCodeTemplateLibraries({library}, Unconditional()))
+                .ok());
     ChannelList channels(m_engine->channels(), m_engine->configuration());
     MessagesPage page(m_engine->channels(), m_engine->deployment(), m_engine->messages(),
                       m_engine->configuration(), channels, m_channel);

@@ -108,7 +108,7 @@ void tst_MessageWorkflows::saveExample(const std::function<void(PropertyTree &)>
     ChannelService &channels = m_workspace->engine().channels();
     PropertyTree document = channels.channelConfig(exampleChannelId())->document;
     change(document);
-    QVERIFY(await(channels.saveChannel(*authoring::readChannel(document))));
+    QVERIFY(await(channels.saveChannel(*authoring::readChannel(document), Unconditional())));
     QVERIFY(waitForIdle());
 }
 

@@ -68,8 +68,8 @@ private:
         document.set("name", name.toUtf8());
         if (edit)
             edit(document);
-        const auto saved = await(
-            m_workspace->engine().channels().saveChannel(*authoring::readChannel(document)));
+        const auto saved = await(m_workspace->engine().channels().saveChannel(
+            *authoring::readChannel(document), Unconditional()));
         Q_ASSERT(saved.ok());
         return id;
     }

@@ -83,8 +83,9 @@ class tst_CodeTemplatesPage : public QObject
     }
     void openWithDates()
     {
-        QVERIFY(
-            ui::test::await(engine().configuration().saveCodeTemplateLibraries({dates()})).ok());
+        QVERIFY(ui::test::await(
+                    engine().configuration().saveCodeTemplateLibraries({dates()}, Unconditional()))
+                    .ok());
         open();
     }
     void save()
@@ -217,8 +218,9 @@ private Q_SLOTS:
         QTest::keyClicks(area(), u"mine;"_s);
         auto libraries = engine().configuration().codeTemplateLibraries();
         libraries.front().templates.at(1).code = "theirs;";
-        QVERIFY(
-            ui::test::await(engine().configuration().saveCodeTemplateLibraries(libraries)).ok());
+        QVERIFY(ui::test::await(
+                    engine().configuration().saveCodeTemplateLibraries(libraries, Unconditional()))
+                    .ok());
         QVERIFY(waitForIdle() && m_page->isModified());
         save();
         libraries = engine().configuration().codeTemplateLibraries();
@@ -282,8 +284,9 @@ private Q_SLOTS:
         CodeTemplateLibrary library = dates();
         library.templates.front().code = "class A {}";
         library.templates.front().contexts = {CodeContext::Deploy};
-        QVERIFY(
-            ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
+        QVERIFY(ui::test::await(
+                    engine().configuration().saveCodeTemplateLibraries({library}, Unconditional()))
+                    .ok());
         open();
         m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t1"_s}));
         const QString path = m_workspace->file(u"dates.xml"_s, {});
@@ -342,7 +345,10 @@ private Q_SLOTS:
         QVERIFY(m_page->isModified());
         m_page->save();
         // A rejected save queued behind it waits for the save without delivering its result.
-        QVERIFY(!engine().configuration().saveCodeTemplateLibraries({dates(), dates()}).result());
+        QVERIFY(!engine()
+                     .configuration()
+                     .saveCodeTemplateLibraries({dates(), dates()}, Unconditional())
+                     .result());
         engine().flushNotifications();
         QVERIFY(m_page->findChild<MessageBar *>()->isHidden());
     }
@@ -428,8 +434,9 @@ private Q_SLOTS:
         openWithDates();
         CodeTemplateLibrary library = engine().configuration().codeTemplateLibraries().front();
         library.name = u"Times"_s;
-        QVERIFY(
-            ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
+        QVERIFY(ui::test::await(
+                    engine().configuration().saveCodeTemplateLibraries({library}, Unconditional()))
+                    .ok());
         QVERIFY(waitForIdle());
         QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Times"_s);
         // Not over what is being edited.
@@ -437,8 +444,9 @@ private Q_SLOTS:
         name->setFocus();
         QTest::keyClicks(name, u"!"_s);
         library.name = u"Days"_s;
-        QVERIFY(
-            ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
+        QVERIFY(ui::test::await(
+                    engine().configuration().saveCodeTemplateLibraries({library}, Unconditional()))
+                    .ok());
         auto *bar = m_page->findChild<MessageBar *>();
         QVERIFY(waitForIdle());
         QCOMPARE(bar->kind(), MessageBar::Kind::Warning);

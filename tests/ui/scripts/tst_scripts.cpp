@@ -282,7 +282,8 @@ private Q_SLOTS:
         QTest::keyClicks(area(page), u"mine;"_s);
         ChannelScripts theirs;
         theirs.undeploy = u"theirs;"_s;
-        QVERIFY(ui::test::await(configuration.saveGlobalScripts(theirs)).ok() && waitForIdle());
+        QVERIFY(ui::test::await(configuration.saveGlobalScripts(theirs, Unconditional())).ok()
+                && waitForIdle());
         page.save();
         QVERIFY(waitForIdle());
         QCOMPARE(configuration.globalScripts().deploy, u"mine;"_s);
@@ -296,7 +297,8 @@ private Q_SLOTS:
         page.goTo(ui::test::targetAt(u"globalScripts"_s, {}, {u"deploy"_s}));
         ChannelScripts imported;
         imported.deploy = u"var imported;"_s;
-        QVERIFY(ui::test::await(m_workspace->engine().configuration().saveGlobalScripts(imported))
+        QVERIFY(ui::test::await(m_workspace->engine().configuration().saveGlobalScripts(
+                                    imported, Unconditional()))
                     .ok());
         page.hide();
         page.show();
@@ -306,7 +308,8 @@ private Q_SLOTS:
         area(page)->setFocus();
         QTest::keyClicks(area(page), u"x"_s);
         imported.deploy = u"var later;"_s;
-        QVERIFY(ui::test::await(m_workspace->engine().configuration().saveGlobalScripts(imported))
+        QVERIFY(ui::test::await(m_workspace->engine().configuration().saveGlobalScripts(
+                                    imported, Unconditional()))
                     .ok());
         page.hide();
         page.show();

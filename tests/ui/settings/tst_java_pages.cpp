@@ -96,7 +96,8 @@ void TestJavaPages::editsTheChannel()
     const auto imported = await(engine.channels().importXml(exampleChannel(freePort())));
     const LibraryResource drivers{
         u"d"_s, u"Drivers"_s, {}, QFileInfo(workspace.file(u"a.jar"_s, {})).path()};
-    QVERIFY(await(engine.configuration().saveResources(withDefaultResource({drivers}))));
+    QVERIFY(await(
+        engine.configuration().saveResources(withDefaultResource({drivers}), Unconditional())));
     const ChannelList channels(engine.channels(), engine.configuration());
     ChannelDocument document(engine.channels(),
                              *engine.channels().channelConfig(imported->channels.front()));

@@ -173,7 +173,7 @@ void tst_SettingsPages::valuesAreAddedByKey()
 void tst_SettingsPages::editsAreUndone()
 {
     QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
-                      {{u"a"_s, u"1"_s, {}}, {u"b"_s, u"2"_s, {}}}))
+                      {{u"a"_s, u"1"_s, {}}, {u"b"_s, u"2"_s, {}}}, Unconditional()))
                 .ok());
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
@@ -193,9 +193,9 @@ void tst_SettingsPages::editsAreUndone()
 
 void tst_SettingsPages::aClickSavesTheMap()
 {
-    QVERIFY(
-        await(m_workspace->engine().configuration().saveConfigurationMap({{u"a"_s, u"1"_s, {}}}))
-            .ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap({{u"a"_s, u"1"_s, {}}},
+                                                                             Unconditional()))
+                .ok());
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     auto *save = find<QToolButton>(page, "configurationSave");
@@ -211,7 +211,7 @@ void tst_SettingsPages::aClickSavesTheMap()
 void tst_SettingsPages::aKeyTwiceIsNotSaved()
 {
     QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
-                      {{u"a"_s, {}, {}}, {u"b"_s, {}, {}}}))
+                      {{u"a"_s, {}, {}}, {u"b"_s, {}, {}}}, Unconditional()))
                 .ok());
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
@@ -253,16 +253,18 @@ void tst_SettingsPages::showsExternalChanges()
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     auto *table = find<QTableView>(page, "configurationTable");
-    QVERIFY(
-        await(m_workspace->engine().configuration().saveConfigurationMap({{u"a"_s, {}, {}}})).ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap({{u"a"_s, {}, {}}},
+                                                                             Unconditional()))
+                .ok());
     QVERIFY(waitForIdle());
     QCOMPARE(table->model()->rowCount(), 1);
     // But nothing of one's own is lost.
     table->model()->setData(table->model()->index(0, 1), u"mine"_s);
     QSignalSpy changed(&m_workspace->engine().configuration(),
                        &ConfigurationService::workspaceChanged);
-    QVERIFY(
-        await(m_workspace->engine().configuration().saveConfigurationMap({{u"b"_s, {}, {}}})).ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap({{u"b"_s, {}, {}}},
+                                                                             Unconditional()))
+                .ok());
     QVERIFY(waitForIdle());
     QVERIFY(!changed.isEmpty());
     QCOMPARE(table->model()->index(0, 1).data().toString(), u"mine"_s);
@@ -461,7 +463,7 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     page.save();
     QTest::mouseClick(programs, Qt::LeftButton, {}, {8, 8});
     const PrunerSettings pruner = *await(m_workspace->engine().messages().prunerSettings());
-    QVERIFY(await(m_workspace->engine().messages().setPrunerSettings(pruner))
+    QVERIFY(await(m_workspace->engine().messages().setPrunerSettings(pruner, Unconditional()))
                 .ok()); // behind the page's own
     QVERIFY(waitForIdle());
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 45);
@@ -528,8 +530,9 @@ void tst_SettingsPages::editsWhileTheMapIsSavedStay()
     QVERIFY(page.importFile(m_workspace->file(u"b"_s, "b=2\n")).isEmpty());
     QVERIFY(waitForIdle());
     QCOMPARE(m_workspace->engine().configuration().configurationMap(), saved);
-    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(saved))
-                .ok()); // behind the page's own
+    QVERIFY(
+        await(m_workspace->engine().configuration().saveConfigurationMap(saved, Unconditional()))
+            .ok()); // behind the page's own
     QVERIFY(page.isModified());
     auto *table = find<QTableView>(page, "configurationTable");
     QCOMPARE(table->model()->rowCount(), 1);

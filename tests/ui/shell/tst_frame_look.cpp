@@ -123,7 +123,7 @@ ChannelId tst_FrameLook::addQueue()
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] {
         QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
-                          {{u"host"_s, u"lab.test"_s, {}}}))
+                          {{u"host"_s, u"lab.test"_s, {}}}, Unconditional()))
                     .ok());
         QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
         for (int message = 0; message < 3; ++message)
@@ -420,13 +420,13 @@ void tst_FrameLook::queuesMapsAndThreads()
              qPrintable(value->toPlainText()));
     // What is selected follows its value.
     QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
-                      {{u"host"_s, u"lab2.test"_s, {}}}))
+                      {{u"host"_s, u"lab2.test"_s, {}}}, Unconditional()))
                 .ok());
     maps->setCurrentIndex(maps->model()->index(2, 0));
     QTRY_COMPARE_WITH_TIMEOUT(value->toPlainText(), u"lab2.test"_s, pollTimeoutMs);
     QCOMPARE(cell(maps, 2, 3), u"lab2.test"_s);
     QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
-                      {{u"host"_s, u"lab.test"_s, {}}}))
+                      {{u"host"_s, u"lab.test"_s, {}}}, Unconditional()))
                 .ok());
     QTRY_COMPARE_WITH_TIMEOUT(value->toPlainText(), u"lab.test"_s, pollTimeoutMs);
     auto *filter = m_window->findChild<QLineEdit *>(u"mapsFilter"_s);

@@ -81,7 +81,7 @@ private Q_SLOTS:
         library.id = library.name = u"Names"_s;
         library.templates = {
             {u"Format"_s, "function formatName() {}", {CodeContext::Undeploy}, u"t"_s}};
-        QVERIFY(await(configuration.saveCodeTemplateLibraries({library})).ok());
+        QVERIFY(await(configuration.saveCodeTemplateLibraries({library}, Unconditional())).ok());
         PropertyTree channel = *authoring::readElement(fileWriter(u"Bills"_s, u"c:\\hl7\\out"_s));
         channel.set("deployScript",
                     "logger.info($cfg('billing.facility'));\nformatName();\nnobody();");
@@ -118,7 +118,8 @@ private Q_SLOTS:
         QCOMPARE(remedies(), u"Solved, Solved, Choose libraries, Open line 3"_s);
 
         library.includeNewChannels = true;
-        QVERIFY(await(configuration.saveCodeTemplateLibraries({library})).ok() && waitForIdle());
+        QVERIFY(await(configuration.saveCodeTemplateLibraries({library}, Unconditional())).ok()
+                && waitForIdle());
         QCOMPARE(remedies(), u"Solved, Solved, Solved, Open line 3, Choose contexts"_s);
         QVERIFY(apply(4));
         QCOMPARE(window.page()->location().at<ScriptPlace>()->script, u"t"_s);

@@ -424,14 +424,14 @@ void tst_MainWindow::reviewCoversFoldersAndLibraries()
     document.set("sourceConnector/properties/moveToDirectory", "C:\\done");
     WorkspaceSettings settings = engine.configuration().workspaceSettings();
     settings.pathMappings = u"C:=/srv/c"_s;
-    QVERIFY(await(engine.configuration().saveWorkspaceSettings(settings)).ok());
+    QVERIFY(await(engine.configuration().saveWorkspaceSettings(settings, Unconditional())).ok());
     QVERIFY(await(engine.channels().importUntrusted(writeProperties(document), {})).ok());
     const CodeTemplate code{u"urls"_s,
                             "a = 'jdbc:postgresql:lab';\nnew java.net.URL(b);",
                             {CodeContext::Deploy},
                             u"c1"_s};
     QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(
-                      {{u"l1"_s, u"Lab"_s, {}, 1, false, {id}, {}, {code}}}))
+                      {{u"l1"_s, u"Lab"_s, {}, 1, false, {id}, {}, {code}}}, Unconditional()))
                 .ok());
 
     const auto reviews = await(engine.deployment().review({id}));
@@ -452,7 +452,7 @@ void tst_MainWindow::conflictingTemplateIsShownAsDiff()
     const ChannelId id = deployed(u"Lab"_s);
     const CodeTemplate mine{u"pad"_s, "var mine;", {CodeContext::Deploy}, u"c1"_s};
     QVERIFY(await(configuration.saveCodeTemplateLibraries(
-                      {{u"l1"_s, u"Text"_s, {}, 1, false, {id}, {}, {mine}}}))
+                      {{u"l1"_s, u"Text"_s, {}, 1, false, {id}, {}, {mine}}}, Unconditional()))
                 .ok());
     QByteArray xml = await(m_workspace->engine().channels().exportChannel(id)).value();
     xml.replace("var mine;", "var theirs;").replace("<revision>1<", "<revision>9<");
@@ -542,7 +542,8 @@ void tst_MainWindow::confirmsImportOverExisting()
     };
     PropertyTree document = engine.channels().channelConfig(id)->document;
     document.set("description", "Mine");
-    QVERIFY(await(engine.channels().saveChannel(*authoring::readChannel(document))).ok());
+    QVERIFY(await(engine.channels().saveChannel(*authoring::readChannel(document), Unconditional()))
+                .ok());
 
     const auto isAsked = [this] {
         return importQuestion()->isVisible()
@@ -617,9 +618,11 @@ void tst_MainWindow::copiesLeaveSharedPartsUnchanged()
     shared.code = "function route(message) {\n    router.routeMessageByChannelId('" + id.toUtf8()
         + "', message);\n}\n";
     QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(
-                      {{u"l1"_s, u"Routes"_s, {}, 1, false, {id}, {}, {shared}}}))
+                      {{u"l1"_s, u"Routes"_s, {}, 1, false, {id}, {}, {shared}}}, Unconditional()))
                 .ok());
-    QVERIFY(await(engine.configuration().saveConfigurationMap({{u"target"_s, id, {}}})).ok());
+    QVERIFY(
+        await(engine.configuration().saveConfigurationMap({{u"target"_s, id, {}}}, Unconditional()))
+            .ok());
     const auto backup = await(engine.configuration().exportWorkspace());
     QVERIFY(backup.ok());
     m_window->openFiles({m_workspace->file(u"backup.xml"_s, *backup)});
@@ -666,7 +669,9 @@ void tst_MainWindow::offersNewAddressForQueuedMessages()
         PropertyTree *writer = document.find("destinationConnectors/connector/properties");
         writer->set("destinationConnectorProperties/queueEnabled", "true");
         writer->set("channelId", target);
-        QVERIFY(await(engine.channels().saveChannel(readChannel(document)->channel)).ok());
+        QVERIFY(
+            await(engine.channels().saveChannel(readChannel(document)->channel, Unconditional()))
+                .ok());
         QVERIFY(waitForIdle());
         m_window->registry()->run(u"channel.deploy"_s);
         QVERIFY(waitForIdle());

@@ -101,9 +101,10 @@ private Q_SLOTS:
         QFETCH(bool, isSplit);
         ExampleWindow window(size, language);
         const CodeTemplate code{u"toIso"_s, "function toIso() {}", allCodeContexts(), u"code"_s};
-        QVERIFY(await(window.engine().configuration().saveCodeTemplateLibraries(
-                          {{u"library"_s, u"Dates"_s, {}, 1, true, {}, {}, {code}}}))
-                    .ok());
+        QVERIFY(
+            await(window.engine().configuration().saveCodeTemplateLibraries(
+                      {{u"library"_s, u"Dates"_s, {}, 1, true, {}, {}, {code}}}, Unconditional()))
+                .ok());
         QVERIFY(window.open(u"channel"_s) && window.press(Qt::Key_F9));
         if (isSplit)
             QVERIFY(window.run(u"window.split"_s));
@@ -450,7 +451,8 @@ private Q_SLOTS:
         workspace.reopen();
         ChannelService &channels = workspace.engine().channels();
         const ChannelId id = channels.snapshots().front().id;
-        QVERIFY(await(channels.saveChannel(*channels.channelConfig(id))).ok()); // No change.
+        QVERIFY(await(channels.saveChannel(*channels.channelConfig(id), Unconditional()))
+                    .ok()); // No change.
         MainWindow window(workspace.engine().services());
         const QModelIndex cell = window.findChild<DashboardModel *>()->index(
             0, DashboardModel::Modified);
@@ -463,7 +465,7 @@ private Q_SLOTS:
         ExampleWindow window;
         ConfigurationService &configuration = window.engine().configuration();
         QVERIFY(await(configuration.saveCodeTemplateLibraries(
-                          {{u"dates"_s, u"Dates"_s, {}, 1, true, {}, {}, {}}}))
+                          {{u"dates"_s, u"Dates"_s, {}, 1, true, {}, {}, {}}}, Unconditional()))
                     .ok());
         QVERIFY(window.open(u"channel"_s, {u"summary"_s, u"libraries"_s}));
         QVERIFY(window.click(window.find("libraries.dates")));
@@ -591,7 +593,7 @@ private Q_SLOTS:
     {
         ExampleWindow window;
         QVERIFY(await(window.engine().configuration().saveChannelGroups(
-                          {{u"g"_s, u"Wards"_s, {}, 1, {window.id()}}}))
+                          {{u"g"_s, u"Wards"_s, {}, 1, {window.id()}}}, Unconditional()))
                     .ok());
         QVERIFY(waitForIdle());
         auto *pane = window->findChild<WorkspacePane *>();
