@@ -50,14 +50,14 @@ public:
     /// `token`.
     virtual QFuture<Result<QString>> push(const QString &name, const ChannelId &id,
                                           const QString &token) = 0;
-    /// Returns what deploy() would do that a rollback cannot undo.
+    /// Returns the consequences of deploy() for queues, stored messages and other channels.
     virtual QFuture<Result<QStringList>> reviewDeployment(const QString &name,
                                                           const ChannelId &id) = 0;
     /// Deploys what was pushed, in the channel's present state, and rolls back if the server
     /// refuses. Fails with Invalid if reviewDeployment() has a warning that is not accepted.
     virtual QFuture<Result<QString>> deploy(const QString &name, const ChannelId &id,
                                             const QStringList &acceptedWarnings) = 0;
-    /// Returns what finishPush() would start that is stopped now.
+    /// Like reviewDeployment(), for finishPush().
     virtual QFuture<Result<QStringList>> reviewFinish(const QString &name, const ChannelId &id) = 0;
     /// Continues an unfinished push, deployment or rollback. Fails with Invalid if its review has
     /// warnings other than the accepted ones.

@@ -9,6 +9,7 @@ millrace_add_module(millrace_oie COLD
         millrace_authoring
         millrace_channel_xml
     SOURCES
+        consequences.cpp
         message_sample.cpp
         oie_client.cpp
         proof.cpp

@@ -459,6 +459,19 @@ Result<QString> Push::save()
     return QString(u"The server has saved the new version. It is not deployed yet."_s + m_note);
 }
 
+// Completes `replacement` with those of `templates` that other channels get.
+Result<QStringList> Push::readConsequences(Replacement replacement,
+                                           const std::vector<PushedItem> &templates,
+                                           const ChannelStatus &status)
+{
+    if (!templates.empty()) {
+        ASSIGN_OR_RETURN(const PropertyTree channels, m_client.get("/channels", "list"));
+        ASSIGN_OR_RETURN(const Libraries libraries, readServerLibraries(m_client));
+        replacement.templates = sharedTemplates(templates, m_id, channels.children, libraries);
+    }
+    return consequencesOf(replacement, status);
+}
+
 // A deployment also activates the code templates that are not part of the push.
 Result<QStringList> Push::readWarnings(const ChannelStatus &status)
 {
@@ -467,7 +480,12 @@ Result<QStringList> Push::readWarnings(const ChannelStatus &status)
         !addToLibraries(pushed, m_record.libraries, m_id) || pushed != libraries)
         return changedMeanwhile(u"the code template libraries"_s);
     ASSIGN_OR_RETURN(const ServerRecord record, m_records.read(m_client.name()));
-    QStringList warnings = deploymentWarnings(m_record, status);
+    const PushedItem &channel = m_record.channel;
+    const Replacement replacement = m_record.stage == PushStage::Deployed
+        ? Replacement{channel.after, channel.after}
+        : Replacement{channel.before, channel.after, m_record.ranOtherVersion};
+    ASSIGN_OR_RETURN(QStringList warnings,
+                     readConsequences(replacement, m_record.templates, status));
     for (const CodeTemplateLibrary &library : libraries) {
         for (const CodeTemplate &code : library.templates) {
             if (library.isEnabledFor(m_id)
@@ -506,10 +524,8 @@ Result<QString> Push::deploy(const QStringList &acceptedWarnings)
     RETURN_IF_ERROR(checkEnabled(current));
     ASSIGN_OR_RETURN(const ChannelStatus status, settledStatus());
     ASSIGN_OR_RETURN(const QStringList warnings, readWarnings(status));
-    for (const QString &warning : warnings) {
-        if (!acceptedWarnings.contains(warning))
-            return Error{ErrorCode::Invalid, u"Nothing was deployed. "_s + warning};
-    }
+    if (const QStringList open = unaccepted(warnings, acceptedWarnings); !open.isEmpty())
+        return Error{ErrorCode::Invalid, u"Nothing was deployed. "_s + open.join(u' ')};
 
     if (m_record.stage == PushStage::Saved || status.deployed == 0)
         m_record.deployedBefore = status.deployed;
@@ -531,7 +547,7 @@ Result<QString> Push::deploySaved()
                                                                           m_note);
 }
 
-// Updates the state to keep, and returns what deploying again would start.
+// Updates the state to keep, and returns the consequences of finishing or of rolling back.
 Result<QStringList> Push::reviewRedeployment(Direction direction)
 {
     const Result<ChannelStatus> status = settledStatus();
@@ -546,9 +562,26 @@ Result<QStringList> Push::reviewRedeployment(Direction direction)
         wanted = status->state;
     const bool redeploys = direction == Direction::Forward
         || (m_record.deployedBefore != 0 && (isInterrupted || isReplaced));
-    if (!redeploys || status->deployed == 0 || wanted == ChannelState::Stopped)
-        return QStringList();
-    QStringList warnings = stoppedDestinationWarnings(*status);
+    const PushedItem &channel = m_record.channel;
+    Replacement replacement;
+    if (redeploys) {
+        replacement = direction == Direction::Forward ? Replacement{channel.before, channel.after}
+                                                      : Replacement{channel.after, channel.before};
+    }
+    // Only a rollback changes templates here. It keeps a new one that another channel may need.
+    std::vector<PushedItem> restored = m_record.templates;
+    std::erase_if(restored, [direction](const PushedItem &item) {
+        return direction == Direction::Forward || item.before.isEmpty();
+    });
+    ChannelStatus running = *status;
+    if (wanted == ChannelState::Stopped) // Then no destination is started.
+        running.stoppedDestinations.clear();
+    const Result<QStringList> consequences = readConsequences(replacement, restored, running);
+    if (!consequences && isUnfinished(m_record.stage))
+        return unfinished(consequences.error().message);
+    if (!consequences || !redeploys || status->deployed == 0 || wanted == ChannelState::Stopped)
+        return consequences;
+    QStringList warnings = *consequences;
     // Otherwise it is unknown whether a person or the interruption has left the channel so.
     if (isInterrupted && status->state != wanted && status->state != ChannelState::Started) {
         warnings += u"The channel is %1, and will be %2 as before the push."_s.arg(
@@ -559,8 +592,8 @@ Result<QStringList> Push::reviewRedeployment(Direction direction)
 
 Result<void> Push::prepareRedeployment(Direction direction, const QStringList &acceptedWarnings)
 {
-    ASSIGN_OR_RETURN(QStringList warnings, reviewRedeployment(direction));
-    warnings.removeIf([&](const QString &warning) { return acceptedWarnings.contains(warning); });
+    ASSIGN_OR_RETURN(const QStringList all, reviewRedeployment(direction));
+    const QStringList warnings = unaccepted(all, acceptedWarnings);
     if (warnings.isEmpty())
         return {};
     return Error{

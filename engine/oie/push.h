@@ -52,6 +52,9 @@ private:
     enum class Direction { Forward, Back };
     Result<QStringList> reviewRedeployment(Direction direction);
     Result<void> prepareRedeployment(Direction direction, const QStringList &acceptedWarnings);
+    Result<QStringList> readConsequences(Replacement replacement,
+                                         const std::vector<PushedItem> &templates,
+                                         const ChannelStatus &status);
     Result<QStringList> readWarnings(const ChannelStatus &status);
     Result<void> deployVersion(const PropertyTree &target);
 

@@ -56,31 +56,6 @@ PropertyTree templateElement(const CodeTemplate &code)
     return childrenOf(writeCodeTemplateLibrary(holder), "codeTemplates").at(0);
 }
 
-QStringList erasedColumnWarnings(const PushedItem &channel)
-{
-    const auto columnsOf = [](const QByteArray &xml) {
-        QMap<QString, QString> types;
-        if (const Result<PropertyTree> tree = readXml(xml)) {
-            for (const PropertyTree &column : childrenOf(*tree, "properties/metaDataColumns"))
-                types.insert(column.trimmed("name").toUpper(), column.trimmed("type"));
-        }
-        return types;
-    };
-    const QMap<QString, QString> before = columnsOf(channel.before);
-    const QMap<QString, QString> after = columnsOf(channel.after);
-    QStringList warnings;
-    for (auto column = before.begin(); column != before.end(); ++column) {
-        if (after.value(column.key()) != column.value())
-            warnings +=
-                u"Deploying erases the metadata column %1 in all messages on the server, because it was removed, renamed or given another type. A rollback cannot restore its values."_s
-                    .arg(column.key());
-    }
-    return warnings;
-}
-
-const QString otherVersionWarning =
-    u"The server was running an earlier version than its saved one. Deploying also applies the changes between these, which cannot be shown, and a rollback cannot bring the earlier version back."_s;
-
 class PushPlanner
 {
 public:
@@ -98,7 +73,7 @@ public:
         addChannel();
         addTemplates();
         describeLibraries();
-        warnOfOtherUsers();
+        findSharedCode();
         m_plan.changesNothing = m_plan.record.templates.empty() && m_plan.record.libraries.empty()
             && m_facts.comparison.stateOf(m_id) == SyncState::Same;
         identifyVersions();
@@ -111,9 +86,9 @@ public:
         if (hasEarlier && earlier.stage == PushStage::Saved
             && earlier.deployedBefore == status.deployed && isStillStored(earlier))
             continueEarlier(earlier);
-        if (m_plan.record.ranOtherVersion)
-            warn(otherVersionWarning);
-        m_plan.review.warnings += erasedColumnWarnings(m_plan.record.channel);
+        const PushRecord &push = m_plan.record;
+        m_plan.review.warnings += consequencesOf(
+            {push.channel.before, push.channel.after, push.ranOtherVersion, m_plan.shared}, status);
         return m_plan;
     }
 
@@ -281,8 +256,8 @@ private:
         }
     }
 
-    // Says which templates and channels belong together on the server after the push.
-    void warnOfOtherUsers()
+    // Finds out which templates and channels belong together on the server after the push.
+    void findSharedCode()
     {
         const Comparison &sides = m_facts.comparison;
         Inventory after = sides.there;
@@ -294,18 +269,8 @@ private:
                 warn(u"On the server, the channel also gets the code template \"%1\"."_s.arg(
                     findTemplate(after, id)->name));
         }
-        for (const PushedItem &item : m_plan.record.templates) {
-            QStringList users;
-            for (const PropertyTree &other : m_facts.server.channels) {
-                if (&other != m_there
-                    && libraryWith(after, item.id)->isEnabledFor(other.trimmed("id")))
-                    users += other.string("name");
-            }
-            if (!users.isEmpty())
-                warn(
-                    u"These channels get the new code template \"%1\" when they are next deployed: %2"_s
-                        .arg(item.name, users.join(u", "_s)));
-        }
+        m_plan.shared = sharedTemplates(m_plan.record.templates, m_id, m_facts.server.channels,
+                                        after.libraries);
     }
 
     void identifyVersions()
@@ -361,26 +326,6 @@ private:
 PushPlan planPush(const PushFacts &facts)
 {
     return PushPlanner(facts).plan();
-}
-
-QStringList deploymentWarnings(const PushRecord &push, const ChannelStatus &status)
-{
-    QStringList warnings;
-    if (push.stage == PushStage::Saved) {
-        warnings = erasedColumnWarnings(push.channel);
-        if (push.ranOtherVersion && status.deployed != 0)
-            warnings += otherVersionWarning;
-    }
-    return warnings + stoppedDestinationWarnings(status);
-}
-
-QStringList stoppedDestinationWarnings(const ChannelStatus &status)
-{
-    QStringList warnings;
-    for (const QString &destination : status.stoppedDestinations)
-        warnings += u"Deploying starts the destination \"%1\", which is stopped."_s.arg(
-            destination);
-    return warnings;
 }
 
 PropertyTree withServerParts(PropertyTree channel, const PropertyTree *current)

@@ -5,7 +5,7 @@
 /// Decides what a push sends, and what must be said or refused first. The functions do no I/O,
 /// cannot fail and are thread-safe.
 
-#include "engine/oie/server_state.h"
+#include "engine/oie/consequences.h"
 
 namespace millrace::oie {
 
@@ -24,14 +24,10 @@ struct PushPlan
     PushReview review; ///< Lacks the checks and the warnings that need to run something.
     PushRecord record;
     bool changesNothing = false;
+    std::vector<SharedTemplate> shared = {}; ///< The pushed templates that other channels get.
 };
 
 PushPlan planPush(const PushFacts &facts);
-
-/// Returns what deploying a pushed channel would do that a rollback cannot undo.
-QStringList deploymentWarnings(const PushRecord &push, const ChannelStatus &status);
-/// Returns those of deploymentWarnings() that apply to any deployment.
-QStringList stoppedDestinationWarnings(const ChannelStatus &status);
 
 /// Returns `channel` with what a push must leave as it is on the server: the tags, dependencies,
 /// author and revision of `current`, and whether that is enabled. A server erases what it is not

@@ -27,6 +27,9 @@ ChannelStatus statusIn(const PropertyTree &tree)
     }
     status.statistics = {counts[u"RECEIVED"_s], counts[u"FILTERED"_s], counts[u"SENT"_s],
                          counts[u"ERROR"_s], tree.number("queued", 0)};
+    for (const PropertyTree &connector : childrenOf(tree, "childStatuses"))
+        status.queued.insert(MetaDataId(connector.number("metaDataId", 0)),
+                             connector.number("queued", 0));
     if (status.state == ChannelState::Undeployed)
         return status;
     status.deployed = tree.number("deployedDate/time", 1);

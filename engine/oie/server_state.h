@@ -19,6 +19,7 @@ struct ChannelStatus
     bool hasOtherRevision = false; ///< Than the saved one.
     bool hasOtherTemplates = false;
     QStringList stoppedDestinations = {}; ///< Those of a running channel.
+    QMap<MetaDataId, qint64> queued = {}; ///< The lengths of the connectors' queues.
 
     /// `saved` is the fingerprint of the saved version.
     bool runsOtherVersion(const KnownDeployment &known, const QString &saved) const

@@ -11,7 +11,7 @@ import time
 import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "support"))
-from harness import check, expect, main, use_connector
+from harness import DESTINATION, check, expect, main, use_connector
 from oie_sandbox import REAL_URL, SCRIPT, STEP, OieSandbox, library_xml, template_xml
 
 FIX = "var fixed = 1;"
@@ -527,6 +527,61 @@ def a_template_edit_of_a_colleague_needs_consent(box):
     box.save_template("function ward() { return 2; }")
     assert "has not been pulled" in box.do("deploy", code=1)
     box.do("deploy", "--yes")
+
+
+def report_a_queue(box):
+    """Adds a queue of the destination 1 to each status. It has 3 messages at first, and grows."""
+    lengths = itertools.count(3)
+
+    def intercept(_, target, forward):
+        answer = forward()
+        if "/statuses" not in target:
+            return answer
+        statuses = ET.fromstring(answer[1])
+        queue = f"<s><metaDataId>1</metaDataId><queued>{next(lengths)}</queued></s>"
+        for status in statuses:
+            status[:] = [each for each in status if each.tag != "childStatuses"]
+            status.append(ET.fromstring(f"<childStatuses>{queue}</childStatuses>"))
+        return answer[0], ET.tostring(statuses, encoding="unicode")
+
+    box.front.intercept = intercept
+
+
+@check
+def a_change_of_a_destination_with_queued_messages_needs_consent(box):
+    box.run_on_server(xml=box.channel_xml(queueEnabled=True))
+    box.add_server("--access", "read-write")
+    box.do("pull")
+    report_a_queue(box)
+    for path, text, expected in [
+        ("metaDataId", "2", "it is removed"),
+        ("properties//queueEnabled", "false", "queue is turned off"),
+        ("properties//retryCount", "5", None),
+        ("properties/channelTemplate", "other", "keep the settings"),
+    ]:
+        box.do("pull", "--overwrite", "--messages", 0)
+        box.edit_here(DESTINATION + path, text)
+        said = box.do("push", code=None)
+        assert expected in said if expected else "queued messages" not in said, said
+    box.do("push", "--yes")
+    for action in "deploy", "rollback":
+        assert "keep the settings" in box.do(action, code=1)
+        box.do(action, "--yes")
+
+
+@check
+def other_users_of_a_code_template_are_named_at_each_step(box):
+    box.save_template(WARD)
+    prepare(box)
+    other = box.name + "-other"
+    box.callback(box.oie.remove, other)
+    box.oie.save(box.channel(other).read_text())
+    box.edit_template_here("return 1;", "return 2;")
+    named = re.compile(f"when they are next deployed: .*{other}")
+    assert named.search(box.do("push", "--yes"))
+    for action in "deploy", "rollback":
+        assert named.search(box.do(action, code=1))
+        box.do(action, "--yes")
 
 
 sys.exit(main(__doc__, OieSandbox, stopped=1, library=0))

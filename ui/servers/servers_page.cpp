@@ -542,19 +542,17 @@ void ServersPage::confirmRollback(const ServerChannel &channel)
 
 void ServersPage::askToRollBack(const ServerChannel &channel, const QStringList &warnings)
 {
-    m_bar->show(
-        BarKind::Warning, tr("Roll back %1 on %2?").arg(channel.name, m_current),
-        (QStringList(
-             tr("The server gets the channel and the shared code templates from before your "
-                "push. If yours was deployed, it redeploys the channel, which starts stopped "
-                "destinations and erases the values of metadata columns that the push has "
-                "added. A channel that was not deployed before is undeployed, and one that the "
-                "push has created is deleted unless it has messages."))
-         + warnings)
-            .join(u'\n'),
-        {{tr("Roll back"), [this, server = m_current, id = channel.id, warnings] {
-              changeServer(m_service.rollBack(server, id, warnings));
-          }}});
+    m_bar->show(BarKind::Warning, tr("Roll back %1 on %2?").arg(channel.name, m_current),
+                (QStringList(tr(
+                     "The server gets the channel and the shared code templates from before your "
+                     "push. If yours was deployed, it redeploys the channel. "
+                     "A channel that was not deployed before is undeployed, and one that the "
+                     "push has created is deleted unless it has messages."))
+                 + warnings)
+                    .join(u'\n'),
+                {{tr("Roll back"), [this, server = m_current, id = channel.id, warnings] {
+                      changeServer(m_service.rollBack(server, id, warnings));
+                  }}});
 }
 
 void ServersPage::chooseMessages(const ServerChannel &channel)

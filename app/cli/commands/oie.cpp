@@ -320,10 +320,8 @@ Result<ExitCode> finishOiePush(const OieCall &call)
 }
 
 constexpr char oieRollbackEffects[] =
-    "A rollback also restores shared code templates. If it redeploys the channel, that starts\n"
-    "stopped destinations and erases the values of metadata columns that the push has added.\n"
-    "A channel that was not deployed before is undeployed, and one that the push has created\n"
-    "is deleted unless it has messages.";
+    "A rollback also restores shared code templates. A channel that was not deployed before is\n"
+    "undeployed, and one that the push has created is deleted unless it has messages.";
 
 Result<ExitCode> rollBackOnOie(const OieCall &call)
 {
