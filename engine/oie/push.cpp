@@ -2,6 +2,7 @@
 #include "engine/oie/push.h"
 
 #include "engine/authoring/document_changes.h"
+#include "engine/base/check.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -15,6 +16,22 @@ namespace {
 
 constexpr char initialStatePath[] = "properties/initialState";
 constexpr char lastModifiedPath[] = "exportData/metadata/lastModified/time";
+
+// The order of a push's stages. The server is changed only in an unfinished stage, and such a stage
+// is left only by completing it or by a rollback.
+constexpr bool mayFollow(PushStage from, PushStage to)
+{
+    using enum PushStage;
+    switch (from) {
+    case None: return to == Saving || to == Saved; // Saved, if the server has this version.
+    case Saving: return to == Saved || to == RollingBack;
+    case Saved:
+    case Deployed: return to == Saving || to == Deploying || to == RollingBack;
+    case Deploying: return to == Deployed || to == RollingBack;
+    case RollingBack: return to == None || to == Saving || to == Deploying; // See undoAfter().
+    }
+    return false;
+}
 
 // Returns whether the server has answered, so that it is known what it has done.
 bool isRefusal(const Error &error)
@@ -145,6 +162,7 @@ Result<void> Push::load()
 // The stage None removes the record.
 Result<void> Push::store(PushStage stage)
 {
+    MILLRACE_CHECK(stage == m_record.stage || mayFollow(m_record.stage, stage));
     m_record.stage = stage;
     return m_records.update(m_client.name(), [this](ServerRecord &record) {
         if (m_record.stage == PushStage::None)
@@ -228,6 +246,7 @@ bool Push::isOurs(const std::optional<PropertyTree> &current) const
 
 Result<void> Push::writeChannel(const PropertyTree &target)
 {
+    MILLRACE_CHECK(isUnfinished(m_record.stage));
     ASSIGN_OR_RETURN(std::optional<PropertyTree> current, readChannel());
     if (!isOurs(current))
         return changedMeanwhile(u"the channel"_s);
@@ -293,6 +312,7 @@ Result<CodeTemplate> Push::readTemplate(const PushedItem &item)
 
 Result<void> Push::writeTemplate(const PushedItem &item, Version version)
 {
+    MILLRACE_CHECK(isUnfinished(m_record.stage));
     const QString what = u"the code template \"%1\""_s.arg(item.name);
     const QString wanted = templateFingerprint(item.*version);
     ASSIGN_OR_RETURN(CodeTemplate current, readTemplate(item));
@@ -320,6 +340,7 @@ Result<void> Push::writeTemplate(const PushedItem &item, Version version)
 
 Result<void> Push::changeLibraries(const std::function<Result<void>(Libraries &)> &change)
 {
+    MILLRACE_CHECK(isUnfinished(m_record.stage));
     if (m_record.libraries.empty())
         return {};
     for (bool wasSent = false;; wasSent = true) {
@@ -385,6 +406,8 @@ Result<ChannelStatus> Push::settledStatus()
 // would have polled and sent. So a stopped one is deployed with that as its initial state.
 Result<void> Push::deployVersion(const PropertyTree &target)
 {
+    MILLRACE_CHECK(m_record.stage == PushStage::Deploying
+                   || m_record.stage == PushStage::RollingBack);
     const ChannelState wanted = m_record.stateToKeep;
     const ChannelState initial = initialStateOf(target);
     const bool mustBeHeld = wanted != ChannelState::Started && initial != wanted;
@@ -428,6 +451,7 @@ Result<QString> Push::begin(const PushPlan &plan)
         return Error{ErrorCode::Invalid, plan.review.refusals.join(u' ')};
     const bool hasEarlier = load().ok();
     const PushRecord earlier = std::exchange(m_record, plan.record);
+    m_record.stage = hasEarlier ? earlier.stage : PushStage::None;
     if (plan.changesNothing) {
         m_record.channel.after = m_record.channel.before;
         RETURN_IF_ERROR(hasEarlier ? Result<void>() : store(PushStage::Saved));
