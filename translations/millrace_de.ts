@@ -18572,7 +18572,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <name>millrace::ui::ServersPage</name>
     <message>
         <source>The server gets the channel and the shared code templates from before your push. If yours was deployed, it redeploys the channel. A channel that was not deployed before is undeployed, and one that the push has created is deleted unless it has messages.</source>
-        <translation>Der Server erhält den Kanal und die gemeinsamen Codevorlagen von vor dem Push. War die neue Version bereitgestellt, stellt er den Kanal erneut bereit. Ein zuvor nicht bereitgestellter Kanal wird zurückgezogen, und ein durch den Push angelegter wird gelöscht, sofern er keine Nachrichten hat.</translation>
+        <translation>Der Server erhält den Kanal und die gemeinsamen Codevorlagen von vor Ihrer Übertragung. War Ihre Version bereitgestellt, stellt er den Kanal neu bereit. War der Kanal vorher nicht bereitgestellt, wird er zurückgezogen. Hat die Übertragung ihn angelegt, wird er gelöscht, sofern er keine Nachrichten hat.</translation>
     </message>
     <message>
         <source>Details</source>
