@@ -16,7 +16,7 @@ QString rulePattern(const QString &rule)
 
 } // namespace
 
-IgnoreRules::IgnoreRules(const QStringList &rules)
+IgnoreRules::IgnoreRules(const QStringList &rules) : m_rules(rules.begin(), rules.end())
 {
     for (const QString &rule : rules) {
         if (!rule.trimmed().isEmpty())
@@ -26,9 +26,27 @@ IgnoreRules::IgnoreRules(const QStringList &rules)
 
 bool IgnoreRules::matches(const TestDifference &difference) const
 {
-    return std::ranges::any_of(m_patterns, [&difference](const QRegularExpression &pattern) {
-        return difference.path().contains(pattern) || difference.field.contains(pattern);
+    // Most rules were proposed by rulesForPaths(), and those are found without trying each pattern.
+    const QString path = difference.path();
+    if (m_rules.contains(path) || m_rules.contains(ruleForBatch(path)))
+        return true;
+    return std::ranges::any_of(m_patterns, [&](const QRegularExpression &pattern) {
+        return path.contains(pattern) || difference.field.contains(pattern);
     });
+}
+
+QStringList rulesForPaths(QStringList paths)
+{
+    paths.removeDuplicates();
+    QHash<QString, int> counts;
+    for (const QString &path : std::as_const(paths))
+        ++counts[ruleForBatch(path)];
+    for (QString &path : paths) {
+        if (const QString rule = ruleForBatch(path); counts.value(rule) > 1)
+            path = rule;
+    }
+    paths.removeDuplicates();
+    return paths;
 }
 
 } // namespace millrace

@@ -4,6 +4,7 @@
 #include "engine/model/channel_test.h"
 
 #include <QRegularExpression>
+#include <QSet>
 
 namespace millrace {
 
@@ -18,7 +19,12 @@ public:
     bool matches(const TestDifference &difference) const;
 
 private:
+    QSet<QString> m_rules;
     std::vector<QRegularExpression> m_patterns;
 };
+
+/// Returns rules that ignore the values at `paths`, which are those of TestDifference. A value that
+/// occurs in several messages of a batch gets one rule for all of them. Thread-safe; cannot fail.
+QStringList rulesForPaths(QStringList paths);
 
 } // namespace millrace

@@ -264,16 +264,17 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
     if (!first.obstacle.text.isEmpty())
         return first;
     const TimeSpan span{start, QDateTime::currentMSecsSinceEpoch()};
-    QStringList &rules = first.proposedRules;
-    rules = clockValues(first.results, setup.channel, test, span);
-    if (!isRepeatable(setup))
-        return first;
-    ASSIGN_OR_RETURN(const Run second, process(setup, test, stop));
-    for (const TestDifference &difference : compareResults(first.results, second.recording.results,
-                                                           setup.channel, IgnoreRules(rules))) {
-        if (!difference.isIgnored && !difference.part.endsWith(u"/status"))
-            rules += difference.path();
+    QStringList changing = clockValues(first.results, setup.channel, test, span);
+    if (isRepeatable(setup)) {
+        ASSIGN_OR_RETURN(const Run second, process(setup, test, stop));
+        for (const TestDifference &difference :
+             compareResults(first.results, second.recording.results, setup.channel,
+                            IgnoreRules(QStringList()))) {
+            if (!difference.part.endsWith(u"/status"))
+                changing += difference.path();
+        }
     }
+    first.proposedRules = rulesForPaths(changing);
     return first;
 }
 

@@ -18,4 +18,9 @@ Result<std::optional<Timestamp>> readTestClock(const QString &text)
     return std::optional(Timestamp(time.toMSecsSinceEpoch()));
 }
 
+QString ruleForBatch(const QString &path)
+{
+    return u'*' + (path.startsWith(u"message") ? path.mid(path.indexOf(u'/') + 1) : path);
+}
+
 } // namespace millrace

@@ -22,6 +22,10 @@ inline const QStringList comparableMaps{u"channelMap"_s, u"connectorMap"_s, u"re
 /// Returns nothing for an empty text. Fails with Invalid.
 Result<std::optional<Timestamp>> readTestClock(const QString &text);
 
+/// Returns the rule that ignores the value at `path` in all messages of a batch, such as
+/// "*source/channelMap/id" for "message2/source/channelMap/id".
+QString ruleForBatch(const QString &path);
+
 /// An input for a channel, and the results that it must give.
 struct ChannelTest
 {

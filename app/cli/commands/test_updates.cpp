@@ -127,7 +127,8 @@ Result<ChannelTest> acceptedTest(const EngineServices &services, const PreviewSe
     QStringList rules = recording.proposedRules;
     rules.removeIf([&outcome](const QString &rule) {
         return std::ranges::none_of(outcome.differences, [&rule](const TestDifference &each) {
-            return !each.isIgnored && (rule == each.path() || rule.startsWith(each.path() + u'/'));
+            const QString path = rule.startsWith(u'*') ? ruleForBatch(each.path()) : each.path();
+            return !each.isIgnored && (rule == path || rule.startsWith(path + u'/'));
         });
     });
     addIgnoreRules(test, rules);
