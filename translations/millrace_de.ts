@@ -20768,6 +20768,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::TestDialog</name>
     <message>
+        <source>The expected results rest on this:</source>
+        <translation>Die erwarteten Ergebnisse beruhen auf Folgendem:</translation>
+    </message>
+    <message>
+        <source>And %1 more.</source>
+        <translation>Und %1 weitere.</translation>
+    </message>
+    <message>
         <source>&amp;De-identify</source>
         <translation>&amp;Anonymisieren</translation>
     </message>

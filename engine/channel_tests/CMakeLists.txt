@@ -11,6 +11,7 @@ millrace_add_module(millrace_channel_tests COLD
         millrace_preview
         millrace_xml
     SOURCES
+        assumptions.cpp
         changing_values.cpp
         deidentification.cpp
         history_check.cpp

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/fhir_output.h"
+#include "engine/channel_tests/assumptions.h"
 #include "engine/channel_tests/message_results.h"
 #include "engine/preview/channel_preview.h"
 
@@ -187,6 +188,7 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
     setup.maps = PreviewMaps::Empty;
     setup.timeout = testScriptTimeout;
     const std::unique_ptr<ChannelPreview> preview = m_open(setup, stop);
+    QStringList assumptions = assumptionsIn(preview->trace(), setup.channel);
     const RunNotes deployed = takeDeployNotes(*preview);
     Run done{{deployed.obstacle}, {}, deployed.oieDifferences};
     TestRecording &recording = done.recording;
@@ -199,6 +201,7 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
         done.fhirProblems = fhirProblemsOf(output, setup.channel);
         const PreviewResult trace = preview->takeTrace();
         addWrites(recording.results, trace.calls);
+        assumptions += assumptionsIn(trace, setup.channel);
         std::ranges::copy(trace.oieDifferences, std::back_inserter(done.oieDifferences));
         const TestObstacle met = obstacleIn(trace, *preview);
         recording.obstacle = {met.text, met.blocked | recording.obstacle.blocked,
@@ -215,6 +218,10 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
                 *part = hide(*part);
         }
     }
+    recording.assumptions = expectedErrors(recording.results);
+    assumptions.removeDuplicates();
+    for (const QString &sentence : std::as_const(assumptions))
+        recording.assumptions += QString::fromUtf8(hide(sentence.toUtf8()));
     recording.obstacle.text = QString::fromUtf8(hide(recording.obstacle.text.toUtf8()));
     for (TestDifference &problem : done.fhirProblems)
         problem.actual = QString::fromUtf8(hide(problem.actual.value_or(QString()).toUtf8()));
@@ -241,6 +248,7 @@ Result<TestRunner::Run> TestRunner::recordCalls(PreviewSetup &setup, const Chann
         return real;
     setup = replay;
     replayed.recording.calls = replay.calls;
+    replayed.recording.assumptions = real.recording.assumptions; // The answers rest on these.
     return replayed;
 }
 

@@ -107,6 +107,9 @@ struct TestRecording
     QStringList proposedRules = {}; ///< For the values that will be different the next time.
     /// What the test must have as its calls. It is set even if there is an obstacle.
     QByteArray calls = {};
+    /// A sentence for each error in the results, and for each answer that was made up. They may
+    /// quote the message.
+    QStringList assumptions = {};
 };
 
 /// Runs a channel over its latest stored messages.

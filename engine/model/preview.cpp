@@ -53,6 +53,11 @@ QString OieDifference::sentence(const ChannelConfig &channel) const
     return position.toString(channel) + u": "_s + text;
 }
 
+QString MissingKey::toString() const
+{
+    return u"%1('%2')"_s.arg(function, key);
+}
+
 QString BlockedCall::sentence() const
 {
     if (reason == Reason::Blocked)

@@ -199,6 +199,17 @@ struct ListedCall
     ScriptPosition position;
 };
 
+/// A key that the global maps of a preview lack. On a server, another channel may have put it.
+struct MissingKey
+{
+    QString function; ///< "$g", "$gc", or "$" if no map at all has the key.
+    QString key; ///< It may come from the message.
+
+    /// Returns text such as "$g('ward')".
+    QString toString() const;
+    bool operator==(const MissingKey &) const = default;
+};
+
 /// What became of one input of a preview.
 struct PreviewOutput
 {
@@ -229,6 +240,8 @@ struct PreviewResult
     /// The text of a CallRecording with the calls that were recorded or replayed.
     QByteArray recording = {};
     std::vector<OieDifference> oieDifferences = {}; ///< Each occurs once.
+    /// What scripts have looked for in the global maps without finding it. Each occurs once.
+    std::vector<MissingKey> missingKeys = {};
 };
 
 /// Identifies a debugger session of an engine.

@@ -69,6 +69,8 @@ public:
     PreviewOutput process(RawMessage input, Replay replay);
     /// Returns what the scripts have recorded since the last call, without outputs and maps.
     PreviewResult takeTrace() { return m_trace->takeResult(); }
+    /// Like takeTrace(), without starting over.
+    PreviewResult trace() const { return m_trace->result(); }
     /// Returns the calls of all inputs so far.
     const CallSession &calls() const { return m_trace->calls(); }
     /// Processes `inputs` and returns the whole result.

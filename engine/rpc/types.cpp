@@ -502,8 +502,9 @@ STRUCT(PreviewLogEntry, level, text, position);
 STRUCT(LineValues, position, name, values, count);
 STRUCT(MapChange, map, key, value);
 STRUCT(ElementOutcome, position, verdict, mapChanges, before, after);
+STRUCT(MissingKey, function, key);
 STRUCT(PreviewResult, problems, outputs, errors, blocked, log, lines, elements, globalChannelMap,
-       globalMap, calls, recording, oieDifferences);
+       globalMap, calls, recording, oieDifferences, missingKeys);
 STRUCT(SimulatedReply, kind, text);
 STRUCT(PreviewSetup, channel, libraries, globalScripts, replies, allowed, maps, timeout, recorded,
        calls, savedCalls, clock, globalMap, globalChannelMap);
@@ -516,7 +517,7 @@ STRUCT(ChannelTest, folder, name, input, sourceMap, replies, maps, ignored, expe
 STRUCT(TestDraft, test, storedReplies);
 STRUCT(Deidentified, draft, replaced, unverified);
 STRUCT(TestObstacle, text, blocked, unrecorded);
-STRUCT(TestRecording, obstacle, results, proposedRules, calls);
+STRUCT(TestRecording, obstacle, results, proposedRules, calls, assumptions);
 STRUCT(TestDifference, part, field, expected, actual, isIgnored);
 STRUCT(TestOutcome, obstacle, differences, actual, milliseconds, oieDifferences);
 STRUCT(HistoryDifference::Example, messageId, difference);

@@ -6,6 +6,7 @@
 #include "ui/testing/recorded_calls_dialog.h"
 #include "ui/testing/replies_form.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/patient_mask.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -354,6 +355,9 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
     else if (obstacle.blocked)
         m_problem->show(MessageBar::Kind::Warning, tr("A deploy script was restricted."), {},
                         links);
+    else if (!recording->assumptions.isEmpty())
+        m_problem->show(MessageBar::Kind::Info, tr("The expected results rest on this:"),
+                        assumptionsText(recording->assumptions));
     else
         m_problem->dismiss();
     const QStringList present = m_ignored->toPlainText().split(u'\n');
@@ -362,6 +366,20 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
             m_ignored->appendPlainText(rule);
         m_proposed += rule;
     }
+}
+
+QString TestDialog::assumptionsText(const QStringList &assumptions) const
+{
+    constexpr qsizetype maxLines = 5;
+    constexpr qsizetype maxLength = 200;
+    QStringList lines;
+    for (const QString &sentence : assumptions.mid(0, maxLines)) {
+        const QString line = sentence.simplified().left(maxLength);
+        lines += shown() == PatientText::Masked ? masked(line) : line;
+    }
+    if (assumptions.size() > maxLines)
+        lines += tr("And %1 more.").arg(assumptions.size() - maxLines);
+    return lines.join(u'\n');
 }
 
 void TestDialog::accept()

@@ -49,6 +49,7 @@ private:
     QWidget *makeResults();
     void showDraft();
     void showResults();
+    QString assumptionsText(const QStringList &assumptions) const;
     void showPrivacyNotice();
     Result<void> takeEdits();
     void setDeidentified(bool isOn);

@@ -61,6 +61,15 @@ void addIgnoreRules(ChannelTest &test, const QStringList &rules)
     }
 }
 
+void printAssumptions(const QStringList &assumptions)
+{
+    constexpr qsizetype maxLines = 40;
+    for (const QString &sentence : assumptions.mid(0, maxLines))
+        printOut(printable(u"  "_s + sentence).toUtf8());
+    if (assumptions.size() > maxLines)
+        printOut(u"  and %1 more"_s.arg(assumptions.size() - maxLines).toUtf8());
+}
+
 } // namespace
 
 Result<QByteArray> recordedCalls(const EngineServices &services, PreviewSetup setup,
@@ -70,6 +79,7 @@ Result<QByteArray> recordedCalls(const EngineServices &services, PreviewSetup se
     ASSIGN_OR_RETURN(const TestRecording recording,
                      services.tests.recordTest(setup, test).result());
     printRecordingNotice(recording.calls);
+    printAssumptions(recording.assumptions);
     return recording.calls;
 }
 
@@ -106,6 +116,7 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
         if (part.key().endsWith(u"/status"))
             printOut("  " + part.key().toUtf8() + ": " + part.value());
     }
+    printAssumptions(recording.assumptions);
     addIgnoreRules(test, recording.proposedRules);
     if (line.has(u"--input"_s) && !line.has(u"--deidentify"_s)) {
         printError(u"a test is not pruned, and can be kept in git; add --deidentify for a message "
@@ -131,6 +142,7 @@ Result<ChannelTest> acceptedTest(const EngineServices &services, const PreviewSe
             return !each.isIgnored && (rule == path || rule.startsWith(path + u'/'));
         });
     });
+    printAssumptions(recording.assumptions);
     addIgnoreRules(test, rules);
     return test;
 }

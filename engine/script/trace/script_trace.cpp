@@ -73,6 +73,15 @@ void ScriptTrace::addBlockedCall(BlockedCall call)
     appendUpToLimit(m_result.blocked, std::move(call));
 }
 
+void ScriptTrace::addMissingKey(MissingKey key)
+{
+    constexpr size_t maxKeys = 100;
+    const std::lock_guard lock(m_mutex);
+    std::vector<MissingKey> &keys = m_result.missingKeys;
+    if (!m_isInspecting && keys.size() < maxKeys && std::ranges::count(keys, key) == 0)
+        keys.push_back(std::move(key));
+}
+
 int ScriptTrace::addCall(ListedCall call)
 {
     const std::lock_guard lock(m_mutex);

@@ -56,6 +56,7 @@ public:
     void addLogEntry(PreviewLogEntry entry);
     void addError(PreviewScriptError error);
     void addBlockedCall(BlockedCall call);
+    void addMissingKey(MissingKey key);
     /// Returns a number for the next two methods, which is valid until takeResult().
     int addCall(ListedCall call);
     void appendToCall(int call, const QByteArray &content);
