@@ -20768,6 +20768,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::TestDialog</name>
     <message>
+        <source>The machine&apos;s, or one such as Europe/Berlin</source>
+        <translation>Die des Rechners oder eine wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
+    </message>
+    <message>
         <source>The expected results rest on this:</source>
         <translation>Die erwarteten Ergebnisse beruhen auf Folgendem:</translation>
     </message>

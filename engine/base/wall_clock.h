@@ -4,6 +4,7 @@
 #include "engine/base/ids.h"
 
 #include <QDateTime>
+#include <QTimeZone>
 
 #include <atomic>
 #include <chrono>
@@ -19,12 +20,17 @@ namespace millrace {
 class FixedClock
 {
 public:
-    explicit FixedClock(Timestamp time) : m_time(time) {}
+    /// An invalid `zone` stands for the system's.
+    explicit FixedClock(Timestamp time, QTimeZone zone = QTimeZone())
+        : m_zone(std::move(zone)), m_time(time)
+    {}
 
+    const QTimeZone &zone() const { return m_zone; }
     Timestamp read() { return --m_stillReadings < 0 ? ++m_time : m_time.load(); }
     void advance(std::chrono::milliseconds duration) { m_time += duration.count(); }
 
 private:
+    const QTimeZone m_zone;
     std::atomic<Timestamp> m_time;
     std::atomic<qint64> m_stillReadings = 10'000;
 };
@@ -57,6 +63,13 @@ inline Timestamp wallClockTime()
 {
     const std::shared_ptr<FixedClock> fixed = ClockScope::clock();
     return fixed ? fixed->read() : QDateTime::currentMSecsSinceEpoch();
+}
+
+/// Returns the zone of the calling thread's clock, or an invalid one if that is the system's.
+inline QTimeZone fixedTimeZone()
+{
+    const std::shared_ptr<FixedClock> fixed = ClockScope::clock();
+    return fixed ? fixed->zone() : QTimeZone();
 }
 
 } // namespace millrace

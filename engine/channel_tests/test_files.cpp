@@ -110,6 +110,8 @@ public:
         }
         if (!test.clock.isEmpty())
             description.insert(u"clock"_s, test.clock);
+        if (!test.timeZone.isEmpty())
+            description.insert(u"timeZone"_s, test.timeZone);
         if (!test.calls.trimmed().isEmpty())
             m_files.insert(m_prefix + callRecordingFile, test.calls);
         QJsonObject replies;
@@ -193,8 +195,8 @@ private:
     void readDescription(const QJsonObject &description)
     {
         checkKeys(description, {u"name"_s, u"input"_s, u"expected"_s},
-                  {u"sourceMap"_s, u"globalMap"_s, u"globalChannelMap"_s, u"clock"_s, u"replies"_s,
-                   u"maps"_s, u"ignore"_s});
+                  {u"sourceMap"_s, u"globalMap"_s, u"globalChannelMap"_s, u"clock"_s, u"timeZone"_s,
+                   u"replies"_s, u"maps"_s, u"ignore"_s});
         if (const QString name = description[u"name"].toString(); name.trimmed().isEmpty())
             fail(u"\"name\" must be a text"_s);
         else
@@ -211,6 +213,7 @@ private:
                 m_test.*member = *map;
         }
         m_test.clock = description[u"clock"].toVariant().toString();
+        m_test.timeZone = description[u"timeZone"].toString();
         if (const auto clock = readTestClock(m_test.clock); !clock)
             fail(clock.error().message);
         const QJsonObject replies = object(description, u"replies"_s);

@@ -146,6 +146,17 @@ TestObstacle obstacleIn(const PreviewResult &trace, const ChannelPreview &previe
     return obstacle;
 }
 
+// A clock that fixClockAndZone() has just set counts as the present, so that the test gets the
+// rules with which it also passes without that clock.
+Timestamp startOfRecording(const ChannelTest &test)
+{
+    constexpr Timestamp hour = 3'600'000;
+    const Timestamp now = QDateTime::currentMSecsSinceEpoch();
+    const Result<std::optional<Timestamp>> clock = readTestClock(test.clock, test.timeZone);
+    const Timestamp fixed = clock ? clock->value_or(now) : now;
+    return fixed <= now && now - fixed < hour ? fixed : now;
+}
+
 // Only a replay can be repeated, because what really happens must not happen twice.
 bool isRepeatable(const PreviewSetup &setup)
 {
@@ -178,10 +189,13 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
             return Run{
                 {{u"The test has a reply, but the channel has no destination %1"_s.arg(id)}}};
     }
-    const Result<std::optional<Timestamp>> clock = readTestClock(test.clock);
+    const Result<std::optional<Timestamp>> clock = readTestClock(test.clock, test.timeZone);
     if (!clock)
         return Run{{{clock.error().message}}};
     setup.clock = *clock;
+    setup.timeZone = test.timeZone;
+    if (!setup.clock && !test.timeZone.isEmpty()) // Only a clock has a zone.
+        setup.clock = QDateTime::currentMSecsSinceEpoch();
     setup.globalMap = test.globalMap;
     setup.globalChannelMap = test.globalChannelMap;
     setup.replies = test.replies;
@@ -262,7 +276,7 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
         setup.calls = test.calls;
         setup.savedCalls = SavedCalls::Ignored;
     }
-    const Timestamp start = QDateTime::currentMSecsSinceEpoch();
+    const Timestamp start = startOfRecording(test);
     ASSIGN_OR_RETURN(Run firstRun,
                      setup.recorded ? recordCalls(setup, test, stop) : process(setup, test, stop));
     TestRecording &first = firstRun.recording;

@@ -1,15 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/channel_test.h"
 
+#include "engine/text/java/java_time_zone.h"
+
 #include <QDateTime>
 
 namespace millrace {
 
-Result<std::optional<Timestamp>> readTestClock(const QString &text)
+QTimeZone testTimeZone(const QString &id)
+{
+    return id.isEmpty() ? QTimeZone() : javaTimeZone(id.toUtf8());
+}
+
+void fixClockAndZone(ChannelTest &test)
+{
+    if (test.timeZone.isEmpty())
+        test.timeZone = QString::fromUtf8(defaultTimeZoneId());
+    if (const QDateTime now = QDateTime::currentDateTime(); test.clock.isEmpty())
+        test.clock = now.toOffsetFromUtc(now.offsetFromUtc()).toString(Qt::ISODate);
+}
+
+Result<std::optional<Timestamp>> readTestClock(const QString &text, const QString &timeZone)
 {
     if (text.isEmpty())
         return std::optional<Timestamp>();
-    const QDateTime time = QDateTime::fromString(text, Qt::ISODateWithMs);
+    QDateTime time = QDateTime::fromString(text, Qt::ISODateWithMs);
+    if (const QTimeZone zone = testTimeZone(timeZone);
+        zone.isValid() && time.isValid() && time.timeSpec() == Qt::LocalTime)
+        time.setTimeZone(zone);
     if (!time.isValid()) {
         return Error{
             ErrorCode::Invalid,

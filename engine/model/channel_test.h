@@ -8,6 +8,7 @@
 #include "engine/model/preview.h"
 
 #include <QStringList>
+#include <QTimeZone>
 
 namespace millrace {
 
@@ -18,9 +19,13 @@ using TestResults = QMap<QString, QByteArray>;
 /// The maps whose entries a test can compare, named as in scripts.
 inline const QStringList comparableMaps{u"channelMap"_s, u"connectorMap"_s, u"responseMap"_s};
 
-/// Parses an ISO 8601 time such as "2026-01-02T03:04:05", which is local unless it has an offset.
-/// Returns nothing for an empty text. Fails with Invalid.
-Result<std::optional<Timestamp>> readTestClock(const QString &text);
+/// Returns the zone with an ID such as "Europe/Berlin". It is invalid if the ID is empty, or if
+/// this machine lacks the zone.
+QTimeZone testTimeZone(const QString &id);
+
+/// Parses an ISO 8601 time such as "2026-01-02T03:04:05". Unless it has an offset, it is one in the
+/// zone `timeZone`, or else in the system's. Returns nothing for an empty text. Fails with Invalid.
+Result<std::optional<Timestamp>> readTestClock(const QString &text, const QString &timeZone = {});
 
 /// Returns the rule that ignores the value at `path` in all messages of a batch, such as
 /// "*source/channelMap/id" for "message2/source/channelMap/id".
@@ -42,7 +47,12 @@ struct ChannelTest
     QString clock = {}; ///< A time for readTestClock(), or empty for the real one.
     ValueMap globalMap = {};
     ValueMap globalChannelMap = {};
+    QString timeZone = {}; ///< An ID for testTimeZone(), or empty for the system's zone.
 };
+
+/// Gives a test that is about to be recorded the present time and this machine's zone, unless it
+/// has its own. Its results then hold on any day and machine.
+void fixClockAndZone(ChannelTest &test);
 
 /// A stored message, prepared for saving as a test.
 struct TestDraft

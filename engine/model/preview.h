@@ -82,6 +82,8 @@ struct PreviewSetup
     /// Entries that the maps have before the deploy scripts run, and again before the first input.
     ValueMap globalMap = {};
     ValueMap globalChannelMap = {};
+    /// The zone of `clock`, such as "Europe/Berlin". If it is empty or unknown, it is the system's.
+    QString timeZone = {};
 };
 
 /// The input of a preview.

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/text/java/java_date_format.h"
+#include "engine/text/java/java_time_zone.h"
 
 #include <QRegularExpression>
 #include <QTimeZone>
@@ -67,7 +68,7 @@ DateValue SqlDateValue::date() const
     const QString day = m_kind == Kind::Time ? u"1970-01-01"_s : parts.captured(SqlDay);
     const QString clock = m_kind == Kind::Date ? u"00:00:00"_s : parts.captured(SqlClock);
     const QString offset = parts.captured(SqlOffset);
-    QTimeZone zone = QTimeZone::systemTimeZone();
+    QTimeZone zone = defaultTimeZone();
     // For earlier years, Java and the databases disagree about the zones' offsets.
     if (!offset.isEmpty() && day >= "1900"_L1 && offset.size() <= 6) {
         const int minutes = offset.mid(1, 2).toInt() * 60 + offset.mid(4, 2).toInt();

@@ -9,6 +9,7 @@
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/model/channel_test.h"
 #include "engine/model/script_text.h"
 #include "engine/script/host/unshared_data.h"
 
@@ -24,6 +25,13 @@ ChannelConfig storingEverything(ChannelConfig config)
     config.removeContentOnCompletion = false;
     config.removeAttachmentsOnCompletion = false;
     return config;
+}
+
+std::shared_ptr<FixedClock> fixedClockOf(const PreviewSetup &setup)
+{
+    if (!setup.clock)
+        return nullptr;
+    return std::make_shared<FixedClock>(*setup.clock, testTimeZone(setup.timeZone));
 }
 
 JavaChoice globalJavaChoice(const ChannelServices &services,
@@ -130,8 +138,7 @@ private:
 
 ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &workspace,
                                Observation observation, const std::stop_token &stop)
-    : m_timeout(setup.timeout),
-      m_clock(setup.clock ? std::make_shared<FixedClock>(*setup.clock) : nullptr), m_stop(stop),
+    : m_timeout(setup.timeout), m_clock(fixedClockOf(setup)), m_stop(stop),
       m_replies{setup.replies},
       m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
                                        workspace.services.dataTypes, m_replies)),

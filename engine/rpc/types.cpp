@@ -507,13 +507,13 @@ STRUCT(PreviewResult, problems, outputs, errors, blocked, log, lines, elements, 
        globalMap, calls, recording, oieDifferences, missingKeys);
 STRUCT(SimulatedReply, kind, text);
 STRUCT(PreviewSetup, channel, libraries, globalScripts, replies, allowed, maps, timeout, recorded,
-       calls, savedCalls, clock, globalMap, globalChannelMap);
+       calls, savedCalls, clock, globalMap, globalChannelMap, timeZone);
 STRUCT(PreviewRequest, setup, inputs, detail);
 STRUCT(DebugFrame, function, position, variables);
 STRUCT(DebugState, session, stack, result);
 STRUCT(DebugValue, name, type, text, reference);
 STRUCT(ChannelTest, folder, name, input, sourceMap, replies, maps, ignored, expected, damage, calls,
-       clock, globalMap, globalChannelMap);
+       clock, globalMap, globalChannelMap, timeZone);
 STRUCT(TestDraft, test, storedReplies);
 STRUCT(Deidentified, draft, replaced, unverified);
 STRUCT(TestObstacle, text, blocked, unrecorded);

@@ -89,6 +89,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         portability/script_portability.cpp
         portability/syntax_check.cpp
         quickjs_pool.cpp
+        quickjs_time_zone.cpp
         realm/changed_files.cpp
         realm/effects.cpp
         realm/host.cpp
@@ -210,5 +211,9 @@ add_custom_command(OUTPUT "${embedded}"
     VERBATIM)
 target_sources(millrace_script PRIVATE "${embedded}")
 target_include_directories(millrace_script PRIVATE "${PROJECT_BINARY_DIR}/generated")
+# See quickjs_time_zone.cpp. QuickJS is linked after this library, so its call alone would come too late.
+target_link_options(millrace_script INTERFACE
+    LINKER:--wrap=localtime_r LINKER:--undefined=__wrap_localtime_r)
+set_source_files_properties(quickjs_time_zone.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # A change to a script then recompiles only this file.
 set_source_files_properties(realm/runtime_code.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

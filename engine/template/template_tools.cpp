@@ -199,7 +199,7 @@ private:
                                                                    : dateOf(arguments[0]);
         if (arguments.size() > 1 || !date)
             return {};
-        const QDate day = QDateTime::fromMSecsSinceEpoch(date->time).date();
+        const QDate day = QDateTime::fromMSecsSinceEpoch(date->time, defaultTimeZone()).date();
         if (method == "getYear")
             return TemplateCall::done(qint32(day.year()));
         if (method == "getMonth") // January is 0
@@ -255,7 +255,7 @@ TemplateValue templateCalendar(Timestamp time)
 
 std::optional<qint32> calendarField(Timestamp time, qint32 field)
 {
-    const QDateTime local = QDateTime::fromMSecsSinceEpoch(time);
+    const QDateTime local = QDateTime::fromMSecsSinceEpoch(time, defaultTimeZone());
     switch (field) {
     case 0: return local.date().year() > 0 ? 1 : 0;
     case 1: return local.date().year();

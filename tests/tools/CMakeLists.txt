@@ -14,6 +14,10 @@ target_compile_options(disk_shim PRIVATE -fno-sanitize=all -fvisibility=default)
 target_link_options(disk_shim PRIVATE -fno-sanitize=all)
 target_link_libraries(disk_shim PRIVATE ${CMAKE_DL_LIBS})
 
+add_library(later_shim MODULE later_shim.c)
+target_compile_options(later_shim PRIVATE -fno-sanitize=all -fvisibility=default)
+target_link_options(later_shim PRIVATE -fno-sanitize=all)
+
 add_library(kill_shim MODULE kill_shim.c)
 target_compile_options(kill_shim PRIVATE -fno-sanitize=all -fvisibility=default)
 target_link_options(kill_shim PRIVATE -fno-sanitize=all)

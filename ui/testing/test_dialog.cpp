@@ -42,13 +42,17 @@ TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft
       m_sourceMap(new ContentEdit(u"testSourceMap"_s, tr("Source map"))),
       m_globalMap(new ContentEdit(u"testGlobalMap"_s, tr("Global map"))),
       m_globalChannelMap(new ContentEdit(u"testGlobalChannelMap"_s, tr("Global channel map"))),
-      m_clock(new QLineEdit(draft.test.clock)),
+      m_clock(new QLineEdit), m_timeZone(new QLineEdit),
       m_calls(new ContentEdit(u"testCalls"_s, tr("Recorded calls"))),
       m_results(new ContentEdit(u"testExpected"_s, tr("Expected results"))),
       m_ignored(new QPlainTextEdit(draft.test.ignored.join(u'\n')))
 {
     if (!draft.test.folder.isEmpty())
         m_original = draft.test;
+    else
+        fixClockAndZone(m_draft.test);
+    m_clock->setText(m_draft.test.clock);
+    m_timeZone->setText(m_draft.test.timeZone);
     setObjectName(u"testDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(draft.test.folder.isEmpty() ? tr("Save as test") : tr("Edit test"));
@@ -91,7 +95,8 @@ TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft
     connect(m_typingPause, &QTimer::timeout, this, [this] { record({}); });
     for (const ContentEdit *edit : {m_input, m_calls, m_globalMap, m_globalChannelMap})
         connect(edit, &ContentEdit::edited, this, &TestDialog::invalidate);
-    connect(m_clock, &QLineEdit::textEdited, this, &TestDialog::invalidate);
+    for (const QLineEdit *edit : {m_clock, m_timeZone})
+        connect(edit, &QLineEdit::textEdited, this, &TestDialog::invalidate);
     connect(m_replies, &RepliesForm::edited, this, &TestDialog::invalidate);
     connect(m_deidentify, &QCheckBox::clicked, this, &TestDialog::setDeidentified);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
@@ -136,6 +141,9 @@ QWidget *TestDialog::makeMapsAndClock()
     m_clock->setObjectName(u"testClock"_s);
     m_clock->setPlaceholderText(tr("The real time, or one such as 2026-01-02T03:04:05"));
     form->addRow(tr("Clock"), m_clock);
+    m_timeZone->setObjectName(u"testTimeZone"_s);
+    m_timeZone->setPlaceholderText(tr("The machine's, or one such as Europe/Berlin"));
+    form->addRow(tr("Time zone"), m_timeZone);
     for (ContentEdit *map : {m_sourceMap, m_globalMap, m_globalChannelMap}) {
         form->addRow(map->accessibleName(), map);
         if (map != m_sourceMap)
@@ -246,6 +254,7 @@ Result<void> TestDialog::takeEdits()
     }
     test.calls = m_calls->content();
     test.clock = m_clock->text().trimmed();
+    test.timeZone = m_timeZone->text().trimmed();
     for (const auto &[edit, map] : {std::pair(m_globalMap, &test.globalMap),
                                     std::pair(m_globalChannelMap, &test.globalChannelMap)}) {
         const QByteArray text = edit->content().trimmed();

@@ -77,6 +77,7 @@ private:
     ContentEdit *m_globalMap;
     ContentEdit *m_globalChannelMap;
     QLineEdit *m_clock;
+    QLineEdit *m_timeZone;
     ContentEdit *m_calls;
     ContentEdit *m_results;
     QList<QCheckBox *> m_maps; ///< In the order of comparableMaps.

@@ -35,6 +35,7 @@ Result<ChannelTest> testToRecord(const CommandLine &line, const EngineServices &
     ASSIGN_OR_RETURN(const auto replies, replyOptions(line));
     for (const auto &[destination, reply] : replies)
         test.replies[destination] = reply;
+    fixClockAndZone(test);
     return test;
 }
 
@@ -116,6 +117,9 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
         if (part.key().endsWith(u"/status"))
             printOut("  " + part.key().toUtf8() + ": " + part.value());
     }
+    printOut(
+        printable(u"  The clock stands at %1, in the zone %2."_s.arg(test.clock, test.timeZone))
+            .toUtf8());
     printAssumptions(recording.assumptions);
     addIgnoreRules(test, recording.proposedRules);
     if (line.has(u"--input"_s) && !line.has(u"--deidentify"_s)) {

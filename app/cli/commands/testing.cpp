@@ -128,6 +128,12 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
         QStringList notes;
         for (const OieDifference &difference : outcome.oieDifferences)
             notes += u"Differs on OIE: "_s + printable(difference.sentence(setup.channel));
+        if (!outcome.passed() && !test.timeZone.isEmpty()
+            && test.timeZone.toUtf8() != QTimeZone::systemTimeZoneId()
+            && (!testTimeZone(test.timeZone).isValid() || setup.allowed.testFlag(SideEffect::Jvm)))
+            notes +=
+                u"It was recorded in the time zone %1, which this machine or its JVM does not use."_s
+                    .arg(printable(test.timeZone));
         addAndPrint(outcomes, test.name, outcome, notes);
     }
     return outcomes;

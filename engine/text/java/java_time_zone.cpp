@@ -2,6 +2,7 @@
 #include "engine/text/java/java_time_zone.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/wall_clock.h"
 #include "engine/text/java/calendar_days.h"
 
 #include <QCache>
@@ -159,12 +160,14 @@ KnownZones &knownZones()
 
 QTimeZone defaultTimeZone()
 {
-    return knownZones().system;
+    const QTimeZone fixed = fixedTimeZone();
+    return fixed.isValid() ? fixed : knownZones().system;
 }
 
 QByteArray defaultTimeZoneId()
 {
-    return knownZones().systemId;
+    const QTimeZone fixed = fixedTimeZone();
+    return fixed.isValid() ? fixed.id() : knownZones().systemId;
 }
 
 QTimeZone javaTimeZone(const QByteArray &id)
