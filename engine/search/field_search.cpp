@@ -31,14 +31,31 @@ bool isXmlNameOf(const QString &wanted, const QString &name)
     return wanted == name || wanted == QStringView(name).sliced(name.indexOf(u':') + 1);
 }
 
+QString xmlTextValue(QByteArrayView text)
+{
+    std::string decoded;
+    return appendDecodedXml(decoded, text, XmlContent::Text) ? QString::fromUtf8(text)
+                                                             : QString::fromStdString(decoded);
+}
+
 QString hl7ValueAt(QByteArrayView content, const FieldRange &range)
 {
-    const QByteArrayView text = content.sliced(range.start, range.end - range.start);
-    const bool isXml = range.outerStart != range.start;
-    std::string decoded;
-    return isXml && !appendDecodedXml(decoded, text, XmlContent::Text)
-        ? QString::fromStdString(decoded)
-        : QString::fromUtf8(text);
+    QByteArrayView text = content.sliced(range.start, range.end - range.start);
+    if (const bool isXml = range.outerStart != range.start; !isXml)
+        return QString::fromUtf8(text);
+    const QByteArrayView opening("<![CDATA[");
+    const QByteArrayView closing("]]>");
+    QString value;
+    for (qsizetype start = 0; (start = text.indexOf(opening)) >= 0;) {
+        const qsizetype inside = start + opening.size();
+        const qsizetype end = text.indexOf(closing, inside);
+        if (end < 0)
+            break;
+        value += xmlTextValue(text.first(start));
+        value += QString::fromUtf8(text.sliced(inside, end - inside));
+        text = text.sliced(end + closing.size());
+    }
+    return value + xmlTextValue(text);
 }
 
 } // namespace

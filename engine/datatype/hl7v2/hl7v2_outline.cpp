@@ -135,6 +135,10 @@ private:
     {
         const QByteArrayView rest = m_xml.sliced(start);
         // Within a value, a section is part of it. Elsewhere it may contain a whole message.
+        if (m_leaf && rest.startsWith("<![CDATA[")) {
+            const qsizetype close = m_xml.indexOf("]]>", start);
+            return close < 0 ? m_xml.size() : close + 3;
+        }
         if (rest.startsWith("<!") || rest.startsWith("<?"))
             return m_leaf ? pastNextBracket(start) : start + 2;
         XmlTokenizer tag(m_xml, start);

@@ -80,6 +80,7 @@ bool hasEscapedText(const QByteArray &folded)
         return false;
     };
     return has("&#", {"xd;", "xa;", "x9;", "13;", "10;", "9;"}) || has("\\u", {"000", "001"})
+        || has("<![cdata[", {}) // It may divide a value.
         || has("\"messagebase64\"", {}); // See Response::toStored().
 }
 
