@@ -18476,8 +18476,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichten je Kanal</translation>
     </message>
     <message>
-        <source>The latest failed messages come first.</source>
-        <translation>Die neuesten fehlgeschlagenen Nachrichten kommen zuerst.</translation>
+        <source>Up to half of them are the latest failed messages.</source>
+        <translation>Bis zur Hälfte davon sind die neuesten fehlgeschlagenen Nachrichten.</translation>
     </message>
     <message>
         <source>Messages per second</source>

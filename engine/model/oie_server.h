@@ -89,7 +89,7 @@ struct PullRequest
 
     QString server = {};
     std::vector<ChannelId> channels = {}; ///< Empty means all.
-    int messages = 100; ///< For each channel: the latest failed ones, and then the latest others.
+    int messages = 100; ///< For each channel. At most half of this number are failures.
     int messagesPerSecond = 20;
     Content content = Content::Original;
     ConfigurationMap configurationMap = ConfigurationMap::LeaveOut;

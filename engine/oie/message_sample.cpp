@@ -2,6 +2,7 @@
 #include "engine/oie/message_sample.h"
 
 #include "engine/channel_tests/deidentification.h"
+#include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/message_xml.h"
 #include "engine/model/error_text.h"
 #include "engine/model/imported_message.h"
@@ -9,15 +10,29 @@
 namespace millrace::oie {
 namespace {
 
+enum class Sampled { Failed, Others };
+
+bool hasFailedConnector(const PropertyTree &listed)
+{
+    return std::ranges::any_of(
+        childrenOf(listed, "connectorMessages"),
+        [](const PropertyTree &row) { return row.trimmed("connectorMessage/status") == u"ERROR"; });
+}
+
 // Adds the latest messages that match `filter`, until there are `count`. Pages follow the IDs,
 // because an offset would shift with each new message. They have no content, so they are small.
-Result<void> addLatest(Client &client, const ChannelId &id, const QByteArray &filter, size_t count,
-                       std::map<MessageId, ServerMessage> &found)
+// Returns false if it has given up, because failures are in the way.
+Result<bool> addLatest(Client &client, const ChannelId &id, const QByteArray &filter, Sampled kind,
+                       size_t count, std::map<MessageId, ServerMessage> &found)
 {
     constexpr size_t pageSize = 100;
+    constexpr int maxSkipped = 2000;
+    int skipped = 0;
     for (MessageId below = 0; found.size() < count && below != 1;) {
+        if (skipped >= maxSkipped)
+            return false;
         const QByteArray path = channelPath(id) + "/messages?includeContent=false&offset=0&limit="
-            + QByteArray::number(qint64(std::min(pageSize, count))) + filter
+            + QByteArray::number(qint64(pageSize)) + filter
             + (below > 0 ? QByteArray("&maxMessageId=" + QByteArray::number(below - 1))
                          : QByteArray());
         ASSIGN_OR_RETURN(const PropertyTree page, client.get(path, "list"));
@@ -26,23 +41,30 @@ Result<void> addLatest(Client &client, const ChannelId &id, const QByteArray &fi
             if (messageId < 1 || (below > 0 && messageId >= below))
                 return client.malformed(path, u"the messages are not in descending order"_s);
             below = messageId;
-            if (message.flag("processed", false) && found.size() < count)
+            if (kind == Sampled::Others && hasFailedConnector(message))
+                ++skipped;
+            else if (message.flag("processed", false) && found.size() < count)
                 found[messageId] = {messageId, message.number("receivedDate/time", 0),
                                     message.trimmed("serverId").left(36)};
         }
-        if (page.children.size() < std::min(pageSize, count))
+        if (page.children.size() < pageSize)
             break;
     }
-    return {};
+    return true;
 }
 
 } // namespace
 
 Result<MessageSample> selectSample(Client &client, const ChannelId &id, int count)
 {
+    // Only the messages that have succeeded can show that a fix breaks something.
+    const auto size = size_t(count);
     std::map<MessageId, ServerMessage> found;
-    RETURN_IF_ERROR(addLatest(client, id, "&status=ERROR", size_t(count), found));
-    RETURN_IF_ERROR(addLatest(client, id, {}, size_t(count), found));
+    RETURN_IF_ERROR(addLatest(client, id, "&status=ERROR", Sampled::Failed, size / 2, found));
+    ASSIGN_OR_RETURN(const bool isComplete,
+                     addLatest(client, id, {}, Sampled::Others, size, found));
+    if (!isComplete)
+        RETURN_IF_ERROR(addLatest(client, id, "&status=SENT", Sampled::Others, size, found));
     MessageSample sample{id};
     if (found.empty())
         return sample;

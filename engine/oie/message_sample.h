@@ -25,7 +25,8 @@ struct MessageSample
     bool hasAttachments = false; ///< If false, none of them has any.
 };
 
-/// Selects up to `count` processed messages: the latest that have failed, then the latest others.
+/// Selects up to `count` processed messages: the latest that have failed, for at most half of that
+/// number, and then the latest that have not.
 Result<MessageSample> selectSample(Client &client, const ChannelId &id, int count);
 
 /// Reads a message without its attachments. Fails with NotFound if it is gone, and with Corrupt if

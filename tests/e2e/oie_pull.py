@@ -54,6 +54,14 @@ def a_sample_is_pulled_once_and_nothing_runs(box):
 
 
 @check
+def failures_do_not_crowd_out_the_good_messages(box):
+    box.run_on_server("one", "two", *["bad"] * 5)
+    box.add_server()
+    box.do("pull", "--messages", 4, *FAST)
+    expect([message["importId"] for message in box.stored()], [1, 2, 6, 7])
+
+
+@check
 def a_proof_finds_changes_and_shows_no_patient_data(box):
     box.run_on_server('{"Smithers": 1}', "bad")
     box.add_server()

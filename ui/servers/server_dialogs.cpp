@@ -110,7 +110,7 @@ void openPullDialog(const PullRequest &original, QWidget *parent,
                         {ServerDialogs::tr("All"),
                          ServerDialogs::tr("The selected ones: %1").arg(request.channels.size())});
     dialog->addNumber(ServerDialogs::tr("Messages of each channel"), request.messages, 0, 1'000'000)
-        ->setToolTip(ServerDialogs::tr("The latest failed messages come first."));
+        ->setToolTip(ServerDialogs::tr("Up to half of them are the latest failed messages."));
     dialog->addNumber(ServerDialogs::tr("Messages per second"), request.messagesPerSecond, 1, 1000);
     dialog->addEnum(ServerDialogs::tr("Patient data"), request.content,
                     {ServerDialogs::tr("Copy it"),
