@@ -11867,12 +11867,13 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>A script did not finish in time</source>
         <translation>Ein Skript wurde nicht rechtzeitig fertig</translation>
     </message>
-    <message numerus="yes">
-        <source>In %n message(s), Millrace deliberately differs from OIE.</source>
-        <translation>
-            <numerusform>In %n Nachricht weicht Millrace absichtlich von OIE ab.</numerusform>
-            <numerusform>In %n Nachrichten weicht Millrace absichtlich von OIE ab.</numerusform>
-        </translation>
+    <message>
+        <source>Not all edits were checked.</source>
+        <translation>Nicht alle Änderungen wurden geprüft.</translation>
+    </message>
+    <message>
+        <source>Repaired: %1. Newly failing: %2. With other output: %3.</source>
+        <translation>Repariert: %1. Neu fehlgeschlagen: %2. Mit anderer Ausgabe: %3.</translation>
     </message>
     <message numerus="yes">
         <source>For %n message(s), some or all results were not stored, and so were not compared.</source>
@@ -18309,8 +18310,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Gleich</translation>
     </message>
     <message>
-        <source>Deliberately different</source>
-        <translation>Absichtlich anders</translation>
+        <source>Repaired</source>
+        <translation>Repariert</translation>
+    </message>
+    <message>
+        <source>Differs on OIE</source>
+        <translation>In OIE anders</translation>
     </message>
     <message>
         <source>Partly checked</source>
@@ -18522,6 +18527,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Pull</source>
         <translation>Holen</translation>
+    </message>
+    <message>
+        <source>What needs your consent</source>
+        <translation>Was Ihre Zustimmung braucht</translation>
+    </message>
+    <message>
+        <source>These differences are intended</source>
+        <translation>Diese Unterschiede sind beabsichtigt</translation>
     </message>
     <message>
         <source>Why it cannot be pushed</source>
@@ -18739,8 +18752,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die geholten Nachrichten werden nachgespielt…</translation>
     </message>
     <message>
-        <source>Equal channels: %1. Different: %2. Others: %3.</source>
-        <translation>Gleiche Kanäle: %1. Verschiedene: %2. Andere: %3.</translation>
+        <source>Equal channels: %1. Repaired: %2. Different: %3. Others: %4.</source>
+        <translation>Gleiche Kanäle: %1. Reparierte: %2. Verschiedene: %3. Andere: %4.</translation>
     </message>
     <message>
         <source>Unsaved changes were not included.</source>

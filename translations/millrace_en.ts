@@ -151,13 +151,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>In %n message(s), Millrace deliberately differs from OIE.</source>
-        <translation>
-            <numerusform>In %n message, Millrace deliberately differs from OIE.</numerusform>
-            <numerusform>In %n messages, Millrace deliberately differs from OIE.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>For %n message(s), some or all results were not stored, and so were not compared.</source>
         <translation>
             <numerusform>For %n message, some or all results were not stored, and so were not compared.</numerusform>

@@ -9,10 +9,13 @@ millrace_add_module(millrace_channel_tests COLD
         millrace_channel
         millrace_channel_xml
         millrace_preview
+        millrace_script
         millrace_xml
     SOURCES
         assumptions.cpp
         changing_values.cpp
+        channel_edits.cpp
+        code_units.cpp
         deidentification.cpp
         history_check.cpp
         history_tally.cpp
@@ -21,6 +24,7 @@ millrace_add_module(millrace_channel_tests COLD
         imported_results.cpp
         message_results.cpp
         output_comparison.cpp
+        script_lists.cpp
         stored_input.cpp
         test_files.cpp
         test_runner.cpp

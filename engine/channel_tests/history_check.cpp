@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/history_check.h"
 
+#include "engine/base/check.h"
 #include "engine/base/side_thread.h"
-#include "engine/channel_tests/history_tally.h"
+#include "engine/channel/attachment/token_text.h"
+#include "engine/channel_tests/channel_edits.h"
 #include "engine/channel_tests/stored_input.h"
 #include "engine/model/imported_message.h"
 #include "engine/preview/channel_preview.h"
@@ -23,16 +25,35 @@ constexpr ContentType unusedStoredContent[] = {ContentType::ProcessedRaw, Conten
                                                ContentType::ResponseMap};
 constexpr ContentType unusedNewContent[] = {ContentType::ConnectorMap, ContentType::ResponseMap,
                                             ContentType::SourceMap};
+constexpr ContentType unusedContentOfTwoRuns[] = {ContentType::SourceMap};
 
-// A stored message and, once it has run, its new results.
-struct Rerun
+// What one version has made of a message.
+struct VersionRun
 {
-    Message stored;
-    RawMessage input;
+    bool isBlocked() const { return notes.obstacle.blocked || !notes.obstacle.text.isEmpty(); }
+    bool isComparable() const { return !isBlocked() && !hasTimedOut && !output.messages.empty(); }
+
+    // Requires isComparable().
+    ReplayedMessage take()
+    {
+        const MessageId id = output.messages.front().messageId;
+        return {std::move(output.messages.front()), span, std::move(output.attachments[id]),
+                std::move(notes)};
+    }
+
     PreviewOutput output = {};
     RunNotes notes = {};
     TimeSpan span = {};
     bool hasTimedOut = false;
+};
+
+// A stored message and, once it has run, its new results.
+struct Rerun
+{
+    ReplayedMessage stored;
+    RawMessage input;
+    VersionRun after = {};
+    VersionRun before = {}; // In the Baseline.
 };
 
 // Returns whether nothing is missing from the results, apart from those of queued messages.
@@ -49,7 +70,7 @@ bool isFinished(Message &stored)
 // Makes each destination reply as it did, so that only the edit causes differences.
 ChannelPreview::Replay replayOf(const Message &stored)
 {
-    ChannelPreview::Replay replay{stored.importId.value_or(stored.messageId), {}, unusedNewContent};
+    ChannelPreview::Replay replay{stored.importId.value_or(stored.messageId)};
     for (const ConnectorMessage &connector : stored.connectorMessages) {
         if (connector.isSource())
             continue;
@@ -77,19 +98,67 @@ void keepChosenDestinations(const Message &stored, RawMessage &input)
         input.destinationIds = chosen;
 }
 
-class HistoryCheck
+// Runs stored messages through one version of a channel.
+class VersionReplay
 {
 public:
-    HistoryCheck(const PreviewSetup &setup, MessageReader &reader, ReplayObserver &observer,
-                 std::stop_token stop, const std::function<void(qint64)> &progress)
-        : m_setup(setup), m_reader(reader), m_stop(std::move(stop)), m_progress(progress),
-          m_observer(observer)
+    explicit VersionReplay(const PreviewSetup &setup) : m_setup(setup)
     {
         m_setup.replies.clear();
         m_setup.timeout = testScriptTimeout;
         // The receivers of the other channel would get each stored message a second time.
         m_setup.recorded.setFlag(SideEffect::Channels, false);
         m_setup.allowed.setFlag(SideEffect::Channels, false);
+    }
+
+    const ChannelConfig &channel() const { return m_setup.channel; }
+    // The others require this call.
+    RunNotes deploy(const OpenPreview &open, const std::stop_token &stop)
+    {
+        m_preview = open(m_setup, stop);
+        return takeDeployNotes(*m_preview);
+    }
+    const ChannelPreview &preview() const { return *m_preview; }
+
+    VersionRun process(const Message &stored, const RawMessage &input)
+    {
+        constexpr int maxTimeoutsInARow = 3;
+        VersionRun run;
+        run.hasTimedOut = m_timeoutsInARow >= maxTimeoutsInARow;
+        if (run.hasTimedOut)
+            return run;
+        ChannelPreview::Replay replay = replayOf(stored);
+        if (m_setup.tracksStatements)
+            replay.omitted = unusedContentOfTwoRuns;
+        else
+            replay.omitted = unusedNewContent;
+        run.span.from = QDateTime::currentMSecsSinceEpoch();
+        run.output = m_preview->process(input, std::move(replay));
+        run.span.to = QDateTime::currentMSecsSinceEpoch();
+        run.notes = takeRunNotes(*m_preview);
+        run.hasTimedOut = run.span.to - run.span.from >= m_setup.timeout.count();
+        m_timeoutsInARow = run.hasTimedOut ? m_timeoutsInARow + 1 : 0;
+        return run;
+    }
+
+private:
+    PreviewSetup m_setup;
+    std::unique_ptr<ChannelPreview> m_preview;
+    int m_timeoutsInARow = 0;
+};
+
+class HistoryCheck
+{
+public:
+    // `before` is the setup of the Baseline, if that is to run too.
+    HistoryCheck(const PreviewSetup &setup, const std::optional<PreviewSetup> &before,
+                 MessageReader &reader, ReplayObserver &observer, std::stop_token stop,
+                 const std::function<void(qint64)> &progress)
+        : m_reader(reader), m_stop(std::move(stop)), m_progress(progress), m_observer(observer),
+          m_after(setup)
+    {
+        if (before)
+            m_before.emplace(*before);
     }
 
     // The tasks refer to this object.
@@ -104,14 +173,22 @@ public:
     Result<TestObstacle> run(const std::vector<MessageId> &ids, const OpenPreview &open)
     {
         RunNotes deployed;
+        std::optional<RunNotes> deployedBefore;
         const Result<void> opened = start({}, [&](std::vector<Rerun> &) {
-            m_preview = open(m_setup, m_stop);
-            deployed = takeDeployNotes(*m_preview);
+            deployed = m_after.deploy(open, m_stop);
+            if (m_before)
+                deployedBefore = m_before->deploy(open, m_stop);
+            if (deployedBefore && !deployedBefore->obstacle.text.isEmpty()) {
+                deployedBefore.reset();
+                m_before.reset();
+            }
         });
         if (!opened)
             return opened.error();
         finishOldest();
-        addOieDifferences(deployed, std::nullopt);
+        m_observer.addDeployment(deployed, deployedBefore);
+        if (deployedBefore)
+            noteReached(*deployedBefore, deployed);
         const TestObstacle &obstacle = deployed.obstacle;
         if (!obstacle.text.isEmpty() && !m_stop.stop_requested())
             return obstacle;
@@ -135,9 +212,17 @@ public:
     /// Returns what the scripts of the messages were refused.
     SideEffects blocked() const { return m_blocked; }
     SideEffects unrecorded() const { return m_unrecorded; }
-    const std::vector<RepeatedOieDifference> &oieDifferences() const { return m_oieDifferences; }
-    /// Requires that run() has succeeded.
-    QByteArray recording() const { return m_preview->calls().recording().text(); }
+    /// These require that run() has succeeded.
+    QByteArray recording() const { return m_after.preview().calls().recording().text(); }
+    EditCoverage coverage() const
+    {
+        EditCoverage coverage = m_coverage;
+        if (m_before) {
+            coverage.before = m_before->preview().coverage(m_reachedBefore);
+            coverage.after = m_after.preview().coverage(m_reachedAfter);
+        }
+        return coverage;
+    }
 
 private:
     using IdIterator = std::vector<MessageId>::const_iterator;
@@ -153,7 +238,7 @@ private:
         constexpr std::ptrdiff_t maxMessages = 32;
         constexpr qsizetype maxBytes = 1 << 20;
         ASSIGN_OR_RETURN(std::vector<Result<Message>> batch,
-                         m_reader.loadBatch(m_setup.channel.id,
+                         m_reader.loadBatch(m_after.channel().id,
                                             {next, next + std::min(maxMessages, end - next)},
                                             unusedStoredContent, maxBytes));
         std::vector<Rerun> reruns;
@@ -162,12 +247,17 @@ private:
             if (bytes >= maxBytes)
                 break;
             const MessageId id = *next++;
-            Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_setup.channel)
+            Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_after.channel())
                                               : stored.error();
             if (input && isFinished(*stored)) {
                 keepChosenDestinations(*stored, *input);
                 bytes += input->content.size();
-                reruns.push_back({std::move(*stored), std::move(*input)});
+                const TimeSpan span = processingSpan(*stored);
+                std::vector<Attachment> attachments = sentAttachments(*stored);
+                for (const Attachment &attachment : attachments)
+                    bytes += attachment.content.size();
+                reruns.push_back(
+                    {{std::move(*stored), span, std::move(attachments)}, std::move(*input)});
                 continue;
             }
             const std::optional<UncheckedReason> reason = input ? UncheckedReason::Unfinished
@@ -178,6 +268,28 @@ private:
             ++m_done;
         }
         return reruns;
+    }
+
+    // Lacks those that cannot be read.
+    std::vector<Attachment> sentAttachments(const Message &stored)
+    {
+        if (!m_observer.needsAttachments())
+            return {};
+        std::set<QString> ids;
+        for (const ConnectorMessage &row : stored.connectorMessages) {
+            for (const AttachmentToken &token :
+                 tokensIn(row.sent ? row.sent->data : QByteArray())) {
+                if (token.isLocal() && !token.isDicom())
+                    ids.insert(token.id);
+            }
+        }
+        std::vector<Attachment> attachments;
+        for (const QString &id : ids) {
+            if (Result<Attachment> found = m_reader.attachment(stored.channelId, stored.messageId,
+                                                               id))
+                attachments.push_back(std::move(*found));
+        }
+        return attachments;
     }
 
     static std::optional<UncheckedReason> reasonFor(const Error &error)
@@ -206,32 +318,39 @@ private:
     // Runs on m_thread.
     void process(std::vector<Rerun> &reruns)
     {
-        constexpr int maxTimeoutsInARow = 3;
         for (Rerun &rerun : reruns) {
             if (m_stop.stop_requested())
                 return;
-            rerun.hasTimedOut = m_timeoutsInARow >= maxTimeoutsInARow;
-            if (rerun.hasTimedOut)
-                continue;
-            rerun.span.from = QDateTime::currentMSecsSinceEpoch();
-            rerun.output = m_preview->process(std::move(rerun.input), replayOf(rerun.stored));
-            rerun.span.to = QDateTime::currentMSecsSinceEpoch();
-            rerun.notes = takeRunNotes(*m_preview);
-            rerun.hasTimedOut = rerun.span.to - rerun.span.from >= m_setup.timeout.count();
-            m_timeoutsInARow = rerun.hasTimedOut ? m_timeoutsInARow + 1 : 0;
+            rerun.after = m_after.process(rerun.stored.message, rerun.input);
+            if (m_before)
+                rerun.before = m_before->process(rerun.stored.message, rerun.input);
         }
     }
 
-    void addOieDifferences(const RunNotes &notes, std::optional<MessageId> message)
+    // A statement in which both versions fail has not been checked, and it is not known which it
+    // is.
+    void noteReached(const RunNotes &before, const RunNotes &after)
     {
-        for (const OieDifference &difference : notes.oieDifferences) {
-            auto same = std::ranges::find(m_oieDifferences, difference,
-                                          &RepeatedOieDifference::difference);
-            if (same == m_oieDifferences.end())
-                same = m_oieDifferences.insert(same, {difference});
-            if (message)
-                same->messages.push_back(*message);
+        if (before.hasScriptError && after.hasScriptError)
+            return;
+        m_reachedBefore.insert(before.reached.begin(), before.reached.end());
+        m_reachedAfter.insert(after.reached.begin(), after.reached.end());
+    }
+
+    void compare(Rerun &rerun)
+    {
+        const ReplayedMessage after = rerun.after.take();
+        std::optional<ReplayedMessage> before;
+        if (rerun.before.isComparable()) {
+            before = rerun.before.take();
+            noteReached(before->notes, after.notes);
+            m_coverage.hasComparedRuns = true;
+            for (const ConnectorMessage &row : after.message.connectorMessages) {
+                if (row.encoded)
+                    m_coverage.connectors.insert(row.metaDataId);
+            }
         }
+        m_observer.compare(rerun.stored, after, before);
     }
 
     void finishOldest()
@@ -241,37 +360,36 @@ private:
         while (batch.done.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready)
             m_progress(m_done);
         for (Rerun &rerun : batch.reruns) {
-            const MessageId id = rerun.stored.messageId;
-            const TestObstacle &obstacle = rerun.notes.obstacle;
-            m_blocked |= obstacle.blocked;
-            m_unrecorded |= obstacle.unrecorded;
-            addOieDifferences(rerun.notes, id);
-            if (obstacle.blocked || !obstacle.text.isEmpty())
-                m_observer.addUnchecked(id, UncheckedReason::Blocked, obstacle.text);
-            else if (rerun.hasTimedOut)
+            const MessageId id = rerun.stored.message.messageId;
+            const VersionRun &run = rerun.after;
+            m_blocked |= run.notes.obstacle.blocked;
+            m_unrecorded |= run.notes.obstacle.unrecorded;
+            if (run.isBlocked())
+                m_observer.addUnchecked(id, UncheckedReason::Blocked, run.notes.obstacle.text);
+            else if (run.hasTimedOut)
                 m_observer.addUnchecked(id, UncheckedReason::TimedOut, {});
-            else if (rerun.output.messages.empty())
-                m_observer.addRefused(id, rerun.output.error);
+            else if (run.output.messages.empty())
+                m_observer.addRefused(id, run.output.error);
             else
-                m_observer.compare(std::move(rerun.stored),
-                                   std::move(rerun.output.messages.front()), rerun.span);
+                compare(rerun);
             ++m_done;
         }
         m_running.pop_front();
         m_progress(m_done);
     }
 
-    PreviewSetup m_setup;
     MessageReader &m_reader;
     const std::stop_token m_stop;
     const std::function<void(qint64)> &m_progress;
     ReplayObserver &m_observer;
     SideEffects m_blocked;
     SideEffects m_unrecorded;
-    std::vector<RepeatedOieDifference> m_oieDifferences;
+    EditCoverage m_coverage; // Lacks the statements, which the next two stand for.
+    std::set<int> m_reachedBefore;
+    std::set<int> m_reachedAfter;
     qint64 m_done = 0;
-    int m_timeoutsInARow = 0; // Used on m_thread.
-    std::unique_ptr<ChannelPreview> m_preview;
+    VersionReplay m_after; // Runs on m_thread, like the next one.
+    std::optional<VersionReplay> m_before;
     std::deque<Batch> m_running;
     SideThread m_thread{u"History Check Preview Thread"_s};
 };
@@ -283,17 +401,45 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                MessageReader &reader, const OpenPreview &open,
                                                const std::stop_token &stop,
                                                const std::function<void(qint64)> &progress,
-                                               ChannelVersion version)
+                                               const Baseline *baseline)
 {
-    HistoryTally tally(request.setup.channel, request.ignored, version);
-    HistoryCheck check(request.setup, reader, tally, stop, progress);
+    PreviewSetup setup = request.setup;
+    std::vector<ChannelEdit> edits;
+    if (baseline) {
+        MILLRACE_CHECK(setup.libraries && setup.globalScripts);
+        edits = editsBetween(baseline->code,
+                             {setup.channel, *setup.libraries, *setup.globalScripts});
+    }
+    // What really happens must not happen twice, so both versions replay what one has recorded.
+    const bool runsBoth = !edits.empty() && !setup.allowed;
+    std::optional<QByteArray> recording;
+    if (runsBoth && setup.recorded) {
+        HistoryTally unused(request.setup.channel, {}, nullptr, HistoryTally::Version::Unedited);
+        const std::function<void(qint64)> noProgress = [&progress](qint64) { progress(0); };
+        HistoryCheck recorder(setup, std::nullopt, reader, unused, stop, noProgress);
+        RETURN_IF_ERROR(recorder.run(ids, open));
+        recording = setup.calls = recorder.recording();
+        setup.recorded = {};
+    }
+    setup.tracksStatements = runsBoth;
+    std::optional<PreviewSetup> before;
+    if (runsBoth)
+        before = withCode(setup, baseline->code);
+
+    HistoryTally tally(request.setup.channel, request.ignored, baseline,
+                       edits.empty() ? HistoryTally::Version::Unedited
+                                     : HistoryTally::Version::Edited);
+    HistoryCheck check(setup, before, reader, tally, stop, progress);
     ASSIGN_OR_RETURN(const TestObstacle obstacle, check.run(ids, open));
     HistoryCheckReport report = tally.report();
     report.obstacle = {obstacle.text, obstacle.blocked | check.blocked(),
                        obstacle.unrecorded | check.unrecorded()};
-    report.oieDifferences = check.oieDifferences();
     if (request.setup.recorded)
-        report.recording = check.recording();
+        report.recording = recording ? *recording : check.recording();
+    EditCoverage coverage = check.coverage();
+    coverage.hasFoundDifference = report.changed > 0;
+    if (report.checked > 0) // Otherwise the verdict says that nothing was checked.
+        report.uncheckedEdits = findUncheckedEdits(edits, coverage);
     return report;
 }
 
@@ -302,7 +448,7 @@ Result<TestObstacle> replayMessages(const PreviewSetup &setup, const std::vector
                                     ReplayObserver &observer, const std::stop_token &stop,
                                     const std::function<void(qint64)> &progress)
 {
-    return HistoryCheck(setup, reader, observer, stop, progress).run(ids, open);
+    return HistoryCheck(setup, std::nullopt, reader, observer, stop, progress).run(ids, open);
 }
 
 } // namespace millrace

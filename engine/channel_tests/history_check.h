@@ -1,25 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel_tests/imported_results.h"
-#include "engine/channel_tests/test_runner.h"
+#include "engine/channel_tests/history_tally.h"
 #include "engine/store/message_store.h"
 
 namespace millrace {
 
-class ReplayObserver;
-
 /// Runs the stored messages `ids`, in this order, through a preview and compares
 /// the results with the stored ones. See TestService::checkHistory().
+///
+/// If the channel differs from `baseline`, which may be null, the messages run through both, unless
+/// that would repeat a side effect. The setup must then have its libraries and global scripts.
 ///
 /// Blocks. This thread reads and compares while another one runs the channel. `progress` is called
 /// on this thread, at least every 50 ms of waiting, with the number of messages done. Fails with
 /// Stopped, or with the reader's error.
-Result<HistoryCheckReport> checkAgainstHistory(
-    const HistoryCheckRequest &request, const std::vector<MessageId> &ids, MessageReader &reader,
-    const OpenPreview &open, const std::stop_token &stop,
-    const std::function<void(qint64)> &progress,
-    ChannelVersion version = ChannelVersion::MayBeEdited);
+Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &request,
+                                               const std::vector<MessageId> &ids,
+                                               MessageReader &reader, const OpenPreview &open,
+                                               const std::stop_token &stop,
+                                               const std::function<void(qint64)> &progress,
+                                               const Baseline *baseline);
 
 /// Like checkAgainstHistory(), but passes each message to `observer`. Returns the obstacle of the
 /// deployment; if that has a text, no message was run.

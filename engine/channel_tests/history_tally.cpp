@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/history_tally.h"
 
+#include "engine/channel_tests/imported_results.h"
+#include "engine/channel_tests/message_results.h"
 #include "engine/model/imported_message.h"
 
-#include "engine/channel_tests/message_results.h"
+#include <QDateTime>
 
 namespace millrace {
 
@@ -52,6 +54,90 @@ TestDifference shortened(TestDifference difference)
     return difference;
 }
 
+// A message does not say in which mode it was stored.
+bool hasStoredResults(const ConnectorMessage &source, const ChannelConfig &channel)
+{
+    if (source.sourceMap.contains(deidentifiedKey))
+        return false;
+    if (source.status == MessageStatus::Transformed)
+        return source.encoded.has_value();
+    return !source.channelMap.isEmpty() || StorageSettings::forMode(channel.storageMode).storeMaps;
+}
+
+const ConnectorMessage *rowOfConnector(const Message &message, MetaDataId id)
+{
+    const auto row = std::ranges::find(message.connectorMessages, id,
+                                       &ConnectorMessage::metaDataId);
+    return row == message.connectorMessages.end() ? nullptr : &*row;
+}
+
+std::set<MetaDataId> failingConnectorsOf(const Message &message)
+{
+    std::set<MetaDataId> ids;
+    for (const ConnectorMessage &row : message.connectorMessages) {
+        if (row.status == MessageStatus::Error || !row.postprocessorError.isEmpty())
+            ids.insert(row.metaDataId);
+    }
+    return ids;
+}
+
+// Returns whether the connectors that have stopped failing pass the message on, and the others send
+// what they did. Leaving a message out is no repair.
+bool isPureRepair(const Message &before, const Message &after,
+                  const std::vector<TestDifference> &differences)
+{
+    static const QStringList outputs{u"status"_s, u"encoded"_s, u"sent"_s, u"settings"_s};
+    const std::set<MetaDataId> failed = failingConnectorsOf(before);
+    QStringList sound;
+    for (const ConnectorMessage &row : before.connectorMessages) {
+        const ConnectorMessage *now = rowOfConnector(after, row.metaDataId);
+        if (!failed.contains(row.metaDataId))
+            sound += connectorPart(row.metaDataId);
+        else if (!now || now->status == MessageStatus::Filtered)
+            return false;
+    }
+    return std::ranges::none_of(differences, [&sound](const TestDifference &difference) {
+        const QString owner = difference.part.section(u'/', 0, 0);
+        return !difference.isIgnored
+            && (owner == u"deploy"
+                || (sound.contains(owner)
+                    && outputs.contains(difference.part.section(u'/', 1, 1))));
+    });
+}
+
+// Unlike what is stored, a run has all maps and what its scripts write.
+TestResults resultsOfRun(const ReplayedMessage &run, const ChannelConfig &channel)
+{
+    TestResults parts = resultsOf(run.message, channel,
+                                  {comparableMaps, ResultScope::Settings::All});
+    parts.insert(run.notes.writes);
+    for (const ConnectorMessage &row : run.message.connectorMessages) {
+        for (auto column = row.metaData.begin(); column != row.metaData.end(); ++column) {
+            parts.insert(u"%1/metaData/%2"_s.arg(connectorPart(row.metaDataId), column.key()),
+                         column->toText().toUtf8());
+        }
+    }
+    for (size_t at = 0; at < run.attachments.size(); ++at)
+        parts.insert(u"attachment%1/content"_s.arg(at + 1), run.attachments[at].content);
+    return parts;
+}
+
+// An edit moves lines, so only the number of places with a difference of this kind can be compared.
+qsizetype countOfSameKind(const std::vector<OieDifference> &all, const OieDifference &kind)
+{
+    return std::ranges::count_if(all, [&kind](const OieDifference &each) {
+        return each.text == kind.text && each.position.connector == kind.position.connector;
+    });
+}
+
+bool avoidsOieDifference(const RunNotes &before, const RunNotes &after)
+{
+    return std::ranges::any_of(before.oieDifferences, [&](const OieDifference &kind) {
+        return countOfSameKind(after.oieDifferences, kind)
+            < countOfSameKind(before.oieDifferences, kind);
+    });
+}
+
 } // namespace
 
 TimeSpan processingSpan(const Message &message)
@@ -74,99 +160,206 @@ QString groupName(const TestDifference &difference)
 }
 
 HistoryTally::HistoryTally(const ChannelConfig &channel, const QStringList &ignored,
-                           ChannelVersion version)
-    : m_channel(channel), m_rules(ignored), m_version(version)
+                           const Baseline *baseline, Version version)
+    : m_channel(channel), m_rules(ignored), m_baseline(baseline), m_version(version)
 {}
 
-// A message does not say in which mode it was stored.
-bool HistoryTally::hasResults(const ConnectorMessage &source) const
+void HistoryTally::addDeployment(const RunNotes &notes, const std::optional<RunNotes> &before)
 {
-    if (source.sourceMap.contains(deidentifiedKey))
-        return false;
-    if (source.status == MessageStatus::Transformed)
-        return source.encoded.has_value();
-    return !source.channelMap.isEmpty()
-        || StorageSettings::forMode(m_channel.storageMode).storeMaps;
+    for (const OieDifference &difference : notes.oieDifferences)
+        entryOf(difference);
+    if (!before)
+        return;
+    noteFormerDifferences(*before);
+    m_deployDifferences = compareResults(before->writes, notes.writes, m_channel, m_rules);
+    const Timestamp now = QDateTime::currentMSecsSinceEpoch();
+    const TimeSpan span{now - testScriptTimeout.count() * 1000, now};
+    for (TestDifference &difference : m_deployDifferences) {
+        difference.part.prepend(u"deploy/"_s);
+        difference.isIgnored = m_rules.matches(difference)
+            || (difference.expected && difference.actual
+                && differsByRun(*difference.expected, span, *difference.actual, span));
+    }
 }
 
-void HistoryTally::compare(Message stored, Message rerun, const TimeSpan &span)
+void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
+                           const std::optional<ReplayedMessage> &before)
 {
-    const bool isComplete = hasResults(stored.connectorMessages.front());
-    bool isPartial = !isComplete;
+    const Message &message = stored.message;
+    const bool isImported = message.importId.has_value();
+    const bool knowsVersion = m_baseline && m_baseline->since;
+    const bool isOlder = knowsVersion && message.receivedDate < *m_baseline->since;
+    m_hasImportedMessages = m_hasImportedMessages || isImported;
+    m_report.succeeded += failingConnectorsOf(message).empty() ? 1 : 0;
+    m_report.uncomparedWrites += !before && !rerun.notes.writes.isEmpty() ? 1 : 0;
+    if (isImported)
+        noteRepeatedFailures(message, rerun.message);
+    if (before)
+        noteFormerDifferences(before->notes);
+
+    Differences differences = before ? compareWithStored(stored, *before, m_baseline->code.channel)
+                                     : compareWithStored(stored, rerun, m_channel);
+    const bool isReproduced = differences.isEqual();
+    // If the edit removes what has made OIE differ, only the stored results show what it changes.
+    const bool curesOie = isImported && !isReproduced && !isOlder && before
+        && avoidsOieDifference(before->notes, rerun.notes);
+    for (const OieDifference &difference : rerun.notes.oieDifferences) {
+        RepeatedOieDifference &entry = entryOf(difference);
+        entry.messages.push_back(message.messageId);
+        entry.matters = entry.matters || (isImported && !isReproduced && !isOlder && !curesOie);
+    }
+
+    const auto excuse = [&differences](const QString &explanation) {
+        for (TestDifference &difference : differences.list) {
+            if (!std::exchange(difference.isIgnored, true))
+                differences.explanations.insert(difference.path(), explanation);
+        }
+    };
+    if (before && !curesOie) {
+        m_report.notReproduced += isReproduced ? 0 : 1;
+        excuse(u"It differs from the stored result without the edit too"_s);
+        std::ranges::copy(compareRuns(*before, rerun), std::back_inserter(differences.list));
+        if (isReproduced || !differences.isEqual())
+            countDirection(message, before->message, rerun.message, differences);
+    } else if (!isReproduced && knowsVersion && m_version == Version::Unedited) {
+        ++m_report.notReproduced;
+        if (isOlder)
+            excuse(u"Another version has processed the message"_s);
+    } else {
+        if (curesOie)
+            differences = compareWithStored(stored, rerun, m_channel);
+        countDirection(message, message, rerun.message, differences);
+    }
+    count(message.messageId, differences);
+}
+
+HistoryTally::Differences HistoryTally::compareWithStored(const ReplayedMessage &stored,
+                                                          const ReplayedMessage &run,
+                                                          const ChannelConfig &channel) const
+{
+    Message original = stored.message;
+    Message rerun = run.message;
+    const bool isImported = original.importId.has_value();
+    const bool isComplete = hasStoredResults(original.connectorMessages.front(), channel);
+    Differences differences;
+    differences.isPartial = !isComplete;
     for (ConnectorMessage &is : rerun.connectorMessages) {
-        const auto was = std::ranges::find(stored.connectorMessages, is.metaDataId,
+        const auto was = std::ranges::find(original.connectorMessages, is.metaDataId,
                                            &ConnectorMessage::metaDataId);
-        if (was == stored.connectorMessages.end())
+        if (was == original.connectorMessages.end())
             continue;
-        const bool wasRemoved = m_channel.removeContentOnCompletion && !was->isSource()
+        const bool wasRemoved = channel.removeContentOnCompletion && !was->isSource()
             && was->status == MessageStatus::Filtered;
         if (!isComplete || wasRemoved) {
             removeResults(*was);
             removeResults(is);
         }
-        if (stored.importId) {
-            noteRepeatedFailure(*was, is);
-            alignWithImported(*was, is);
-            isPartial = isPartial || (was->status == MessageStatus::Queued && !was->encoded);
-        }
+        if (isImported && alignWithImported(*was, is) == ErrorComparison::Inconclusive)
+            differences.hasUncomparedFailure = true;
+        if (isImported && was->status == MessageStatus::Queued && !was->encoded)
+            differences.isPartial = true;
         alignWithStored(*was, is);
     }
 
     const ResultScope scope{{u"channelMap"_s}, ResultScope::Settings::All};
-    std::vector<TestDifference> differences = compareResults(resultsOf(stored, m_channel, scope),
-                                                             resultsOf(rerun, m_channel, scope),
-                                                             m_channel, m_rules);
-    removeConsequences(differences);
-    const TimeSpan storedSpan = processingSpan(stored);
-    const auto differsByTime = stored.importId ? differsByRunInAnyZone : differsByRun;
-    const QMap<QString, Explanation> explanations = stored.importId
-        ? explainDifferences(differences, m_channel, m_version)
-        : QMap<QString, Explanation>();
-    bool isDeliberate = false;
-    for (TestDifference &difference : differences) {
+    differences.list = compareResults(resultsOf(original, channel, scope),
+                                      resultsOf(rerun, channel, scope), channel, m_rules);
+    removeConsequences(differences.list);
+    const auto differsByTime = isImported ? differsByRunInAnyZone : differsByRun;
+    for (TestDifference &difference : differences.list) {
         if (!difference.isIgnored && difference.expected && difference.actual)
-            difference.isIgnored = differsByTime(*difference.expected, storedSpan,
-                                                 *difference.actual, span);
-        if (const auto explanation = explanations.find(difference.path());
-            explanation != explanations.end() && !difference.isIgnored) {
-            difference.isIgnored = true;
-            isDeliberate = isDeliberate || explanation->kind == Explanation::Kind::Deliberate;
-            isPartial = isPartial || explanation->kind == Explanation::Kind::NotComparable;
+            difference.isIgnored = differsByTime(*difference.expected, stored.span,
+                                                 *difference.actual, run.span);
+        if (!isImported || difference.isIgnored)
+            continue;
+        if (const QString explanation = explainDifference(difference); !explanation.isEmpty()) {
+            differences.explanations.insert(difference.path(), explanation);
+            difference.isIgnored = differences.isPartial = true;
         }
     }
-    m_report.statusesOnly += isPartial ? 1 : 0;
-    m_report.deliberate += isDeliberate
-        && std::ranges::all_of(differences, &TestDifference::isIgnored);
-    count(stored.messageId, differences, explanations);
+    return differences;
 }
 
-void HistoryTally::noteRepeatedFailure(const ConnectorMessage &imported,
-                                       const ConnectorMessage &rerun)
+std::vector<TestDifference> HistoryTally::compareRuns(const ReplayedMessage &before,
+                                                      const ReplayedMessage &after)
 {
-    const SourceLocation location = rerun.errorLocations.value(ErrorKind::Processing);
-    if (imported.processingError.isEmpty() || location.line == 0)
-        return;
+    std::vector<TestDifference> differences = compareResults(
+        resultsOfRun(before, m_baseline->code.channel), resultsOfRun(after, m_channel), m_channel,
+        m_rules);
+    removeConsequences(differences);
+    for (TestDifference &difference : differences) {
+        if (!difference.isIgnored && difference.expected && difference.actual)
+            difference.isIgnored = differsByRun(*difference.expected, before.span,
+                                                *difference.actual, after.span);
+    }
+    std::ranges::copy(std::exchange(m_deployDifferences, {}), std::back_inserter(differences));
+    return differences;
+}
+
+void HistoryTally::countDirection(const Message &stored, const Message &before,
+                                  const Message &after, const Differences &differences)
+{
+    const std::set<MetaDataId> failed = failingConnectorsOf(before);
+    const std::set<MetaDataId> fails = failingConnectorsOf(after);
+    if (differences.isEqual())
+        ++m_report.unchanged;
+    else if (!std::ranges::includes(failed, fails))
+        ++m_report.newlyFailing;
+    else if (failed != fails && !failingConnectorsOf(stored).empty()
+             && isPureRepair(before, after, differences.list))
+        ++m_report.repaired;
+    else
+        ++m_report.otherOutput;
+}
+
+void HistoryTally::noteRepeatedFailures(const Message &imported, const Message &rerun)
+{
     std::vector<RepeatedFailure> &all = m_report.failures;
-    auto same = std::ranges::find_if(all, [&](const RepeatedFailure &failure) {
-        return failure.connector == rerun.metaDataId && failure.location == location;
-    });
-    if (same == all.end())
-        same = all.insert(same, {rerun.metaDataId, location, 0, imported.messageId});
-    ++same->count;
+    for (const ConnectorMessage &row : rerun.connectorMessages) {
+        const ConnectorMessage *was = rowOfConnector(imported, row.metaDataId);
+        const SourceLocation location = row.errorLocations.value(ErrorKind::Processing);
+        if (!was || was->processingError.isEmpty() || location.line == 0)
+            continue;
+        auto same = std::ranges::find_if(all, [&](const RepeatedFailure &failure) {
+            return failure.connector == row.metaDataId && failure.location == location;
+        });
+        if (same == all.end())
+            same = all.insert(same, {row.metaDataId, location, 0, imported.messageId});
+        ++same->count;
+    }
+}
+
+RepeatedOieDifference &HistoryTally::entryOf(const OieDifference &difference)
+{
+    std::vector<RepeatedOieDifference> &all = m_report.oieDifferences;
+    const auto same = std::ranges::find(all, difference, &RepeatedOieDifference::difference);
+    return same != all.end() ? *same : all.emplace_back(RepeatedOieDifference{difference});
+}
+
+void HistoryTally::noteFormerDifferences(const RunNotes &notes)
+{
+    for (const OieDifference &difference : notes.oieDifferences) {
+        if (std::ranges::count(m_formerOieDifferences, difference) == 0)
+            m_formerOieDifferences.push_back(difference);
+    }
 }
 
 void HistoryTally::addRefused(MessageId messageId, const QString &error)
 {
-    count(messageId, {{u"refused"_s, {}, {}, error}});
+    ++m_report.newlyFailing;
+    Differences differences;
+    differences.list.push_back({u"refused"_s, {}, {}, error});
+    count(messageId, differences);
 }
 
-void HistoryTally::count(MessageId messageId, const std::vector<TestDifference> &differences,
-                         const QMap<QString, Explanation> &explanations)
+void HistoryTally::count(MessageId messageId, const Differences &differences)
 {
     constexpr size_t maxGroups = 1000; // The names of JSON members can be data.
     ++m_report.checked;
-    m_report.changed += std::ranges::all_of(differences, &TestDifference::isIgnored) ? 0 : 1;
-    for (const TestDifference &difference : differences) {
+    m_report.changed += differences.isEqual() ? 0 : 1;
+    m_report.statusesOnly += differences.isPartial ? 1 : 0;
+    m_report.uncomparedFailures += differences.hasUncomparedFailure ? 1 : 0;
+    for (const TestDifference &difference : differences.list) {
         QString name = groupName(difference);
         // The first occurrence of a field has no index.
         std::pair key(QString(name).remove(u"[*]"_s), difference.isIgnored);
@@ -175,8 +368,8 @@ void HistoryTally::count(MessageId messageId, const std::vector<TestDifference> 
         Group &group = m_groups[key];
         HistoryDifference &found = group.difference;
         found.isIgnored = difference.isIgnored;
-        if (explanations.contains(difference.path()))
-            found.explanation = explanations[difference.path()].text;
+        if (difference.isIgnored && differences.explanations.contains(difference.path()))
+            found.explanation = differences.explanations.value(difference.path());
         if (name.size() > found.field.size())
             found.field = name;
         if (!found.parts.contains(difference.part) && size_t(found.parts.size()) < maxGroups)
@@ -204,6 +397,16 @@ void HistoryTally::addUnchecked(MessageId messageId, UncheckedMessages::Reason r
 HistoryCheckReport HistoryTally::report() const
 {
     HistoryCheckReport report = m_report;
+    if (m_hasImportedMessages && m_version == Version::Edited) {
+        std::vector<OieDifference> present;
+        for (const RepeatedOieDifference &repeated : report.oieDifferences)
+            present.push_back(repeated.difference);
+        for (RepeatedOieDifference &repeated : report.oieDifferences) {
+            if (countOfSameKind(present, repeated.difference)
+                > countOfSameKind(m_formerOieDifferences, repeated.difference))
+                repeated.matters = true;
+        }
+    }
     for (const auto &[key, group] : m_groups)
         report.differences.push_back(group.difference);
     std::ranges::stable_sort(report.differences, {}, [](const HistoryDifference &difference) {

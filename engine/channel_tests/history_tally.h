@@ -3,10 +3,29 @@
 
 #include "engine/channel_tests/changing_values.h"
 #include "engine/channel_tests/ignore_rules.h"
-#include "engine/channel_tests/imported_results.h"
-#include "engine/model/channel_test.h"
+#include "engine/channel_tests/test_runner.h"
+#include "engine/model/channel_code.h"
 
 namespace millrace {
+
+/// What has become of a message, when it was stored or in a replay.
+struct ReplayedMessage
+{
+    Message message;
+    TimeSpan span = {}; ///< When it was processed.
+    /// For a stored message, only those that its Sent content refers to, and only if the observer
+    /// needsAttachments().
+    std::vector<Attachment> attachments = {};
+    RunNotes notes = {}; ///< Empty for a stored message.
+};
+
+/// The version of a channel before an edit, which may be no edit at all.
+struct Baseline
+{
+    ChannelCode code;
+    /// If set, this version has processed the messages that were received since then.
+    std::optional<Timestamp> since = {};
+};
 
 /// Receives the results of replayMessages().
 class ReplayObserver
@@ -14,8 +33,13 @@ class ReplayObserver
 public:
     virtual ~ReplayObserver() = default;
 
-    /// Takes what is stored of a message, and `rerun`, which was made during `span`.
-    virtual void compare(Message stored, Message rerun, const TimeSpan &span) = 0;
+    virtual bool needsAttachments() const { return false; }
+    /// Takes what the deploy scripts have done, and those of the Baseline if that runs too.
+    virtual void addDeployment(const RunNotes &, const std::optional<RunNotes> &) {}
+    /// Takes what is stored of a message, its new results, and those in the Baseline if that has
+    /// run it too.
+    virtual void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
+                         const std::optional<ReplayedMessage> &before) = 0;
     /// Takes a message that the channel now refuses with `error`.
     virtual void addRefused(MessageId messageId, const QString &error) = 0;
     /// Takes a message that could not be run. See UncheckedMessages for `detail`.
@@ -29,15 +53,23 @@ TimeSpan processingSpan(const Message &message);
 /// message goes.
 QString groupName(const TestDifference &difference);
 
-/// Compares stored messages with their new results and groups the differences by field. No
-/// operation can fail. Not thread-safe.
+/// Counts messages by the direction in which they change, and groups their differences by field.
+///
+/// If a message has run in both versions, the two runs are compared, and its stored results only
+/// tell whether the replay is faithful. Otherwise the new results are compared with the stored
+/// ones. No operation can fail. Not thread-safe.
 class HistoryTally final : public ReplayObserver
 {
 public:
-    /// `channel` must outlive this object.
-    HistoryTally(const ChannelConfig &channel, const QStringList &ignored, ChannelVersion version);
+    enum class Version { Edited, Unedited }; ///< Without a Baseline, no edit is known.
 
-    void compare(Message stored, Message rerun, const TimeSpan &span) override;
+    /// `channel` and `baseline`, which may be null, must outlive this object.
+    HistoryTally(const ChannelConfig &channel, const QStringList &ignored, const Baseline *baseline,
+                 Version version);
+
+    void addDeployment(const RunNotes &notes, const std::optional<RunNotes> &before) override;
+    void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
+                 const std::optional<ReplayedMessage> &before) override;
     void addRefused(MessageId messageId, const QString &error) override;
     void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason,
                       const QString &detail) override;
@@ -50,18 +82,38 @@ private:
         HistoryDifference difference;
         MessageId lastMessage = 0;
     };
+    /// The differences of one message.
+    struct Differences
+    {
+        bool isEqual() const { return std::ranges::all_of(list, &TestDifference::isIgnored); }
 
-    bool hasResults(const ConnectorMessage &source) const;
-    void noteRepeatedFailure(const ConnectorMessage &imported, const ConnectorMessage &rerun);
-    /// `explanations` has some of the ignored differences, by their path.
-    void count(MessageId messageId, const std::vector<TestDifference> &differences,
-               const QMap<QString, Explanation> &explanations = {});
+        std::vector<TestDifference> list = {};
+        QMap<QString, QString> explanations = {}; ///< For some of the ignored ones, by their path.
+        bool isPartial = false; ///< Whether some of the stored results could not be compared.
+        bool hasUncomparedFailure = false;
+    };
+
+    /// `channel` is the version that has made `run`.
+    Differences compareWithStored(const ReplayedMessage &stored, const ReplayedMessage &run,
+                                  const ChannelConfig &channel) const;
+    std::vector<TestDifference> compareRuns(const ReplayedMessage &before,
+                                            const ReplayedMessage &after);
+    void countDirection(const Message &stored, const Message &before, const Message &after,
+                        const Differences &differences);
+    void noteRepeatedFailures(const Message &imported, const Message &rerun);
+    RepeatedOieDifference &entryOf(const OieDifference &difference);
+    void noteFormerDifferences(const RunNotes &notes);
+    void count(MessageId messageId, const Differences &differences);
 
     const ChannelConfig &m_channel;
     const IgnoreRules m_rules;
-    const ChannelVersion m_version;
+    const Baseline *const m_baseline;
+    const Version m_version;
     HistoryCheckReport m_report;
     std::map<std::pair<QString, bool>, Group> m_groups; ///< By field and whether it is ignored.
+    std::vector<TestDifference> m_deployDifferences; ///< They count for the next message.
+    std::vector<OieDifference> m_formerOieDifferences; ///< Those that the Baseline has met.
+    bool m_hasImportedMessages = false;
 };
 
 } // namespace millrace

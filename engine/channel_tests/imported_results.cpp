@@ -8,47 +8,78 @@
 #include "engine/model/oie_error.h"
 
 #include <QRegularExpression>
+#include <QSet>
 
 namespace millrace {
 namespace {
 
-// The engines word their own errors differently, but must agree on the text of a `throw`.
-bool isSameError(const QString &imported, const QString &rerun)
+enum class ErrorMatch { Same, Different, Unknown };
+
+// Returns names such as "TypeError" and "SQLException", without those that only wrap another.
+QSet<QString> errorClassesIn(const QString &text)
 {
-    static const QRegularExpression errorClass(uR"(\b(?:\w+Error|\w*Exception)\b|^Wrapped )"_s);
+    static const QRegularExpression name(uR"(\b(?!JavaException\b)\w+(?:Error|Exception)\b)"_s);
+    QSet<QString> names;
+    for (const QRegularExpressionMatch &match : name.globalMatch(text))
+        names.insert(match.captured());
+    return names;
+}
+
+// The engines word their own errors differently, but must agree on the class of an error and on the
+// text of a `throw`.
+ErrorMatch matchErrors(const QString &imported, const QString &rerun)
+{
     const QString thrown = oieScriptErrorDetails(imported);
     const QString summary = errorSummary(rerun);
-    if (thrown.isEmpty()) { // A message that could not be parsed is no mistake in a script.
+    if (summary == errorSummary(imported)
+        || (!thrown.isEmpty() && summary.endsWith(u": %1"_s.arg(thrown))))
+        return ErrorMatch::Same;
+    if (thrown.isEmpty()) {
         static const QRegularExpression mistake(uR"(\b(?:Reference|Type|Range)Error\b)"_s);
         const auto isOfSerializer = [](const QString &error) {
             return error.section(u'\n', 0, 0).contains(u"serializer"_s, Qt::CaseInsensitive);
         };
-        return !isOfSerializer(imported) || isOfSerializer(rerun) || !summary.contains(mistake);
+        if (!isOfSerializer(imported))
+            return ErrorMatch::Unknown;
+        // A message that could not be parsed is no mistake in a script.
+        return isOfSerializer(rerun)    ? ErrorMatch::Same
+            : summary.contains(mistake) ? ErrorMatch::Different
+                                        : ErrorMatch::Unknown;
     }
-    if (thrown.contains(errorClass))
-        return summary.contains(errorClass);
+    const QSet<QString> was = errorClassesIn(thrown);
+    const QSet<QString> is = errorClassesIn(summary);
+    if (!was.isEmpty() && !is.isEmpty())
+        return was.intersects(is) ? ErrorMatch::Same : ErrorMatch::Different;
     // Some errors of OIE's script engine have no class. Any other text was thrown by the script.
     static const QRegularExpression ofEngine(
         uR"(\bJava\b|\bjavax?\.|^Can't find method |^Cannot convert |^error instantiating )"
-        uR"(|^(?:missing|illegal|invalid|unterminated|syntax error)\b|^Exceeded maximum )"_s);
-    return summary.endsWith(u": "_s + thrown)
-        || (thrown.contains(ofEngine) && summary.contains(errorClass));
+        uR"(|^(?:missing|illegal|invalid|unterminated|syntax error)\b|^Exceeded maximum |^Wrapped )"_s);
+    return thrown.contains(ofEngine) && !is.isEmpty() ? ErrorMatch::Unknown : ErrorMatch::Different;
 }
 
-void alignErrors(ConnectorMessage &imported, ConnectorMessage &rerun)
+ErrorComparison alignErrors(ConnectorMessage &imported, ConnectorMessage &rerun)
 {
     // OIE records the failure of a response transformer as a processing error.
     for (ConnectorMessage *row : {&imported, &rerun}) {
         if (!row->isSource() && row->processingError.isEmpty())
             row->processingError = std::exchange(row->responseError, {});
     }
+    // A failed send is not tried again, but is given the stored reply.
+    const bool isReplayed = imported.sendAttempts > 0 && rerun.sendAttempts > 0
+        && rerun.errorLocations.isEmpty();
+    ErrorComparison comparison = ErrorComparison::Complete;
     for (QString ConnectorMessage::*error :
          {&ConnectorMessage::processingError, &ConnectorMessage::postprocessorError,
           &ConnectorMessage::responseError}) {
-        if (!(imported.*error).isEmpty() && !(rerun.*error).isEmpty()
-            && isSameError(imported.*error, rerun.*error))
+        if ((imported.*error).isEmpty() || (rerun.*error).isEmpty())
+            continue;
+        const ErrorMatch match = matchErrors(imported.*error, rerun.*error);
+        if (match != ErrorMatch::Different)
             rerun.*error = imported.*error;
+        if (match == ErrorMatch::Unknown && !isReplayed)
+            comparison = ErrorComparison::Inconclusive;
     }
+    return comparison;
 }
 
 // OIE keeps some tables of names and values, such as HTTP parameters, in the order of their hashes.
@@ -107,93 +138,31 @@ void alignSentContent(Content &imported, Content &rerun)
     rerun.data = writeProperties(*is);
 }
 
-// These rules recognize their difference exactly, so they cannot hide the effect of an edit.
-std::optional<Explanation> explainExactly(const TestDifference &difference)
+} // namespace
+
+ErrorComparison alignWithImported(ConnectorMessage &imported, ConnectorMessage &rerun)
 {
-    using enum Explanation::Kind;
+    if (imported.sent && rerun.sent)
+        alignSentContent(*imported.sent, *rerun.sent);
+    return alignErrors(imported, rerun);
+}
+
+QString explainDifference(const TestDifference &difference)
+{
     if (!difference.expected || !difference.actual)
-        return std::nullopt;
+        return {};
     const QString &was = *difference.expected;
     const QString &is = *difference.actual;
     if (difference.part.contains(u"/channelMap/") && isUnknownJavaObject(was))
-        return Explanation{NotComparable, u"OIE has stored a Java object"_s};
+        return u"OIE has stored a Java object"_s;
     if (difference.field == u"MSH-2" && is == QString(was + u'#'))
-        return Explanation{Deliberate, u"OIE drops the truncation character"_s};
+        return u"OIE drops the truncation character"_s;
     static const QRegularExpression caught(
         uR"(^.*?\b(?:(?:Type|Reference|Syntax|Range)Error|JavaException: [\w.]+): )"_s);
     if (const QString start = caught.match(was).captured();
         !start.isEmpty() && is.startsWith(start) && !difference.part.endsWith(u"/error"))
-        return Explanation{Deliberate, u"A caught error is worded differently"_s};
-    return std::nullopt;
-}
-
-// Explains a failure that occurs in only one of the engines. An edit could have the same effect.
-std::optional<Explanation> explainError(const TestDifference &difference)
-{
-    struct Rule
-    {
-        std::optional<QString> TestDifference::*side;
-        const char *error;
-        const char *explanation;
-    };
-    constexpr Rule rules[] = {
-        {&TestDifference::expected, "The choice of Java method java.lang.String.replace ",
-         "In OIE, replace() of a Java string rejects a regular expression"},
-        {&TestDifference::expected, "TypeError: Cannot find function ",
-         "OIE lacks a function that exists here"},
-        {&TestDifference::expected, "TypeError: The prefix \"",
-         "OIE strips namespace declarations that are in use"},
-        {&TestDifference::actual, "A template cannot be ",
-         "OIE sends the source text of a template that fails"},
-    };
-    if (!difference.part.endsWith(u"/error") || (difference.expected && difference.actual))
-        return std::nullopt;
-    for (const Rule &rule : rules) {
-        if ((difference.*rule.side).value_or(QString()).contains(QLatin1String(rule.error)))
-            return Explanation{Explanation::Kind::Deliberate, QLatin1String(rule.explanation)};
-    }
-    return std::nullopt;
-}
-
-// Returns whether OIE's JSON lacks a string, or has an empty object for lack of all its members.
-bool lacksJsonText(const TestDifference &difference)
-{
-    if (difference.field.isEmpty() || (difference.expected && difference.actual))
-        return false;
-    return difference.expected ? *difference.expected == u"{}"
-                               : difference.actual->startsWith(u'"');
-}
-
-} // namespace
-
-void alignWithImported(ConnectorMessage &imported, ConnectorMessage &rerun)
-{
-    alignErrors(imported, rerun);
-    if (imported.sent && rerun.sent)
-        alignSentContent(*imported.sent, *rerun.sent);
-}
-
-QMap<QString, Explanation> explainDifferences(const std::vector<TestDifference> &differences,
-                                              const ChannelConfig &channel, ChannelVersion version)
-{
-    QMap<QString, Explanation> explanations;
-    std::optional<bool> usesStringify;
-    for (const TestDifference &difference : differences) {
-        std::optional<Explanation> found = explainExactly(difference);
-        if (!found && version == ChannelVersion::Original) {
-            if (!usesStringify)
-                usesStringify = writeProperties(channel.document).contains("JSON.stringify");
-            if (*usesStringify && lacksJsonText(difference)) {
-                found = {Explanation::Kind::Deliberate,
-                         u"OIE's JSON.stringify() omits XML values"_s};
-            } else if ((found = explainError(difference))) {
-                explanations.insert(difference.part.section(u'/', 0, 0) + u"/status"_s, *found);
-            }
-        }
-        if (found)
-            explanations.insert(difference.path(), *found);
-    }
-    return explanations;
+        return u"A caught error is worded differently"_s;
+    return {};
 }
 
 bool differsByRunInAnyZone(const QString &first, const TimeSpan &firstSpan, const QString &second,

@@ -10,25 +10,16 @@
 
 namespace millrace {
 
-/// Rewrites the errors and the Sent content of a connector message and of its replay, so that they
-/// are equal if they mean the same.
-void alignWithImported(ConnectorMessage &imported, ConnectorMessage &rerun);
+/// Whether the errors of two engines could be compared.
+enum class ErrorComparison { Complete, Inconclusive };
 
-/// Why a difference from an imported message is not a change.
-struct Explanation
-{
-    enum class Kind {
-        Deliberate, ///< docs/compatibility.md lists it.
-        NotComparable, ///< OIE has not stored the value itself.
-    };
-    Kind kind = Kind::Deliberate;
-    QString text;
-};
-/// Whether a channel is known to be the one that has processed its imported messages.
-enum class ChannelVersion { MayBeEdited, Original };
-/// Returns the explanations of some `differences` in one message, by their path.
-QMap<QString, Explanation> explainDifferences(const std::vector<TestDifference> &differences,
-                                              const ChannelConfig &channel, ChannelVersion version);
+/// Rewrites the errors and the Sent content of a connector message and of its replay, so that they
+/// are equal if they mean the same. Errors that cannot be compared become equal too.
+ErrorComparison alignWithImported(ConnectorMessage &imported, ConnectorMessage &rerun);
+
+/// Returns why a difference from an imported message is not a change, or an empty string. The rules
+/// recognize their difference exactly, so they cannot hide the effect of an edit.
+QString explainDifference(const TestDifference &difference);
 
 /// Like differsByRun(), for a first value from a server whose time zone is unknown.
 bool differsByRunInAnyZone(const QString &first, const TimeSpan &firstSpan, const QString &second,

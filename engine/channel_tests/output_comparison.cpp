@@ -36,21 +36,22 @@ TestResults outputOf(const ConnectorMessage &send, const ChannelConfig &channel)
 
 } // namespace
 
-void OutputComparison::compare(Message stored, Message rerun, const TimeSpan &span)
+void OutputComparison::compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
+                               const std::optional<ReplayedMessage> &)
 {
     for (const ConnectorConfig &destination : m_channel.destinations) {
-        const Verdict found = verdictOn(stored, rerun, destination.metaDataId, span);
+        const Verdict found = verdictOn(stored, rerun, destination.metaDataId);
         if (found.kind != Verdict::Kind::Same || !found.fields.isEmpty())
-            m_verdicts[{stored.messageId, destination.metaDataId}] = found;
+            m_verdicts[{stored.message.messageId, destination.metaDataId}] = found;
     }
 }
 
-OutputComparison::Verdict OutputComparison::verdictOn(const Message &stored, const Message &rerun,
-                                                      MetaDataId destination,
-                                                      const TimeSpan &span) const
+OutputComparison::Verdict OutputComparison::verdictOn(const ReplayedMessage &stored,
+                                                      const ReplayedMessage &rerun,
+                                                      MetaDataId destination) const
 {
-    const ConnectorMessage *was = sendAt(stored, destination);
-    const ConnectorMessage *is = sendAt(rerun, destination);
+    const ConnectorMessage *was = sendAt(stored.message, destination);
+    const ConnectorMessage *is = sendAt(rerun.message, destination);
     if (!is)
         return {was ? Verdict::Kind::Dropped : Verdict::Kind::Same};
     if (was && !was->sent)
@@ -65,10 +66,9 @@ OutputComparison::Verdict OutputComparison::verdictOn(const Message &stored, con
                                      m_rules);
     }
     Verdict result;
-    const TimeSpan storedSpan = processingSpan(stored);
     for (const TestDifference &difference : differences) {
         if (difference.expected && difference.actual
-            && differsByRun(*difference.expected, storedSpan, *difference.actual, span))
+            && differsByRun(*difference.expected, stored.span, *difference.actual, rerun.span))
             continue;
         result.fields += groupName(difference);
         if (!m_rules.matches(difference))

@@ -33,7 +33,8 @@ public:
         : m_channel(channel), m_rules(ignored)
     {}
 
-    void compare(Message stored, Message rerun, const TimeSpan &span) override;
+    void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
+                 const std::optional<ReplayedMessage> &) override;
     void addRefused(MessageId messageId, const QString &) override { m_unknown.insert(messageId); }
     void addUnchecked(MessageId messageId, UncheckedMessages::Reason, const QString &) override
     {
@@ -44,8 +45,8 @@ public:
     Verdict verdict(MessageId messageId, MetaDataId destination) const;
 
 private:
-    Verdict verdictOn(const Message &stored, const Message &rerun, MetaDataId destination,
-                      const TimeSpan &span) const;
+    Verdict verdictOn(const ReplayedMessage &stored, const ReplayedMessage &rerun,
+                      MetaDataId destination) const;
 
     const ChannelConfig &m_channel;
     const IgnoreRules m_rules;

@@ -168,7 +168,13 @@ bool isRepeatable(const PreviewSetup &setup)
 RunNotes takeRunNotes(ChannelPreview &preview)
 {
     const PreviewResult trace = preview.takeTrace();
-    return {obstacleIn(trace, preview), trace.oieDifferences};
+    RunNotes notes{obstacleIn(trace, preview),
+                   trace.oieDifferences,
+                   {},
+                   preview.takeReached(),
+                   !trace.errors.empty()};
+    addWrites(notes.writes, trace.calls);
+    return notes;
 }
 
 RunNotes takeDeployNotes(ChannelPreview &preview)

@@ -27,6 +27,9 @@ struct RunNotes
     /// assumed answer gives no text.
     TestObstacle obstacle = {};
     std::vector<OieDifference> oieDifferences = {};
+    TestResults writes = {}; ///< Such as "write1/call".
+    std::set<int> reached = {}; ///< See ChannelPreview::takeReached().
+    bool hasScriptError = false;
 };
 
 /// Takes the preview's trace and returns what matters of it.

@@ -34,6 +34,7 @@ millrace_add_module(millrace_model
         problem_subject.cpp
         property_tree.cpp
         repair_records.cpp
+        replay_verdict.cpp
         response.cpp
         response_xml.cpp
         rules/attention_rules.cpp

@@ -184,22 +184,51 @@ struct RepeatedOieDifference
 {
     OieDifference difference;
     std::vector<MessageId> messages = {}; ///< All of them. Empty if only a deploy script has.
+    /// Whether the edit has introduced it, or OIE has stored another result for one of the
+    /// messages. It is set only if the messages are imported ones.
+    bool matters = false;
 };
 
-/// The result of a check against history.
+/// A part of an edit whose effect a check against history has not seen.
+struct UncheckedEdit
+{
+    enum class Reason {
+        NotRun, ///< No message has reached it, apart from those that fail in both versions.
+        NoEffect, ///< It ran, and no result differs. Other messages may show its effect.
+        NotReplayed, ///< A replay does not show all that it does, as for a port.
+        NotCompared, ///< The version before the edit did not run.
+    };
+    QString place; ///< Such as "Source, step 2 'room', lines 3, 4". It quotes no value.
+    Reason reason = Reason::NotRun;
+};
+
+/// The result of a check against history. verdictOn() puts it into words.
 struct HistoryCheckReport
 {
     TestObstacle obstacle = {};
     qint64 checked = 0;
     qint64 changed = 0; ///< Of those, the ones with a difference that is not ignored.
-    qint64 statusesOnly = 0; ///< Of those checked, the ones stored without their results.
+    qint64 statusesOnly =
+        0; ///< Of those checked, the ones whose stored results could be compared only in part.
     std::vector<HistoryDifference> differences = {}; ///< The most frequent first; ignored last.
     std::vector<UncheckedMessages> unchecked = {};
     QByteArray recording = {}; ///< See PreviewResult::recording.
-    /// Of those checked and not changed, the imported ones with a deliberate difference from OIE.
-    qint64 deliberate = 0;
     std::vector<RepeatedFailure> failures = {};
     std::vector<RepeatedOieDifference> oieDifferences = {}; ///< They change no count.
+
+    // The next four are the directions. A message that is not reproduced may have none.
+    qint64 repaired = 0; ///< Fewer connectors fail, and the others send the same.
+    qint64 newlyFailing = 0;
+    qint64 otherOutput = 0;
+    qint64 unchanged = 0;
+    /// The messages for which the version before the edit has another result than the stored one.
+    qint64 notReproduced = 0;
+    qint64 succeeded = 0; ///< Of those checked, the ones that were stored without a failure.
+    /// The imported messages that fail here too, but whose errors cannot be compared.
+    qint64 uncomparedFailures = 0;
+    /// The messages whose scripts write or route something, which there was no run to compare with.
+    qint64 uncomparedWrites = 0;
+    std::vector<UncheckedEdit> uncheckedEdits = {};
 };
 
 } // namespace millrace

@@ -7,8 +7,8 @@
 
 #include "engine/model/certificate.h"
 #include "engine/model/channel_state.h"
-#include "engine/model/channel_test.h"
 #include "engine/model/import_review.h"
+#include "engine/model/replay_verdict.h"
 
 namespace millrace {
 
@@ -134,20 +134,9 @@ struct ProofRequest
 /// The result of replaying the pulled messages of one channel.
 struct ChannelProof
 {
-    /// The worst that applies to one of its messages.
-    enum class Verdict {
-        Equal,
-        Deliberate,
-        PartlyChecked, ///< Nothing differs, but some messages or results could not be compared.
-        NotCheckable,
-        Different,
-    };
-
     ChannelId id = {};
     QString name = {};
-    Verdict verdict = Verdict::NotCheckable;
-    QString summary = {}; ///< Such as "48 equal, 2 different".
-    QStringList notes = {}; ///< What limits the meaning of the verdict.
+    ReplayVerdict verdict = {};
     HistoryCheckReport report = {}; ///< It has the server's message IDs.
 };
 
@@ -172,6 +161,7 @@ struct PushReview
     QStringList warnings = {};
     QStringList checks = {}; ///< The results of the saved tests and of the pulled messages.
     QString token = {}; ///< Identifies both versions, so that only what was reviewed is pushed.
+    QStringList harm = {}; ///< What the checks have found that the user must consent to.
 };
 
 /// What a server has made of a message that it was asked to reprocess.

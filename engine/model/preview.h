@@ -84,7 +84,18 @@ struct PreviewSetup
     ValueMap globalChannelMap = {};
     /// The zone of `clock`, such as "Europe/Berlin". If it is empty or unknown, it is the system's.
     QString timeZone = {};
+    bool tracksStatements = false; ///< Whether it notes which statements are reached.
 };
+
+/// A statement of a script, including those that it contains.
+struct CoveredStatement
+{
+    int firstLine = 0;
+    int lastLine = 0;
+    bool wasReached = false;
+};
+/// The statements of the scripts of a preview, by the text of their script.
+using ScriptCoverage = std::map<QByteArray, std::vector<CoveredStatement>>;
 
 /// The input of a preview.
 struct PreviewRequest

@@ -12,6 +12,7 @@ millrace_add_module(millrace_oie COLD
         consequences.cpp
         message_sample.cpp
         oie_client.cpp
+        packed_code.cpp
         proof.cpp
         proof_report.cpp
         pull.cpp

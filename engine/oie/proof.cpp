@@ -2,6 +2,7 @@
 #include "engine/oie/proof.h"
 
 #include "engine/channel_tests/history_check.h"
+#include "engine/oie/packed_code.h"
 #include "engine/oie/proof_report.h"
 #include "engine/oie/server_state.h"
 
@@ -16,25 +17,43 @@ struct ChannelToProve
     std::vector<ImportedMessage> messages;
 };
 
-// Returns why the channel is not the one that the server was running, if it is not.
-QStringList versionNotes(const ChannelToProve &subject, const ServerRecord &record,
-                         const Inventory &here)
+// What a channel is compared with, and what must be said about that.
+struct ProofBasis
 {
-    const ChannelId &id = subject.channel.id;
-    if (!record.pulled.contains(id))
-        return {u"The channel has not been pulled from this server."_s};
+    std::optional<Baseline> baseline = {};
+    QStringList notes = {};
+    QStringList limits = {}; // See verdictOn().
+};
+
+ProofBasis basisOfProof(const ChannelCode &code, const ServerRecord &record, const Inventory &here)
+{
+    const ChannelId &id = code.channel.id;
+    ProofBasis basis;
+    if (!record.pulled.contains(id)) {
+        basis.limits += u"The channel has not been pulled from this server."_s;
+        return basis;
+    }
     const PulledChannel pulled = record.pulled.value(id);
-    QStringList notes;
-    if (syncState({here.fingerprints.value(id), pulled.fingerprint}, record.base.value(id))
-        != SyncState::Same)
-        notes += u"The channel differs from the one that the server had at the last pull."_s;
+    const Versions base = record.base.value(id);
+    const QString fingerprint = here.fingerprints.value(id);
+    if (syncState({fingerprint, pulled.fingerprint}, base) != SyncState::Same)
+        basis.notes += u"The channel differs from the one that the server had at the last pull."_s;
     if (here.sharedCodeOf(id) != pulled.sharedCode)
-        notes +=
+        basis.notes +=
             u"Its code templates or the global scripts differ from those that the server had at the last pull."_s;
+
+    if (Result<ChannelCode> kept = unpackCode(pulled.code))
+        basis.baseline = Baseline{std::move(*kept), pulled.since};
+    else if (basis.notes.isEmpty())
+        basis.baseline = Baseline{code, pulled.since};
+    else
+        basis.limits += u"Not checked: the edits. Pull again, to keep the server's version."_s;
+    if (record.pushes.contains(id) && base.there != pulled.fingerprint)
+        basis.limits += u"The server's version has changed since the last pull. Pull again."_s;
     if (pulled.ranOtherVersion)
-        notes +=
+        basis.notes +=
             u"The server was running an earlier version than its saved one, and that cannot be pulled."_s;
-    return notes;
+    return basis;
 }
 
 void useServerIds(HistoryCheckReport &report, const std::vector<ImportedMessage> &messages)
@@ -92,19 +111,21 @@ Result<Proof> prove(const ProofRequest &request, const ServerRecord &record,
     control.setCount(total);
 
     const Inventory here = workspaceInventory(workbench);
+    const ChannelScripts globalScripts = workbench.configuration.globalScripts();
     Proof proof;
     qint64 done = 0;
     for (const ChannelToProve &subject : subjects) {
         std::vector<MessageId> messages;
         for (const ImportedMessage &message : subject.messages)
             messages.push_back(message.id);
-        QStringList notes = versionNotes(subject, record, here);
-        const ChannelVersion version = notes.isEmpty() ? ChannelVersion::Original
-                                                       : ChannelVersion::MayBeEdited;
+        const ChannelCode code{subject.channel, here.libraries, globalScripts};
+        ProofBasis basis = basisOfProof(code, record, here);
         HistoryCheckReport report;
         if (!messages.empty()) {
             // The global maps of this engine say nothing about those of the server.
-            const HistoryCheckRequest check{{.channel = subject.channel,
+            const HistoryCheckRequest check{{.channel = code.channel,
+                                             .libraries = code.libraries,
+                                             .globalScripts = code.globalScripts,
                                              .allowed = request.allowed,
                                              .maps = PreviewMaps::Empty},
                                             0,
@@ -113,24 +134,25 @@ Result<Proof> prove(const ProofRequest &request, const ServerRecord &record,
                              checkAgainstHistory(
                                  check, messages, *reader, workbench.openPreview, control.stop,
                                  [&](qint64 more) { control.report(done + more, total); },
-                                 version));
+                                 basis.baseline ? &*basis.baseline : nullptr));
         }
         done += std::ssize(messages);
         useServerIds(report, subject.messages);
         if (request.patientData == ProofRequest::PatientData::LeaveOut)
             removePatientData(report, codeOf(subject.channel, here));
-        ChannelProof &result = proof.channels.emplace_back(
-            judge(subject.channel, std::move(report)));
         const PulledChannel pulled = record.pulled.value(subject.channel.id);
         const qint64 older = std::ranges::count_if(
             subject.messages, [&pulled](const ImportedMessage &message) {
                 return message.receivedDate < pulled.deployed;
             });
-        if (older > 0 && result.report.changed > 0)
-            notes +=
+        if (older > 0 && report.notReproduced > 0)
+            basis.notes +=
                 u"%1 of the messages are older than the last deployment, so another version may have processed them."_s
                     .arg(older);
-        result.notes = notes + result.notes;
+        ReplayVerdict verdict = verdictOn(report, subject.channel, basis.limits);
+        verdict.notes += basis.notes;
+        proof.channels.push_back(
+            {subject.channel.id, subject.channel.name, std::move(verdict), std::move(report)});
     }
     proof.html = proofReport(
         proof.channels,

@@ -2,15 +2,12 @@
 #pragma once
 
 /// \file
-/// Judges and presents the results of replaying pulled messages. The functions do no I/O, cannot
+/// Presents the results of replaying pulled messages. The functions do no I/O, cannot
 /// fail and are thread-safe.
 
 #include "engine/model/oie_server.h"
 
 namespace millrace::oie {
-
-/// Returns the verdict on a channel, with its summary.
-ChannelProof judge(const ChannelConfig &channel, HistoryCheckReport report);
 
 /// Removes all values from `report`. The name of a field can be data too, as in a JSON object with
 /// patients as its keys, so a word in it stays only if it occurs in `code`, the text of the

@@ -7,6 +7,7 @@
 #include "engine/message_jobs/message_import.h"
 #include "engine/model/imported_message.h"
 #include "engine/oie/message_sample.h"
+#include "engine/oie/packed_code.h"
 #include "engine/oie/server_state.h"
 
 #include <QRandomGenerator>
@@ -52,8 +53,12 @@ public:
                     outcome.skipped);
         }
         const Inventory now = workspaceInventory(workbench);
-        RETURN_IF_ERROR(records.update(
-            client.name(), [&](ServerRecord &record) { noteVersions(record, now, imported); }));
+        QMap<ChannelId, QByteArray> code;
+        for (const ChannelId &id : m_selected)
+            code.insert(id, serverCode(id, imported, workbench));
+        RETURN_IF_ERROR(records.update(client.name(), [&](ServerRecord &record) {
+            noteVersions(record, now, imported, code);
+        }));
         std::erase_if(m_selected,
                       [&now](const ChannelId &id) { return !now.fingerprints.contains(id); });
         return m_selected;
@@ -156,8 +161,21 @@ private:
         return {};
     }
 
+    // An import converts a channel, so the workspace's copy is preferred: only edits differ from
+    // it.
+    QByteArray serverCode(const ChannelId &id, const std::vector<ChannelId> &imported,
+                          const Workbench &workbench) const
+    {
+        const Result<ChannelConfig> copy = workbench.channels.channelConfig(id);
+        const bool isCopy = copy
+            && (m_before.stateOf(id) == SyncState::Same || std::ranges::count(imported, id) > 0);
+        return packCode(isCopy ? copy->document : *m_server.channel(id), m_server.libraries,
+                        m_server.globalScripts);
+    }
+
     void noteVersions(ServerRecord &record, const Inventory &now,
-                      const std::vector<ChannelId> &imported) const
+                      const std::vector<ChannelId> &imported,
+                      const QMap<ChannelId, QByteArray> &code) const
     {
         record.version = m_server.version;
         const QMap<QString, QString> &theirs = m_before.there.fingerprints;
@@ -168,10 +186,19 @@ private:
         }
         for (const ChannelId &id : m_selected) {
             const ChannelStatus status = m_server.statuses.value(id);
-            record.pulled.insert(
-                id,
-                {status.runsOtherVersion(record.deployments.value(id), theirs.value(id)),
-                 status.deployed, m_before.there.sharedCodeOf(id), theirs.value(id)});
+            const PulledChannel last = record.pulled.value(id);
+            PulledChannel pulled{
+                status.runsOtherVersion(record.deployments.value(id), theirs.value(id)),
+                status.deployed,
+                m_before.there.sharedCodeOf(id),
+                theirs.value(id),
+                code.value(id),
+                last.since};
+            if (record.pulled.contains(id)
+                && (last.ranOtherVersion || last.fingerprint != pulled.fingerprint
+                    || last.sharedCode != pulled.sharedCode))
+                pulled.since = std::max(last.since, status.deployed);
+            record.pulled.insert(id, pulled);
         }
     }
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/oie/push_review.h"
 
+#include "engine/oie/packed_code.h"
 #include "engine/oie/proof.h"
+
+#include <limits>
 
 namespace millrace::oie {
 namespace {
@@ -20,8 +23,8 @@ Result<QStringList> readConnectorTypes(Client &client)
                            : Result<QStringList>(names);
 }
 
-Result<QStringList> runSavedTests(const ChannelConfig &channel, TestService &service,
-                                  const JobControl &control)
+Result<void> runSavedTests(const ChannelConfig &channel, TestService &service,
+                           const JobControl &control, PushReview &review)
 {
     ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests, service.tests(channel.id).result());
     QStringList failed;
@@ -32,25 +35,45 @@ Result<QStringList> runSavedTests(const ChannelConfig &channel, TestService &ser
         if (!outcome.passed())
             failed += u"  FAILED: "_s + test.name;
     }
-    failed.prepend(tests.empty() ? u"Saved tests: none"_s
-                                 : u"Saved tests: %1 passed, %2 failed"_s
-                                       .arg(std::ssize(tests) - failed.size())
-                                       .arg(failed.size()));
-    return failed;
+    review.checks += tests.empty()
+        ? u"Saved tests: none"_s
+        : u"Saved tests: %1 passed, %2 failed"_s.arg(std::ssize(tests) - failed.size())
+              .arg(failed.size());
+    review.checks += failed;
+    if (!failed.isEmpty())
+        review.harm += u"%1 of the saved tests fail."_s.arg(failed.size());
+    return {};
 }
 
-QStringList proofLines(const ChannelProof &proof)
+Result<PushPlan> planAgainst(const ServerState &server, Client &client, const ServerRecord &record,
+                             const ChannelId &id, const Workbench &workbench)
 {
-    constexpr qsizetype maxLines = 12;
-    QStringList lines{u"Pulled messages: "_s + proof.summary};
-    for (const HistoryDifference &difference : proof.report.differences) {
-        if (!difference.isIgnored)
-            lines += u"  %1: %2 messages"_s.arg(difference.field,
-                                                QString::number(difference.count));
+    ASSIGN_OR_RETURN(const QStringList connectors, readConnectorTypes(client));
+    ASSIGN_OR_RETURN(const ChannelConfig channel, workbench.channels.channelConfig(id));
+    return planPush(
+        {channel.document, server, record, compare(server, record, workbench), connectors});
+}
+
+// A push replaces what the server has now. After an earlier push, that is not what was pulled.
+ServerRecord withPresentVersions(ServerRecord record, const ServerState &server)
+{
+    Inventory there;
+    there.addSharedCode(server.libraries, server.globalScripts);
+    for (auto pulled = record.pulled.begin(); pulled != record.pulled.end(); ++pulled) {
+        const PropertyTree *channel = server.channel(pulled.key());
+        if (!channel || isStub(*channel))
+            continue;
+        const QString present = fingerprint(*channel);
+        const QString sharedCode = there.sharedCodeOf(pulled.key());
+        const bool hasChanged = present != pulled->fingerprint || sharedCode != pulled->sharedCode;
+        if (hasChanged || pulled->code.isEmpty())
+            pulled->code = packCode(*channel, server.libraries, server.globalScripts);
+        if (hasChanged)
+            pulled->since = std::numeric_limits<Timestamp>::max();
+        pulled->fingerprint = present;
+        pulled->sharedCode = sharedCode;
     }
-    return lines.size() <= maxLines
-        ? lines
-        : lines.first(maxLines) << u"  and %1 more fields"_s.arg(lines.size() - maxLines);
+    return record;
 }
 
 } // namespace
@@ -59,16 +82,14 @@ Result<PushPlan> readPushPlan(Client &client, const ServerRecord &record, const 
                               const Workbench &workbench)
 {
     ASSIGN_OR_RETURN(const ServerState server, readServerState(client));
-    ASSIGN_OR_RETURN(const QStringList connectors, readConnectorTypes(client));
-    ASSIGN_OR_RETURN(const ChannelConfig channel, workbench.channels.channelConfig(id));
-    return planPush(
-        {channel.document, server, record, compare(server, record, workbench), connectors});
+    return planAgainst(server, client, record, id, workbench);
 }
 
 Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const ChannelId &id,
                               const Workbench &workbench, const JobControl &control)
 {
-    ASSIGN_OR_RETURN(const PushPlan plan, readPushPlan(client, record, id, workbench));
+    ASSIGN_OR_RETURN(const ServerState server, readServerState(client));
+    ASSIGN_OR_RETURN(const PushPlan plan, planAgainst(server, client, record, id, workbench));
     ASSIGN_OR_RETURN(const ChannelConfig channel, workbench.channels.channelConfig(id));
     PushReview review = plan.review;
     if (const Result<void> writable = client.checkWritable(); !writable)
@@ -85,9 +106,12 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
         review.warnings +=
             u"Portability was not checked, because the workspace has turned these warnings off."_s;
 
-    ASSIGN_OR_RETURN(review.checks, runSavedTests(channel, workbench.tests, control));
-    ASSIGN_OR_RETURN(const Proof proof, prove({client.name(), {id}}, record, workbench, control));
-    review.checks += proofLines(proof.channels.front());
+    RETURN_IF_ERROR(runSavedTests(channel, workbench.tests, control, review));
+    const ServerRecord present = withPresentVersions(record, server);
+    ASSIGN_OR_RETURN(const Proof proof, prove({client.name(), {id}}, present, workbench, control));
+    const ChannelProof &own = proof.channels.front();
+    review.checks += verdictLines(own.name, own.verdict, own.report);
+    review.harm += harmOf(own.report);
     return review;
 }
 

@@ -99,8 +99,12 @@ QJsonObject recordToJson(const ServerRecord &record)
 {
     const ServerProfile &profile = record.profile;
     const auto pulled = [](const PulledChannel &channel) {
-        return QJsonArray{channel.ranOtherVersion, channel.deployed, channel.sharedCode,
-                          channel.fingerprint};
+        return QJsonArray{channel.ranOtherVersion,
+                          channel.deployed,
+                          channel.sharedCode,
+                          channel.fingerprint,
+                          QString::fromLatin1(channel.code.toBase64()),
+                          channel.since};
     };
     const auto deployment = [](const KnownDeployment &known) {
         return QJsonArray{known.deployed, known.fingerprint};
@@ -125,8 +129,12 @@ QJsonObject recordToJson(const ServerRecord &record)
 ServerRecord recordFromJson(const QString &name, const QJsonValue &json)
 {
     const auto pulled = [](const QJsonValue &channel) {
-        return PulledChannel{channel[0].toBool(), channel[1].toInteger(), channel[2].toString(),
-                             channel[3].toString()};
+        return PulledChannel{channel[0].toBool(),
+                             channel[1].toInteger(),
+                             channel[2].toString(),
+                             channel[3].toString(),
+                             QByteArray::fromBase64(channel[4].toString().toLatin1()),
+                             channel[5].toInteger()};
     };
     const auto versions = [](const QJsonValue &base) {
         return Versions{base[0].toString(), base[1].toString()};

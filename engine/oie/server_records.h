@@ -19,6 +19,8 @@ struct PulledChannel
     Timestamp deployed = 0; ///< Zero if it was not deployed.
     QString sharedCode = {}; ///< See Inventory::sharedCodeOf().
     QString fingerprint = {}; ///< Of the server's saved version.
+    QByteArray code = {}; ///< That version, from packCode(). Millrace 1.1 has not kept it.
+    Timestamp since = 0; ///< Another version is known to have processed the messages before this.
 };
 
 /// What a deployment is known to run. Saving a channel and changing it back raises its revision,

@@ -168,7 +168,8 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     const int slowdown = usesJvm || observation.debugger || setup.recorded ? 10 : 1;
     m_trace = std::make_shared<ScriptTrace>(
         ScriptTrace::Options{observation.detail, observation.debugger,
-                             limitTime(services.scriptLimits, setup.timeout * slowdown)},
+                             limitTime(services.scriptLimits, setup.timeout * slowdown),
+                             setup.tracksStatements},
         loadRecordings(setup, workspace));
     if (!m_problems.empty())
         return;

@@ -71,6 +71,14 @@ public:
     PreviewResult takeTrace() { return m_trace->takeResult(); }
     /// Like takeTrace(), without starting over.
     PreviewResult trace() const { return m_trace->result(); }
+    /// Returns numbers for the statements that were reached since the last call. There are none
+    /// without PreviewSetup::tracksStatements.
+    std::set<int> takeReached() { return m_trace->takeReached(); }
+    /// Returns all statements, given some numbers from takeReached().
+    ScriptCoverage coverage(const std::set<int> &reached) const
+    {
+        return m_trace->sites().coverage(reached);
+    }
     /// Returns the calls of all inputs so far.
     const CallSession &calls() const { return m_trace->calls(); }
     /// Processes `inputs` and returns the whole result.

@@ -309,7 +309,8 @@ ENUM(PullRequest::Content, Original, Deidentified);
 ENUM(PullRequest::ConfigurationMap, LeaveOut, Include);
 ENUM(PullRequest::LocalEdits, Keep, Overwrite);
 ENUM(ProofRequest::PatientData, LeaveOut, Include);
-ENUM(ChannelProof::Verdict, Equal, Deliberate, PartlyChecked, NotCheckable, Different);
+ENUM(ReplayVerdict::Kind, Equal, Repaired, PartlyChecked, NotCheckable, DiffersOnOie, Different);
+ENUM(UncheckedEdit::Reason, NotRun, NoEffect, NotReplayed, NotCompared);
 ENUM(ServerReprocessing::Outcome, Delivered, Skipped, Waiting, Failed);
 
 STRUCT(Error, code, message);
@@ -507,7 +508,7 @@ STRUCT(PreviewResult, problems, outputs, errors, blocked, log, lines, elements, 
        globalMap, calls, recording, oieDifferences, missingKeys);
 STRUCT(SimulatedReply, kind, text);
 STRUCT(PreviewSetup, channel, libraries, globalScripts, replies, allowed, maps, timeout, recorded,
-       calls, savedCalls, clock, globalMap, globalChannelMap, timeZone);
+       calls, savedCalls, clock, globalMap, globalChannelMap, timeZone, tracksStatements);
 STRUCT(PreviewRequest, setup, inputs, detail);
 STRUCT(DebugFrame, function, position, variables);
 STRUCT(DebugState, session, stack, result);
@@ -524,9 +525,11 @@ STRUCT(HistoryDifference::Example, messageId, difference);
 STRUCT(HistoryDifference, field, isIgnored, count, parts, examples, explanation);
 STRUCT(UncheckedMessages, reason, count, examples, detail);
 STRUCT(RepeatedFailure, connector, location, count, example);
-STRUCT(RepeatedOieDifference, difference, messages);
+STRUCT(RepeatedOieDifference, difference, messages, matters);
+STRUCT(UncheckedEdit, place, reason);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
-       recording, deliberate, failures, oieDifferences);
+       recording, failures, oieDifferences, repaired, newlyFailing, otherOutput, unchanged,
+       notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits);
 STRUCT(HistoryCheckRequest, setup, count, ignored);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,
@@ -612,10 +615,11 @@ STRUCT(PullRequest, server, channels, messages, messagesPerSecond, content, conf
 STRUCT(PullOutcome, channels, messages, knownMessages, kept, warnings, problems, held);
 STRUCT(PulledFailure, id, serverId, receivedDate, connector, connectorName);
 STRUCT(ProofRequest, server, channels, patientData, ignored, allowed);
-STRUCT(ChannelProof, id, name, verdict, summary, notes, report);
+STRUCT(ReplayVerdict, kind, summary, notes);
+STRUCT(ChannelProof, id, name, verdict, report);
 STRUCT(Proof, channels, html);
 STRUCT(PushDifference, title, lines);
-STRUCT(PushReview, differences, refusals, warnings, checks, token);
+STRUCT(PushReview, differences, refusals, warnings, checks, token, harm);
 STRUCT(ServerReprocessing, id, outcome, text);
 
 } // namespace millrace::rpc

@@ -574,6 +574,13 @@ void ChannelDeployer::compareSharedCode()
     }
 }
 
+Result<std::optional<DeployedVersion>> ChannelDeployer::deployedVersion(const ChannelId &id) const
+{
+    if (!isDeployed(id))
+        return std::optional<DeployedVersion>();
+    return m_record.versions().find(id);
+}
+
 bool ChannelDeployer::isDeployed(const ChannelId &id) const
 {
     return m_deployments.channel(id) != nullptr;

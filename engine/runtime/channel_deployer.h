@@ -113,6 +113,9 @@ public:
     void compareSharedCode();
 
     bool isDeployed(const ChannelId &id) const;
+    /// Returns what is deployed of a channel, or nothing if it is not deployed or that is not
+    /// recorded. Blocks, and fails like DeployedVersions.
+    Result<std::optional<DeployedVersion>> deployedVersion(const ChannelId &id) const;
     /// Returns the channels that are deployed or have unfinished tasks.
     std::vector<ChannelId> activeIds() const;
     /// Returns the non-empty global channel maps of deployed channels.

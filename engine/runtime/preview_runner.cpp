@@ -4,6 +4,7 @@
 #include "engine/model/live_object.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
+#include "engine/runtime/deployed_versions.h"
 #include "engine/script/host/unshared_data.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
@@ -99,6 +100,26 @@ std::unique_ptr<ChannelPreview> PreviewRunner::open(const PreviewSetup &setup,
     return std::make_unique<ChannelPreview>(
         setup, workspaceFor(setup),
         ChannelPreview::Observation{PreviewRequest::Detail::Results, nullptr}, stop);
+}
+
+PreviewSetup PreviewRunner::withSharedCode(PreviewSetup setup) const
+{
+    if (!setup.libraries)
+        setup.libraries = m_workspace.libraries();
+    if (!setup.globalScripts)
+        setup.globalScripts = m_compiler.savedCode(setup.channel.id).globalScripts;
+    return setup;
+}
+
+Result<std::optional<ChannelCode>> PreviewRunner::currentCode(const ChannelId &id) const
+{
+    ASSIGN_OR_RETURN(std::optional<DeployedVersion> version, m_deployer.deployedVersion(id));
+    if (const auto saved = m_channels.find(id); saved && !version)
+        version = DeployedVersion{*saved, m_compiler.savedCode(id)};
+    if (!version)
+        return std::optional<ChannelCode>();
+    return std::optional(
+        ChannelCode{version->channel, version->code.libraries, version->code.globalScripts});
 }
 
 PreviewResult PreviewRunner::run(const PreviewRequest &request, std::stop_token stop,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/channel_code.h"
 #include "engine/preview/channel_preview.h"
 #include "engine/workspace/workspace_keys.h"
 
@@ -30,6 +31,12 @@ public:
     /// Runs a whole preview. `debugger` may be null.
     PreviewResult run(const PreviewRequest &request, std::stop_token stop,
                       ScriptDebugger *debugger = nullptr) const;
+
+    /// Returns `setup` with the workspace's libraries and global scripts, unless it has its own.
+    PreviewSetup withSharedCode(PreviewSetup setup) const;
+    /// Returns the deployed version of a channel, or else the saved one, or else nothing. Fails if
+    /// the record of the deployment cannot be read.
+    Result<std::optional<ChannelCode>> currentCode(const ChannelId &id) const;
 
 private:
     /// `depth` counts the previews that have routed a message to this one.

@@ -83,7 +83,7 @@ LocalTestService::LocalTestService(RequestRunner &runner, ReaderThread &reader, 
                                    const ChannelRepository &channels, TestRepository &repository,
                                    const PreviewRunner &previews, MessageStore &store)
     : m_runner(runner), m_reader(reader), m_audit(audit), m_channels(channels),
-      m_repository(repository), m_store(store),
+      m_repository(repository), m_store(store), m_previews(previews),
       m_open(std::bind_front(&PreviewRunner::open, &previews))
 {}
 
@@ -207,8 +207,17 @@ Result<HistoryCheckReport> LocalTestService::runHistoryCheck(const HistoryCheckR
                      latestIds(*reader, request.setup.channel.id, request.count));
     control.annotate(u"messageIds"_s, messageIdRanges(ids));
     control.setCount(qint64(ids.size()));
-    return checkAgainstHistory(request, ids, *reader, m_open, control.stop,
-                               [&](qint64 done) { control.report(done, qint64(ids.size())); });
+    HistoryCheckRequest complete = request;
+    complete.setup = m_previews.withSharedCode(request.setup);
+    ASSIGN_OR_RETURN(const std::optional<ChannelCode> current,
+                     m_previews.currentCode(request.setup.channel.id));
+    std::optional<Baseline> baseline;
+    if (current)
+        baseline = Baseline{*current};
+    return checkAgainstHistory(
+        complete, ids, *reader, m_open, control.stop,
+        [&](qint64 done) { control.report(done, qint64(ids.size())); },
+        baseline ? &*baseline : nullptr);
 }
 
 } // namespace millrace

@@ -49,6 +49,7 @@ private:
     const ChannelRepository &m_channels;
     TestRepository &m_repository;
     MessageStore &m_store;
+    const PreviewRunner &m_previews;
     const OpenPreview m_open;
 };
 

@@ -9,7 +9,7 @@ import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "support"))
 from driver import adt
-from fake_oie import FakeOie
+from fake_oie import THROW, FakeOie
 from harness import check, expect, main
 from oie_admin import OieAdmin
 from oie_sandbox import PASSWORD, SCRIPT, STEP, OieSandbox
@@ -69,15 +69,31 @@ def a_proof_finds_changes_and_shows_no_patient_data(box):
     assert "1 failed on the server and here, such as message 2: Source, step 1" in box.do("prove")
     box.edit_here(SCRIPT, STEP.replace("ward", "bed") + "msg = msg.replace('1', '2');")
     said = box.do("prove", code=1)
-    assert "2 different" in said and "source/error" in said and "differs from the one" in said, said
+    for expected in "2 with other output", "source/error", "differs from the one":
+        assert expected in said, said
     report = (box.folder / "proof.html").read_text()
     assert "Different" in report and "Smithers" not in report + said + box.output("events")
     box.do("prove", "--patient-data", code=1)
     assert "Smithers" in (box.folder / "proof.html").read_text()
     box.edit_here(SCRIPT, "if (msg == 'bad') noSuchFunction();")
-    assert "1 equal, 1 different" in box.do("prove", code=1)
+    assert "1 with other output, 1 unchanged" in box.do("prove", code=1)
     box.edit_here(SCRIPT, "FileUtil.read('/etc/hostname');")
     assert f"NOT CHECKABLE {box.name}: 2 not checked" in box.do("prove", code=1)
+
+
+@check
+def a_failure_that_only_oie_has_is_not_repaired_by_a_comment(box):
+    """The fake server fails the message for the sake of the comment, and OIE for replaceAll()."""
+    step = f"if (msg == 'bad') String(msg).replaceAll('a', 'b'); // {THROW}"
+    box.run_on_server("good", "bad", xml=box.channel_xml(step))
+    box.add_server()
+    box.do("pull", *FAST)
+    for script in step, step + " and more":
+        box.edit_here(SCRIPT, script)
+        said = box.do("prove", code=1)
+        assert f"DIFFERS ON OIE {box.name}: 1 unchanged, 1 not reproduced" in said, said
+    box.edit_here(SCRIPT, step.replace("replaceAll", "replace"))
+    assert f"REPAIRED {box.name}: 1 repaired" in box.do("prove")
 
 
 @check
@@ -181,6 +197,8 @@ def a_deidentified_pull_stores_no_patient(box):
     stored = (box.folder / "all").read_text()
     assert "PID|1" in stored and not any(each in stored for each in ("Smithers", "4711007"))
     assert "PARTLY CHECKED" in box.do("prove")
+    box.edit_here(SCRIPT, "msg = msg.replace('PID|1', 'PID|2');")
+    assert "1 with other output" in box.do("prove", code=1)
 
 
 @check

@@ -78,7 +78,7 @@ def a_fix_is_pushed_deployed_and_reprocessed(box):
     for expected in (
         "- 1  " + STEP,
         "Saved tests: none",
-        "1 equal, 1 different",
+        f"DIFFERS ON OIE {box.name}: 1 repaired, 0 newly failing",
         "replaceAll",
         "--yes",
     ):
@@ -105,6 +105,31 @@ def a_fix_is_pushed_deployed_and_reprocessed(box):
     assert "These messages have failed" in events
     for name in "Push to", "Deploy on", "Reprocess on", "Roll back on":
         assert name + " server" in events, name
+
+
+@check
+def only_harm_needs_consent(box):
+    prepare(box, "good", "bad")
+    for script, expected in [
+        ("msg = 'undefined';", "1 with other output"),
+        ("if (msg == 'good') throw 'no';", "1 newly failing"),
+        ("router.routeMessage('audit', msg);", "write1/call"),
+        ("String(msg).replaceAll('a', 'b');", "Differs on OIE"),
+    ]:
+        box.edit_here(SCRIPT, script)
+        said = box.do("push", "--yes", code=1)
+        assert expected in said and "--accept-differences" in said, said
+    expect(box.changes_sent(), [])
+    box.edit_here(SCRIPT, FIX)
+    verdict = box.do("prove").rsplit("\n", 2)[0]
+    assert verdict.startswith("REPAIRED") and verdict in box.do("push", "--yes"), verdict
+
+    # Going back is an edit of what the server has now, although it is what was pulled.
+    box.edit_here(SCRIPT, STEP)
+    assert "Pull again" in box.do("prove")
+    assert "1 newly failing" in box.do("push", "--yes", code=1)
+    box.do("push", "--yes", "--accept-differences")
+    expect(script_there(box), STEP)
 
 
 @check

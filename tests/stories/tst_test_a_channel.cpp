@@ -196,7 +196,7 @@ void tst_TestAChannel::catchesARegressionInHistory()
     QVERIFY(waitForIdle());
     QCOMPARE(m_user->cell("historyDifferences", u"Message 3"_s, u"After"_s), QString(8, u'•'));
     QVERIFY(m_user->click("tool.tests.ignoreInHistory"));
-    QCOMPARE(barText("historyBar"), u"No differences in 5 messages."_s);
+    QCOMPARE(barText("historyBar"), u"No differences in 5 messages. Not all edits were checked."_s);
     QCOMPARE(m_workspace->engine().channels().snapshots().front().statistics.lifetime.received, 5);
 }
 
@@ -206,7 +206,7 @@ void tst_TestAChannel::usesEditedCodeTemplates()
                                                                                   Unconditional()))
                 .ok());
     m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"history"_s, u"check"_s}));
-    QCOMPARE(barText("historyBar"), u"No differences in 5 messages."_s);
+    QCOMPARE(barText("historyBar"), u"No differences in 5 messages. Not all edits were checked."_s);
 
     m_user->window()->navigateTo(targetAt(u"codeTemplates"_s, {}, {u"t1"_s, u"1"_s}));
     QVERIFY(waitForIdle());
@@ -215,7 +215,9 @@ void tst_TestAChannel::usesEditedCodeTemplates()
     m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"history"_s}));
     QVERIFY2(barText("historyBar").contains(u"has changed"), qPrintable(barText("historyBar")));
     QVERIFY(m_user->clickLink(u"Check again"_s));
-    QCOMPARE(barText("historyBar"), u"Differences in 5 of 5 messages."_s);
+    QCOMPARE(
+        barText("historyBar"),
+        u"Differences in 5 of 5 messages. Repaired: 0. Newly failing: 5. With other output: 0. Not all edits were checked."_s);
     m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"saved"_s}));
     QCOMPARE(summary(), u"0 passed, 3 failed"_s);
 }

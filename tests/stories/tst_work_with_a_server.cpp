@@ -13,6 +13,7 @@
 #include "ui/preview/previews.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDialog>
 #include <QLineEdit>
@@ -94,12 +95,17 @@ class tst_WorkWithAServer : public QObject
 
     void fixAndPush(ExampleWindow &window, const ChannelId &id)
     {
-        PropertyTree document = window.engine().channels().channelConfig(id)->document;
-        document.find("sourceConnector/transformer/elements")
-            ->children.front()
-            .set("script", "var text = msg;");
-        QVERIFY(await(window.engine().channels().saveChannel(need(authoring::readChannel(document)),
-                                                             Unconditional())));
+        const auto saveStep = [&window, &id](const QByteArray &script) {
+            auto &channels = window.engine().channels();
+            PropertyTree document = channels.channelConfig(id)->document;
+            document.find("sourceConnector/transformer/elements")
+                ->children.front()
+                .set("script", script);
+            return await(channels.saveChannel(need(authoring::readChannel(document)),
+                                              Unconditional()))
+                .ok();
+        };
+        QVERIFY(saveStep("msg = 'undefined';"));
         QVERIFY(window.run(u"servers.refresh"_s));
         QVERIFY(window.run(u"servers.push"_s));
         QVERIFY(!window.find("confirm")->isEnabled()); // The profile is read-only.
@@ -108,6 +114,13 @@ class tst_WorkWithAServer : public QObject
         QVERIFY(window.run(u"servers.edit"_s));
         window.find<QComboBox>("serverAccess")->setCurrentIndex(1);
         QVERIFY(submit(window, "serverDialog"));
+        QVERIFY(window.run(u"servers.push"_s));
+        QVERIFY(!window.find("confirm")->isEnabled()); // The good message has other output.
+        window.find<QCheckBox>("acceptDifferences")->setChecked(true);
+        QVERIFY(window.find("confirm")->isEnabled());
+        window.find<QDialog>("serverConfirmation")->reject();
+        QVERIFY(saveStep("var text = msg;"));
+        QVERIFY(window.run(u"servers.refresh"_s));
         QVERIFY(window.run(u"servers.push"_s));
         inspect(*window.find("serverConfirmation"), "push");
         QVERIFY(window.click(window.find("confirm")));

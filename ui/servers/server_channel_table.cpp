@@ -14,14 +14,15 @@ namespace {
 
 enum Column { Name, Compared, RunState, Received, Sent, Errors, Queued, Pulled, ProofResult };
 
-std::pair<QString, Token> verdictLabel(ChannelProof::Verdict verdict)
+std::pair<QString, Token> verdictLabel(ReplayVerdict::Kind verdict)
 {
-    using enum ChannelProof::Verdict;
+    using enum ReplayVerdict::Kind;
     switch (verdict) {
     case Equal: return {ServerChannelTable::tr("Equal"), Token::Good};
-    case Deliberate: return {ServerChannelTable::tr("Deliberately different"), Token::Warning};
+    case Repaired: return {ServerChannelTable::tr("Repaired"), Token::Good};
     case PartlyChecked: return {ServerChannelTable::tr("Partly checked"), Token::Warning};
     case NotCheckable: return {ServerChannelTable::tr("Not checkable"), Token::Warning};
+    case DiffersOnOie: return {ServerChannelTable::tr("Differs on OIE"), Token::Error};
     case Different: break;
     }
     return {ServerChannelTable::tr("Different"), Token::Error};
@@ -118,7 +119,7 @@ void ServerChannelTable::setChannels(const std::vector<ServerChannel> &channels,
                 showServerState(item, channel);
             if (const auto proof = std::ranges::find(proofs, channel.id, &ChannelProof::id);
                 proof != proofs.end()) {
-                const auto [text, color] = verdictLabel(proof->verdict);
+                const auto [text, color] = verdictLabel(proof->verdict.kind);
                 item->setText(ProofResult, text);
                 item->setData(ProofResult, TextColorTokenRole, int(color));
             }

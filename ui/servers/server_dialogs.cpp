@@ -9,6 +9,7 @@
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
 #include <QCoreApplication>
 #include <QDialogButtonBox>
 #include <QLabel>
@@ -139,6 +140,7 @@ void openPushDialog(const QString &channel, const QString &server, const PushRev
             view->addLines(title, lines.replaceInStrings(QRegularExpression(u"^"_s), u"  "_s));
     };
     addSection(ServerDialogs::tr("Why it cannot be pushed"), review.refusals);
+    addSection(ServerDialogs::tr("What needs your consent"), review.harm);
     addSection(ServerDialogs::tr("Warnings"), review.warnings);
     addSection(ServerDialogs::tr("Checks"), review.checks);
     for (const PushDifference &difference : review.differences)
@@ -150,9 +152,16 @@ void openPushDialog(const QString &channel, const QString &server, const PushRev
         ? ServerDialogs::tr("No setting or script differs from the server's.")
         : ServerDialogs::tr("The server's version (-) will be replaced with yours (+). It keeps "
                             "running the old one until you deploy.");
-    openConfirmation(ServerDialogs::tr("Push %1 to %2").arg(channel, server), text, view,
-                     ServerDialogs::tr("Push"), parent, confirmed)
-        ->setEnabled(review.refusals.isEmpty());
+    QPushButton *push = openConfirmation(ServerDialogs::tr("Push %1 to %2").arg(channel, server),
+                                         text, view, ServerDialogs::tr("Push"), parent, confirmed);
+    push->setEnabled(review.refusals.isEmpty() && review.harm.isEmpty());
+    if (!review.refusals.isEmpty() || review.harm.isEmpty())
+        return;
+    auto *consent = new QCheckBox(ServerDialogs::tr("These differences are intended"));
+    consent->setObjectName(u"acceptDifferences"_s);
+    auto *layout = static_cast<QBoxLayout *>(view->parentWidget()->layout());
+    layout->insertWidget(layout->indexOf(view) + 1, consent);
+    QObject::connect(consent, &QCheckBox::toggled, push, &QPushButton::setEnabled);
 }
 
 void openReprocessDialog(const QString &server, const std::vector<PulledFailure> &failures,

@@ -426,13 +426,15 @@ void ServersPage::prove()
     runJob<Proof>(
         tr("Replaying the pulled messages…"), m_service.prove(request),
         [this, request](const Proof &proof) {
-            using enum ChannelProof::Verdict;
+            using enum ReplayVerdict::Kind;
             m_proofs = proof.channels;
             m_notes.clear();
-            const auto count = [this](ChannelProof::Verdict verdict) {
-                return qint64(std::ranges::count(m_proofs, verdict, &ChannelProof::verdict));
+            const auto count = [this](ReplayVerdict::Kind kind) {
+                return qint64(std::ranges::count(
+                    m_proofs, kind, [](const ChannelProof &each) { return each.verdict.kind; }));
             };
-            const qint64 others = std::ssize(m_proofs) - count(Equal) - count(Different);
+            const qint64 different = count(Different) + count(DiffersOnOie);
+            const qint64 others = std::ssize(m_proofs) - count(Equal) - count(Repaired) - different;
             const bool hasUnsaved = std::ranges::any_of(m_proofs, m_hasUnsavedEdits,
                                                         &ChannelProof::id);
             const auto saveWithData = [this, request] {
@@ -444,12 +446,13 @@ void ServersPage::prove()
                                   saveReport(full.html);
                               });
             };
-            m_bar->show(count(Different) > 0           ? BarKind::Error
+            m_bar->show(different > 0                  ? BarKind::Error
                             : others > 0 || hasUnsaved ? BarKind::Warning
                                                        : BarKind::Good,
-                        tr("Equal channels: %1. Different: %2. Others: %3.")
+                        tr("Equal channels: %1. Repaired: %2. Different: %3. Others: %4.")
                             .arg(count(Equal))
-                            .arg(count(Different))
+                            .arg(count(Repaired))
+                            .arg(different)
                             .arg(others),
                         hasUnsaved ? tr("Unsaved changes were not included.") : QString(),
                         {{tr("Save report…"), [this, html = proof.html] { saveReport(html); }},
@@ -655,15 +658,8 @@ void ServersPage::showSelection()
     QStringList lines = m_notes;
     const auto proof = std::ranges::find(m_proofs, channel ? channel->id : ChannelId(),
                                          &ChannelProof::id);
-    if (proof != m_proofs.end()) {
-        lines = {u"%1: %2"_s.arg(proof->name, proof->summary)};
-        for (const HistoryDifference &difference : proof->report.differences) {
-            if (!difference.isIgnored || !difference.explanation.isEmpty())
-                lines += u"%1 (%2) %3"_s.arg(difference.field, grouped(difference.count),
-                                             difference.explanation);
-        }
-        lines += proof->notes;
-    }
+    if (proof != m_proofs.end())
+        lines = verdictLines(proof->name, proof->verdict, proof->report);
     m_details->setPlainText(lines.join(u'\n'));
     m_details->setVisible(!lines.isEmpty());
 }

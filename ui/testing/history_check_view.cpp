@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/testing/history_check_view.h"
 
+#include "engine/model/replay_verdict.h"
 #include "ui/review/diff_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
@@ -209,20 +210,28 @@ void HistoryCheckView::showSummary()
         notes += tr(
             "For %n message(s), some or all results were not stored, and so were not compared.",
             nullptr, int(report.statusesOnly));
-    if (report.deliberate > 0)
-        notes += tr("In %n message(s), Millrace deliberately differs from OIE.", nullptr,
-                    int(report.deliberate));
+    if (!report.uncheckedEdits.empty())
+        notes += tr("Not all edits were checked.");
+    if (report.repaired + report.newlyFailing > 0)
+        notes.prepend(tr("Repaired: %1. Newly failing: %2. With other output: %3.")
+                          .arg(report.repaired)
+                          .arg(report.newlyFailing)
+                          .arg(report.otherOutput));
+    const ReplayVerdict verdict = verdictOn(report, m_request.setup.channel);
+    const MessageBar::Kind kind = verdict.isFailure() ? MessageBar::Kind::Error
+        : verdict.kind == ReplayVerdict::Kind::PartlyChecked || offered.unrecorded
+        ? MessageBar::Kind::Warning
+        : MessageBar::Kind::Good;
     if (report.checked == 0) {
         m_bar->show(MessageBar::Kind::Warning, tr("There are no stored messages to check."),
                     notes.join(u' '), std::move(links));
     } else if (report.changed > 0) {
-        m_bar->show(MessageBar::Kind::Error,
+        m_bar->show(kind,
                     tr("Differences in %1 of %n message(s).", nullptr, int(report.checked))
                         .arg(report.changed),
                     notes.join(u' '), std::move(links));
     } else {
-        m_bar->show(notes.isEmpty() ? MessageBar::Kind::Good : MessageBar::Kind::Warning,
-                    tr("No differences in %n message(s).", nullptr, int(report.checked)),
+        m_bar->show(kind, tr("No differences in %n message(s).", nullptr, int(report.checked)),
                     notes.join(u' '), std::move(links));
     }
 }
@@ -236,8 +245,10 @@ void HistoryCheckView::showReport()
         addDifference(difference);
     for (const UncheckedMessages &unchecked : m_report->unchecked)
         addUnchecked(unchecked);
-    for (const auto &[difference, messages] : m_report->oieDifferences)
-        addWarning(difference.sentence(m_request.setup.channel), messages);
+    for (const RepeatedOieDifference &repeated : m_report->oieDifferences)
+        addWarning(repeated.difference.sentence(m_request.setup.channel), repeated.messages);
+    for (const UncheckedEdit &edit : m_report->uncheckedEdits)
+        addWarning(uncheckedEditText(edit), {});
     if (QTreeWidgetItem *first = m_table->topLevelItem(0); first && m_report->changed > 0) {
         first->setExpanded(true);
         m_table->setCurrentItem(first);

@@ -212,8 +212,6 @@ Result<ExitCode> pullFromOie(const OieCall &call)
 
 Result<ExitCode> proveAgainstOie(const OieCall &call)
 {
-    constexpr std::array verdictNames{"EQUAL", "DELIBERATE", "PARTLY CHECKED", "NOT CHECKABLE",
-                                      "DIFFERENT"};
     const Result<SideEffects> allowed = allowOption(call.line);
     if (!allowed)
         return misused(allowed.error());
@@ -229,30 +227,15 @@ Result<ExitCode> proveAgainstOie(const OieCall &call)
     RETURN_IF_ERROR(checkTargetFile(path, ExistingFile::Replace));
     RETURN_IF_ERROR(writeFileAtomically(path, proof.html, FileAccess::OwnerOnly));
     qint64 checked = 0;
-    qint64 changed = 0;
+    bool hasFailed = false;
     for (const ChannelProof &channel : proof.channels) {
-        printOieLine(u"%1 %2: %3"_s.arg(QLatin1String(verdictNames.at(size_t(channel.verdict))),
-                                        channel.name, channel.summary));
-        int room = 10; // The report has all.
-        for (const HistoryDifference &difference : channel.report.differences) {
-            if ((!difference.isIgnored || !difference.explanation.isEmpty()) && --room >= 0)
-                printOieLine(
-                    u"  %1: %2 messages, such as %3"_s.arg(
-                        difference.field, QString::number(difference.count),
-                        QString::number(difference.examples.front().messageId))
-                    + (difference.isIgnored ? u" (%1)"_s.arg(difference.explanation) : QString()));
-        }
-        if (room < 0)
-            printOieLine(u"  and %1 more fields"_s.arg(-room));
-        for (const QString &note : channel.notes)
-            printOieLine(u"  "_s + note);
+        std::ranges::for_each(verdictLines(channel.name, channel.verdict, channel.report),
+                              printOieLine);
         checked += channel.report.checked;
-        changed += channel.report.changed;
+        hasFailed = hasFailed || channel.verdict.isFailure();
     }
-    printOieLine(
-        u"%1 messages checked, %2 different. The report is in %3"_s.arg(checked).arg(changed).arg(
-            path));
-    return checked > 0 && changed == 0 ? ExitCode::Done : ExitCode::Failed;
+    printOieLine(u"%1 messages checked. The report is in %2"_s.arg(checked).arg(path));
+    return checked > 0 && !hasFailed ? ExitCode::Done : ExitCode::Failed;
 }
 
 // Returns the only channel, for the actions that change the server.
@@ -285,15 +268,19 @@ Result<ExitCode> pushToOie(const OieCall &call)
             printOieLine(u"  "_s + line);
     }
     std::ranges::for_each(review.checks, printOieLine);
-    printOieWarnings(review.warnings);
+    printOieWarnings(review.warnings + review.harm);
     for (const QString &refusal : review.refusals)
         printError(escapedForTerminal(refusal));
     if (!review.refusals.isEmpty())
         return ExitCode::Failed;
-    if (call.line.has(u"--yes"_s))
+    const bool lacksConsent = !review.harm.isEmpty() && !call.line.has(u"--accept-differences"_s);
+    const bool isWanted = call.line.has(u"--yes"_s);
+    if (isWanted && !lacksConsent)
         return printOieResult(call.servers.push(call.server, id, review.token));
-    printOieLine(u"Nothing was pushed. To push, add --yes."_s);
-    return ExitCode::Done;
+    printOieLine(lacksConsent
+                     ? u"Nothing was pushed. If this is intended, add --yes --accept-differences."_s
+                     : u"Nothing was pushed. To push, add --yes."_s);
+    return isWanted ? ExitCode::Failed : ExitCode::Done;
 }
 
 Result<ExitCode> deployOnOie(const OieCall &call)
@@ -380,8 +367,8 @@ constexpr OieAction oieActions[] = {
      Need::Write, pullFromOie},
     {"prove SERVER", "Replay the pulled messages and write a report",
      "--channel --report --patient-data --ignore --allow", Need::Read, proveAgainstOie},
-    {"push SERVER", "Review a channel; with --yes, save it there", "--channel --yes", Need::Write,
-     pushToOie},
+    {"push SERVER", "Review a channel; with --yes, save it there",
+     "--channel --yes --accept-differences", Need::Write, pushToOie},
     {"deploy SERVER", "Deploy what was pushed", "--channel --yes", Need::Write, deployOnOie},
     {"finish SERVER", "Continue an interrupted push or deployment", "--channel --yes", Need::Write,
      finishOiePush},
@@ -447,6 +434,7 @@ void addOieCommands(CommandList &list)
         .option("--ignore", "RULE", "prove: ignore these fields, such as MSH-7 (repeatable)")
         .allow()
         .flag("--yes", "push: really push. deploy, finish, rollback: accept the warnings")
+        .flag("--accept-differences", "push: even if messages or tests would fail or change")
         .option("--id", "N", "reprocess: the ID of a message on the server (repeatable)")
         .ignoreFiles()
         .footer(actions.toStdString())

@@ -9,7 +9,7 @@
 #include "app/cli/commands/test_updates.h"
 #include "app/cli/commands/workspace_check.h"
 #include "engine/base/target_file.h"
-#include "engine/model/history_text.h"
+#include "engine/model/replay_verdict.h"
 
 #include <QFileInfo>
 #include <QSaveFile>
@@ -204,7 +204,7 @@ Result<void> writeJunitFile(const QString &path, const std::vector<ChannelOutcom
     return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, file.errorString())};
 }
 
-QString historyText(const HistoryCheckReport &report, const ChannelConfig &channel)
+QString historyText(const HistoryCheckReport &report, const ReplayVerdict &verdict)
 {
     constexpr size_t shownExamples = 3;
     QStringList lines;
@@ -223,24 +223,9 @@ QString historyText(const HistoryCheckReport &report, const ChannelConfig &chann
                                                      quotedValue(difference.actual));
         }
     }
-    for (const UncheckedMessages &unchecked : report.unchecked) {
-        lines += u"NOT CHECKED %1, such as message %2: %3"_s.arg(unchecked.count)
-                     .arg(unchecked.examples.front())
-                     .arg(uncheckedText(unchecked.reason));
-        if (!unchecked.detail.isEmpty())
-            lines += u"  "_s + printable(unchecked.detail);
-    }
-    for (const RepeatedFailure &failure : report.failures) {
-        lines += u"FAILS AS BEFORE %1, such as message %2: connector %3, %4"_s.arg(failure.count)
-                     .arg(failure.example)
-                     .arg(failure.connector)
-                     .arg(printable(failure.location.toString()));
-    }
-    for (const RepeatedOieDifference &repeated : report.oieDifferences)
-        lines += printable(oieDifferenceText(repeated, channel));
-    if (report.statusesOnly > 0)
-        lines += u"STATUSES ONLY %1: some or all of their results were not stored"_s.arg(
-            report.statusesOnly);
+    lines += printable(u"%1: %2"_s.arg(verdict.title().toUpper(), verdict.summary));
+    for (const QString &note : verdict.notes)
+        lines += u"  "_s + printable(note);
     lines += u"%1 checked, %2 changed"_s.arg(report.checked).arg(report.changed);
     return lines.join(u'\n');
 }
@@ -397,10 +382,11 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
     }
     if (!report->obstacle.text.isEmpty())
         return failed({ErrorCode::Invalid, report->obstacle.text});
-    printOut(historyText(*report, *channel).toUtf8());
+    const ReplayVerdict verdict = verdictOn(*report, *channel);
+    printOut(historyText(*report, verdict).toUtf8());
     if (report->checked == 0)
         return failed({ErrorCode::NotFound, u"there are no stored messages to check"_s});
-    return report->changed == 0 ? ExitCode::Done : ExitCode::Failed;
+    return verdict.isFailure() ? ExitCode::Failed : ExitCode::Done;
 }
 
 } // namespace

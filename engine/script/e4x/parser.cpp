@@ -107,6 +107,9 @@ void ScriptParser::probeStatement(const Token &first, Placement placement)
         const auto kind = first.is("debugger") ? ProbeSite::Kind::DebuggerStatement
                                                : ProbeSite::Kind::Statement;
         probe = "__probe.statement(" + addSite(kind, first.start) + ",(__code)=>eval(__code))";
+    } else if (m_probeOptions.coverage) {
+        probe = "__probe.reach(" + addSite(ProbeSite::Kind::Statement, first.start) + ")";
+        m_sites.back().end = m_lastEnd;
     } else if (m_probeOptions.basics && mayStartLoop()) {
         probe = "__probe.loop()";
     } else {

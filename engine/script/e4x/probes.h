@@ -6,6 +6,7 @@
 /// - `__probe.element(site)` starts a rule or step.
 /// - `__probe.value(site, value)` reports and returns the value of an expression.
 /// - `__probe.statement(site, evaluate)` precedes a statement. `evaluate` runs code in its scope.
+/// - `__probe.reach(site)` precedes a statement, and only notes that it was reached.
 /// - `__probe.loop()` precedes a loop and does nothing. QuickJS has no position for a loop's jumps,
 ///   and reports an interruption there at the last position before them, which this call provides.
 /// - `__probe.each(value)` replaces `__e4x.values()`, `__probe.iterable(value)` returns the operand
@@ -26,6 +27,7 @@ struct ProbeOptions
     bool element = false;
     bool values = false;
     bool statements = false;
+    bool coverage = false; ///< Has no effect together with `statements`.
     bool basics = false; ///< Those for loops and predicates, which every preview has.
     int firstSite = 0; ///< The number of the first probe. The others follow without gaps.
 };
@@ -37,6 +39,7 @@ struct ProbeSite
     Kind kind = Kind::Statement;
     qsizetype position = 0;
     QByteArray name = {}; ///< What a value is assigned or passed to, or its keyword.
+    qsizetype end = 0; ///< Set only for the statements of ProbeOptions::coverage.
 };
 
 /// A declared variable and the part of the source in which it is visible.

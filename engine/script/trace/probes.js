@@ -108,6 +108,7 @@ const pause = () => {
 
 const __probe = {
     element: trace.beginElement,
+    reach: trace.reachStatement,
     loop() {},
     each: differences.each,
     iterable: differences.iterable,

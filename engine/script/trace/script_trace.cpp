@@ -49,6 +49,7 @@ e4x::ProbeOptions ScriptTrace::probesFor(const SourceLocation &origin) const
     return {.element = hasValues && (origin.kind == Kind::Rule || origin.kind == Kind::Step),
             .values = hasValues,
             .statements = m_options.debugger != nullptr,
+            .coverage = m_options.tracksStatements,
             .basics = true,
             .firstSite = m_sites.size()};
 }
@@ -136,6 +137,18 @@ void ScriptTrace::addValue(int site, MetaDataId connector, const QString &text)
     const std::lock_guard lock(m_mutex);
     if (const auto entry = m_lineIndexes.find({site, connector}); entry != m_lineIndexes.end())
         m_result.lines[entry->second].values << shortenedToLine(text);
+}
+
+void ScriptTrace::reach(int site)
+{
+    const std::lock_guard lock(m_mutex);
+    m_reached.insert(site);
+}
+
+std::set<int> ScriptTrace::takeReached()
+{
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_reached, {});
 }
 
 void ScriptTrace::beginElement(const ScriptPosition &position, Snapshot now)

@@ -24,6 +24,7 @@ public:
         PreviewRequest::Detail detail = PreviewRequest::Detail::Results;
         ScriptDebugger *debugger = nullptr; ///< If set, it must outlive the runs of the scripts.
         QString timeoutError = {}; ///< If set, replaces the error that names the Script timeout.
+        bool tracksStatements = false; ///< See takeReached().
     };
     /// What a rule or step can change.
     struct Snapshot
@@ -76,6 +77,11 @@ public:
     /// Adds a value after countValue() has returned true.
     void addValue(int site, MetaDataId connector, const QString &text);
 
+    /// Notes that the statement at `site` is about to run.
+    void reach(int site);
+    /// Returns the sites of the statements that were reached since the last call.
+    std::set<int> takeReached();
+
     /// Starts a rule or step. If a step is in progress, it has completed.
     void beginElement(const ScriptPosition &position, Snapshot now);
     bool isInElement() const;
@@ -103,6 +109,7 @@ private:
     std::map<std::pair<int, MetaDataId>, size_t> m_lineIndexes; ///< By site and connector.
     std::optional<std::pair<ScriptPosition, Snapshot>> m_element;
     std::map<QString, int> m_differenceCounts; ///< By text.
+    std::set<int> m_reached;
 };
 
 /// Returns the start of `text` as one line, with visible line breaks.

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/source_location.h"
+#include "engine/model/preview.h"
 #include "engine/script/e4x/probes.h"
 
 #include <QByteArrayList>
 
 #include <deque>
 #include <memory>
+#include <set>
 
 namespace millrace {
 
@@ -25,6 +26,7 @@ public:
         SourceLocation location;
         int previousLine = 0; ///< For a statement, that of the one in front of it, or 0.
         std::shared_ptr<const std::vector<e4x::VariableRange>> variables = {};
+        int lastLine = 0; ///< Set only with ProbeSite::end.
     };
 
     /// Returns the number that the next probe gets.
@@ -35,8 +37,19 @@ public:
     const Site *find(int number) const;
     /// Returns the variables that are visible at `site`: first the local ones, then the others.
     static std::pair<QByteArrayList, QByteArrayList> variablesAt(const Site &site);
+    /// Returns the statements of all scripts, given the sites that were `reached`. Requires
+    /// ProbeOptions::coverage. Scripts with the same text count as one.
+    ScriptCoverage coverage(const std::set<int> &reached) const;
 
 private:
+    struct Script
+    {
+        QByteArray source;
+        int firstSite = 0;
+        int endSite = 0;
+    };
+
+    std::vector<Script> m_scripts; ///< Those with probes for coverage.
     std::deque<Site> m_sites;
 };
 

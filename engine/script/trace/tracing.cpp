@@ -71,6 +71,15 @@ JSValue beginElement(JSContext *context, JSValueConst, int, JSValueConst *argv)
     return JS_UNDEFINED;
 }
 
+// reachStatement(site)
+JSValue reachStatement(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    Host &host = Host::of(context);
+    if (siteOf(host, argv[0]))
+        traceOf(host)->reach(JS_VALUE_GET_INT(argv[0]));
+    return JS_UNDEFINED;
+}
+
 // countValue(site): whether the value is wanted.
 JSValue countValue(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
@@ -150,6 +159,7 @@ bool installProbes(Host &host, JSValueConst files)
     const js::Owned natives(context, JS_NewObject(context));
     addNatives(context, natives,
                {{"beginElement", beginElement, 1},
+                {"reachStatement", reachStatement, 1},
                 {"countValue", countValue, 1},
                 {"addValue", addValue, 2},
                 {"noteDifference", noteDifference, 2},

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the check against history in a real workspace.
+#include "engine/channel_tests/code_units.h"
+#include "engine/model/replay_verdict.h"
 #include "tests/engine/channel_tests/lab_workspace.h"
 #include "tests/support/test_main.h"
 
@@ -160,6 +162,69 @@ private Q_SLOTS:
         QCOMPARE(m_report.oieDifferences[0].messages, (std::vector<MessageId>{1, 3}));
     }
 
+    void comparesWhatScriptsWrite()
+    {
+        const QByteArray write = "FileUtil.write('" + m_lab->path("seen").toUtf8() + "', false, ";
+        m_lab->deploy(m_lab->channel(write + "'a');"));
+        m_lab->send(LabWorkspace::message(1));
+        QCOMPARE(check(m_lab->channel(write + "'b');")), QStringList(u"write1/content 1"_s));
+        QCOMPARE(m_report.otherOutput, 1);
+        QCOMPARE(check(m_lab->channel(write + "'a'); // The same")), QStringList());
+        QCOMPARE(m_report.uncomparedWrites, 1);
+    }
+
+    void countsByDirectionAndNamesUncheckedEdits()
+    {
+        using Kind = ReplayVerdict::Kind;
+        const QByteArray start = "var id = msg.MSH['MSH.10']['MSH.10.1'].toString();\n"
+                                 "if (id == 'N9') {\n    $c('rare', 1);\n}\n";
+        const QByteArray failing = start + "if (id == 'N2') throw 'two';";
+        m_lab->deploy(m_lab->channel(failing));
+        for (const int number : {1, 2, 3})
+            m_lab->send(LabWorkspace::message(number));
+        const auto verdict = [this](const QByteArray &script,
+                                    const std::map<QByteArray, QByteArray> &settings = {}) {
+            const ChannelConfig channel = m_lab->channel(script, settings);
+            check(channel);
+            return verdictOn(m_report, channel);
+        };
+        const auto uncheckedEdits = [this] {
+            QStringList texts;
+            for (const UncheckedEdit &edit : m_report.uncheckedEdits)
+                texts += uncheckedEditText(edit);
+            return texts.join(u'\n');
+        };
+
+        QCOMPARE(verdict("// Why\n" + failing, {{"description", "new"}}).kind, Kind::Equal);
+        QCOMPARE(verdict(start).kind, Kind::Repaired);
+        QCOMPARE(verdict(start + "if (id == 'N3') throw 'three';").summary,
+                 u"1 repaired, 1 newly failing, 0 with other output, 1 unchanged"_s);
+        QCOMPARE(harmOf(m_report).size(), 1);
+
+        QCOMPARE(verdict(QByteArray(start).replace("'rare', 1", "'rare', 2")).kind,
+                 Kind::PartlyChecked);
+        QCOMPARE(uncheckedEdits(),
+                 u"Not checked: Source, step 1, line 3. No message has got through it."_s);
+        QCOMPARE(verdict("\n" + QByteArray(failing).replace("N9", "N8")).kind, Kind::PartlyChecked);
+        QVERIFY2(uncheckedEdits().contains(u"line 3. It ran without"),
+                 qPrintable(uncheckedEdits()));
+        const QByteArray port = "sourceConnector/properties/listenerConnectorProperties/port";
+        QCOMPARE(verdict(failing, {{port, "1"}}).kind, Kind::PartlyChecked);
+        QVERIFY2(uncheckedEdits().contains(u"Local port"), qPrintable(uncheckedEdits()));
+    }
+
+    void onlyCommentsAndLayoutAreNoEdit()
+    {
+        QCOMPARE(bareCodeOf("if (a) /* b */\n  c(1,\n2); // d"), bareCodeOf("if(a)c(1,2);"));
+        const std::pair<const char *, const char *> different[] = {
+            {"return a", "return\na"},           {"a\n++\nb", "a++\nb"},
+            {"a('b c')", "a('b  c')"},           {"a('// b')", "a('// c')"},
+            {"a(/b c/)", "a(/b  c/)"},           {"a(`${b} c`)", "a(`${b} d`)"},
+            {"a(<b>{c}d</b>)", "a(<b>{c}e</b>)"}};
+        for (const auto &[first, second] : different)
+            QVERIFY2(bareCodeOf(first) != bareCodeOf(second), first);
+    }
+
     void putsAttachmentsBack()
     {
         const ChannelConfig channel = m_lab->channel(
@@ -178,7 +243,8 @@ private Q_SLOTS:
         m_lab->send(LabWorkspace::message(1));
         QCOMPARE(check(extracting), QStringList());
         QCOMPARE(m_report.checked, 1);
-        QCOMPARE(check(m_lab->channel(stamping)), QStringList(u"PID-5.2 1"_s));
+        QCOMPARE(check(m_lab->channel(stamping)),
+                 (QStringList{u"PID-5.2 1"_s, u"attachment1/content 1"_s}));
     }
 
     void cancelingInterruptsAnEndlessLoop()

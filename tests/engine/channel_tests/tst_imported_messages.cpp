@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel_tests/imported_results.h"
 #include "engine/channel_xml/message_xml.h"
 #include "engine/oie/proof_report.h"
 #include "engine/oie/versions.h"
@@ -139,6 +140,28 @@ private Q_SLOTS:
         QVERIFY2(error.contains(u"$c('k', '*******'); $cfg('site')"_s)
                      && !error.contains(u"hunter2"_s),
                  qPrintable(error));
+    }
+
+    void twoFailuresNeedNotBeTheSame()
+    {
+        const auto match = [](const QString &there, const QString &here) {
+            ConnectorMessage imported;
+            ConnectorMessage rerun;
+            imported.processingError = there;
+            rerun.processingError = u"Transformer error\nERROR MESSAGE: "_s + here;
+            if (alignWithImported(imported, rerun) == ErrorComparison::Inconclusive)
+                return u"unknown"_s;
+            return imported.processingError == rerun.processingError ? u"same"_s : u"different"_s;
+        };
+        const QString typeError =
+            u"Transformer error\nMirthJavascriptTransformerException: \nDETAILS:\tTypeError: a"_s;
+        QCOMPARE(match(typeError, u"TypeError: b"_s), u"same"_s);
+        QCOMPARE(match(typeError, u"ReferenceError: b"_s), u"different"_s);
+        QCOMPARE(match(u"java.lang.OutOfMemoryError"_s, u"TypeError: b"_s), u"unknown"_s);
+
+        HistoryCheckReport report;
+        report.checked = report.unchanged = report.uncomparedFailures = 1;
+        QCOMPARE(verdictOn(report, {}).kind, ReplayVerdict::Kind::PartlyChecked);
     }
 
     void syncStateFollowsBothSides()
