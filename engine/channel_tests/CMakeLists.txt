@@ -23,6 +23,7 @@ millrace_add_module(millrace_channel_tests COLD
         ignore_rules.cpp
         imported_results.cpp
         message_results.cpp
+        oie_syntax.cpp
         output_comparison.cpp
         script_lists.cpp
         stored_input.cpp

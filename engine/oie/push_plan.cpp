@@ -2,8 +2,10 @@
 #include "engine/oie/push_plan.h"
 
 #include "engine/authoring/document_changes.h"
+#include "engine/authoring/documents.h"
 #include "engine/authoring/line_diff.h"
 #include "engine/base/check.h"
+#include "engine/channel_tests/oie_syntax.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/secrets.h"
@@ -70,6 +72,7 @@ public:
                 u"The last push of this channel is unfinished. Finish it or roll it back first."_s);
         checkContent();
         checkServer();
+        checkSyntax();
         addChannel();
         addTemplates();
         describeLibraries();
@@ -127,6 +130,23 @@ private:
                 !m_facts.connectors.contains(type))
                 refuse(u"The server has no connector of the type %1."_s.arg(type));
         }
+    }
+
+    // The server would save such a channel, and its next deployment, by anyone, would fail.
+    void checkSyntax()
+    {
+        const Result<ChannelConfig> ours = authoring::readChannel(m_facts.channel);
+        if (!ours)
+            return;
+        ChannelCode present{{}, m_facts.server.libraries};
+        present.channel.id = m_id;
+        if (m_there) {
+            if (const Result<ChannelConfig> theirs = authoring::readChannel(*m_there))
+                present.channel = *theirs;
+        }
+        for (const QString &problem :
+             findSyntaxThatOieRejects({*ours, m_facts.comparison.here.libraries}, present))
+            refuse(u"The server cannot compile the channel. %1"_s.arg(problem));
     }
 
     void checkServer()

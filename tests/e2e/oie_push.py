@@ -133,6 +133,26 @@ def only_harm_needs_consent(box):
 
 
 @check
+def syntax_that_oie_cannot_compile_is_refused(box):
+    box.save_template(WARD)
+    prepare(box)
+    box.run("settings", "--set", "portabilityWarnings=false")
+    for path, script in (SCRIPT, "null ?? 1;"), (SCRIPT, "if ("), ("undeployScript", "class A {}"):
+        box.edit_here(path, script)
+        assert "cannot compile" in box.do("push", "--yes", "--accept-differences", code=1)
+        box.edit_here(path, FIX)
+    box.edit_template_here("return 1;", "return 2 ** 3;")
+    assert "Code template 'wards / t1', line 1" in box.do("push", "--yes", code=1)
+    expect(box.changes_sent(), [])
+
+    box.edit_template_here("return 2 ** 3;", "return 1;")
+    step = SCRIPT.removesuffix("script")
+    box.edit_here(SCRIPT, "null ?? 1;")
+    box.edit_here(step + "enabled", "false")
+    box.do("push", "--yes")
+
+
+@check
 def a_read_only_profile_changes_nothing(box):
     prepare(box, "bad")
     box.edit_here(SCRIPT, FIX)

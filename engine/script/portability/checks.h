@@ -17,6 +17,8 @@ public:
 
     /// Adds a finding at a token, or for the whole script if `token` is 0. Ignores a repeated text.
     void add(size_t token, const QString &text, const QByteArray &missingName = {});
+    /// Like add(), for what OIE cannot compile.
+    void reject(size_t token, const QString &text);
     /// Adds to ScriptFindings::provided.
     void provide(const QByteArray &name) { m_result.provided.insert(name); }
     /// Moves the result out.

@@ -112,9 +112,9 @@ private:
         const QByteArray name = m_script[i].text.toByteArray();
         size_t &knownEnd = names.scopeEnds[name];
         if (names.constants.contains(name) || (isConstant && knownEnd > i)) {
-            m_report.add(i,
-                         u"OIE refuses to declare %1 twice in one function or transformer if it "
-                         "is a constant. Use let, or another name."_s.arg(nameAt(i)));
+            m_report.reject(i,
+                            u"OIE refuses to declare %1 twice in one function or transformer if it "
+                            "is a constant. Use let, or another name."_s.arg(nameAt(i)));
         }
         knownEnd = std::max(knownEnd, scopeEnd);
         if (isConstant)

@@ -17,6 +17,12 @@ void Report::add(size_t token, const QString &text, const QByteArray &missingNam
     m_result.findings.push_back({line, text, missingName});
 }
 
+void Report::reject(size_t token, const QString &text)
+{
+    add(token, text);
+    std::ranges::find(m_result.findings, text, &Finding::text)->isRejected = true;
+}
+
 ScriptFindings Report::take()
 {
     std::ranges::stable_sort(m_result.findings, {}, &Finding::line);

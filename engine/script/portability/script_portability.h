@@ -29,6 +29,7 @@ struct Finding
     QString text; ///< What OIE does, and what to write instead.
     /// If set, the finding does not apply if any script has this in ScriptFindings::provided.
     QByteArray missingName = {};
+    bool isRejected = false; ///< Whether OIE cannot compile the script because of it.
 };
 
 /// The result of checkScript().

@@ -54,7 +54,13 @@ public:
 private:
     void lacks(size_t i, const QByteArray &what, const char *advice)
     {
-        m_report.add(i, QString::fromUtf8("OIE does not support " + what + ". " + advice + '.'));
+        const QString text = QString::fromUtf8("OIE does not support " + what + ". " + advice
+                                               + '.');
+        // What is in a string, also in the arguments of RegExp(), does not concern the compiler.
+        if (m_script[i].isQuoted() || m_script[i].is("("))
+            m_report.add(i, text);
+        else
+            m_report.reject(i, text);
     }
 
     void number(size_t i)

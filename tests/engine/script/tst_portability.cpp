@@ -56,8 +56,10 @@ private Q_SLOTS:
         const QStringList warnings = warningsIn(script);
         // Where there is no warning, TestPreview::notesWhereOieDiffers() requires a note.
         QVERIFY2(warnings.isEmpty() || !isPortable, qPrintable(warnings.join(u'\n')));
-        QVERIFY2(!warnings.isEmpty() || !QByteArray(QTest::currentDataTag()).startsWith("rejected"),
-                 "Syntax needs a warning");
+        Environment environment;
+        const ScriptFindings found = portability::checkScript(script, environment);
+        QCOMPARE(std::ranges::any_of(found.findings, &Finding::isRejected),
+                 QByteArray(QTest::currentDataTag()).startsWith("rejected"));
         if (isPortable) // The script was read to its end.
             QCOMPARE(warningsIn(script + "\n;a?.b").size(), 1);
     }
