@@ -279,7 +279,7 @@ private:
         for (const ConnectorMessage &row : stored.connectorMessages) {
             for (const AttachmentToken &token :
                  tokensIn(row.sent ? row.sent->data : QByteArray())) {
-                if (token.isLocal() && !token.isDicom())
+                if (!token.isDicom())
                     ids.insert(token.id);
             }
         }

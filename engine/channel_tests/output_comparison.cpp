@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/output_comparison.h"
 
+#include "engine/authoring/documents.h"
+#include "engine/channel/attachment/token_text.h"
+#include "engine/channel_tests/code_units.h"
 #include "engine/channel_tests/message_results.h"
+#include "engine/channel_xml/document_parts.h"
 
 namespace millrace {
 
@@ -32,6 +36,38 @@ TestResults outputOf(const ConnectorMessage &send, const ChannelConfig &channel)
             parts.remove(name);
     }
     return parts;
+}
+
+// Returns the code of a destination that is a script. What that has done is not stored.
+QByteArray sentCodeOf(const ConnectorMessage &send)
+{
+    const Result<PropertyTree> sent = authoring::readElement(send.sent->data);
+    if (!sent)
+        return {};
+    QByteArray code;
+    for (const PropertyTree &setting : sent->children) {
+        if (isScriptElement(*sent, setting))
+            code += bareCodeOf(setting.text);
+    }
+    return code;
+}
+
+// Returns what each token in the Sent content stands for, or nothing if one is not stored. Streamed
+// data and the attachments of other messages stay what they are, so their IDs suffice.
+std::optional<QByteArrayList> sentAttachmentsOf(const ConnectorMessage &send,
+                                                const std::vector<Attachment> &attachments)
+{
+    QByteArrayList contents;
+    for (const AttachmentToken &token : tokensIn(send.sent->data)) {
+        const auto found = std::ranges::find(attachments, token.id, &Attachment::id);
+        if (found != attachments.end() && !found->streamed)
+            contents += found->content;
+        else if (found != attachments.end() || !token.isLocal() || !token.hasGeneratedId())
+            contents += token.id.toUtf8();
+        else
+            return std::nullopt;
+    }
+    return contents;
 }
 
 } // namespace
@@ -65,7 +101,18 @@ OutputComparison::Verdict OutputComparison::verdictOn(const ReplayedMessage &sto
         differences = compareResults(outputOf(*was, m_channel), outputOf(*is, m_channel), m_channel,
                                      m_rules);
     }
-    Verdict result;
+    bool lacksAttachment = false;
+    if (was && is->sent) {
+        const QString prefix = connectorPart(destination);
+        if (was->sent->data != is->sent->data && sentCodeOf(*was) != sentCodeOf(*is))
+            differences.push_back({prefix + "/script"_L1, {}, {}, {}});
+        const auto before = sentAttachmentsOf(*was, stored.attachments);
+        const auto after = sentAttachmentsOf(*is, rerun.attachments);
+        lacksAttachment = !before || !after;
+        if (!lacksAttachment && *before != *after)
+            differences.push_back({prefix + "/attachments"_L1, {}, {}, {}});
+    }
+    Verdict result{lacksAttachment ? Verdict::Kind::Unknown : Verdict::Kind::Same};
     for (const TestDifference &difference : differences) {
         if (difference.expected && difference.actual
             && differsByRun(*difference.expected, stored.span, *difference.actual, rerun.span))

@@ -10,7 +10,8 @@ namespace millrace {
 /// Finds out which destinations would now send something else than they have stored.
 ///
 /// The output of a destination is its payload and the settings that have variables, such as a file
-/// name. For a script, it is the Encoded content. Maps, responses and fixed settings do not count,
+/// name. For a script, it is the Encoded content and the code. The attachments that
+/// it refers to are part of it. Maps, responses and fixed settings do not count,
 /// and neither do the current time and new UUIDs. No operation can fail. Not thread-safe.
 class OutputComparison final : public ReplayObserver
 {
@@ -33,6 +34,7 @@ public:
         : m_channel(channel), m_rules(ignored)
     {}
 
+    bool needsAttachments() const override { return true; }
     void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
                  const std::optional<ReplayedMessage> &) override;
     void addRefused(MessageId messageId, const QString &) override { m_unknown.insert(messageId); }

@@ -749,9 +749,9 @@ Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<Reproce
     for (const ReprocessRequest &request : requests) {
         ASSIGN_OR_RETURN(ReprocessPlanner planner,
                          plannerFor(*reader, request, request.plannedVersion));
-        ASSIGN_OR_RETURN(
-            selections.emplace_back(),
-            selectForReprocessing(request, planner, *reader, m_previews, resent, control));
+        ASSIGN_OR_RETURN(selections.emplace_back(),
+                         selectForReprocessing(request, request.plannedVersion, planner, *reader,
+                                               m_previews, resent, control));
     }
     if (requests.size() > 1 && !requests.front().isRepair())
         RETURN_IF_ERROR(leaveOutRoutedAgain(selections, *reader));
@@ -785,9 +785,9 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
     for (const ReprocessRequest &request : requests) {
         ASSIGN_OR_RETURN(ReprocessPlanner planner,
                          plannerFor(*reader, request, ReprocessRequest::Version::Deployed));
-        ASSIGN_OR_RETURN(
-            selections.emplace_back(),
-            selectForReprocessing(request, planner, *reader, m_previews, resent, selecting));
+        ASSIGN_OR_RETURN(selections.emplace_back(),
+                         selectForReprocessing(request, ReprocessRequest::Version::Deployed,
+                                               planner, *reader, m_previews, resent, selecting));
         planners.push_back(std::move(planner));
     }
     if (requests.size() > 1 && !job.isRepair())

@@ -71,12 +71,10 @@ std::vector<MetaDataId> judgeOutputs(MessageId id, const std::map<MetaDataId, Me
 }
 
 // Returns those of `ids` that have an output that would now differ, and counts the rest in `plan`.
-Result<DestinationsByMessage> findChangedOutputs(const std::vector<MessageId> &ids,
-                                                 const QStringList &ignored,
-                                                 const ReprocessPlanner &planner,
-                                                 MessageReader &reader,
-                                                 const PreviewRunner &previews,
-                                                 const JobControl &control, ReprocessPlan &plan)
+Result<DestinationsByMessage> findChangedOutputs(
+    const std::vector<MessageId> &ids, const QStringList &ignored,
+    ReprocessRequest::Version version, const ReprocessPlanner &planner, MessageReader &reader,
+    const PreviewRunner &previews, const JobControl &control, ReprocessPlan &plan)
 {
     std::map<MessageId, std::map<MetaDataId, MessageId>> outputs;
     std::set<MessageId> toReplay;
@@ -91,7 +89,14 @@ Result<DestinationsByMessage> findChangedOutputs(const std::vector<MessageId> &i
             toReplay.insert(message);
     }
     // What is sent again must not depend on answers that were recorded for development.
-    const PreviewSetup setup{.channel = planner.channel(), .savedCalls = SavedCalls::Ignored};
+    PreviewSetup setup{.channel = planner.channel(), .savedCalls = SavedCalls::Ignored};
+    if (version == ReprocessRequest::Version::Deployed) {
+        ASSIGN_OR_RETURN(std::optional<ChannelCode> code, previews.currentCode(setup.channel.id));
+        if (code) {
+            code->channel = planner.channel();
+            setup = withCode(previews.withSharedCode(setup), std::move(*code));
+        }
+    }
     OutputComparison comparison(planner.channel(), ignored);
     ASSIGN_OR_RETURN(const TestObstacle obstacle,
                      replayMessages(setup, {toReplay.begin(), toReplay.end()}, reader,
@@ -280,6 +285,7 @@ Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections, Me
 }
 
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
+                                                 ReprocessRequest::Version version,
                                                  ReprocessPlanner &planner, MessageReader &reader,
                                                  const PreviewRunner &previews,
                                                  const SendSet &resent, const JobControl &control)
@@ -305,9 +311,9 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     }
     DestinationsByMessage changed;
     if (compares && !ids.empty()) {
-        ASSIGN_OR_RETURN(
-            changed,
-            findChangedOutputs(ids, request.ignored, planner, reader, previews, control, plan));
+        ASSIGN_OR_RETURN(changed,
+                         findChangedOutputs(ids, request.ignored, version, planner, reader,
+                                            previews, control, plan));
     }
     std::set<MessageId> planned;
     for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {

@@ -54,10 +54,12 @@ Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections,
 
 /// Plans all messages of `request`, for which `planner` must have been made. `resent` has the sends
 /// of unfinished jobs.
+/// `version` is the one that `planner` was made for.
 ///
 /// Blocks, and changes nothing. Fails with Stopped, with the errors of `reader` and `planner`, and
 /// with Invalid if the outputs must be compared but the channel does not run in a preview.
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
+                                                 ReprocessRequest::Version version,
                                                  ReprocessPlanner &planner, MessageReader &reader,
                                                  const PreviewRunner &previews,
                                                  const SendSet &resent, const JobControl &control);

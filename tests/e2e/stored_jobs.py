@@ -15,6 +15,7 @@ import xml.etree.ElementTree as ET
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from driver import reserve_port, until
 from harness import apply_settings, check, expect, main
+from oie_sandbox import library_xml, template_xml
 from scripted_peers import Http, Peer, http_sender, reply
 
 TEXTS = [b"m%d" % number for number in range(1, 9)]
@@ -263,6 +264,48 @@ def only_changed_output_is_sent_again(box):
     expect([each.split()[0] for each in billing.received], [b"wrong", b"missing"])
     expect(archive.received, [])
     assert not (box.folder / "file").exists()
+
+
+def changed_outputs(box):
+    plan = reprocess(box, "--only-changed", "--dry-run")[0]
+    return plan["messages"], list(plan["differences"])
+
+
+@check
+def a_changed_script_or_attachment_is_changed_output(box):
+    def deploy(script="var a = 1;", attached="x"):
+        step = f"msg = addAttachment('{attached}', 'text/plain').getAttachmentId();"
+        writer = "JavaScript Writer", "JavaScriptDispatcher", {"script": script}
+        box.serve(box.channel("out", destination=writer if script else None, step=step))
+
+    deploy()
+    box.send_all("out", ["a"])
+    deploy("var a = 1; // The same")
+    expect(changed_outputs(box), (0, []))
+    deploy("var a = 2;")
+    expect(changed_outputs(box), (1, ["d1/script"]))
+
+    box.run("delete-messages", "--channel", "out", "--id", 1)
+    deploy(None)
+    box.send_all("out", ["a"])
+    expect(changed_outputs(box), (0, []))
+    deploy(None, "y")
+    expect(changed_outputs(box), (1, ["d1/attachments"]))
+
+
+@check
+def output_is_compared_with_the_deployed_shared_code(box):
+    def save(text):
+        library = library_xml("all", template_xml("t", f"function text() {{ return '{text}'; }}"))
+        box.run(
+            "import", "--replace", "--accept", "all", "-", stdin=f"<list>{library}</list>".encode()
+        )
+
+    save("right")
+    box.serve(box.channel("out", step="msg = text();"))
+    box.send_all("out", ["a"])
+    save("not deployed")
+    expect(changed_outputs(box), (0, []))
 
 
 if __name__ == "__main__":
