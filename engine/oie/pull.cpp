@@ -78,6 +78,13 @@ private:
         const bool isEdited = state == SyncState::ChangedHere || state == SyncState::ChangedBoth;
         if (!isEdited || m_request.localEdits == PullRequest::LocalEdits::Overwrite)
             return state != SyncState::Same;
+        if (!m_before.base.contains(key)) {
+            m_firstSeen += key;
+            m_outcome.kept +=
+                u"%1 here before the first pull from this server, and not replaced. A push would replace the server's version."_s
+                    .arg(subject);
+            return false;
+        }
         m_outcome.kept += state == SyncState::ChangedHere
             ? u"%1 changed here, and not replaced."_s.arg(subject)
             : u"%1 changed both here and on the server, and not replaced."_s.arg(subject);
@@ -183,6 +190,8 @@ private:
             const QString ours = now.fingerprints.value(item.key());
             if (ours == item.value() || std::ranges::count(imported, item.key()) > 0)
                 record.base.insert(item.key(), {ours, item.value()});
+            else if (m_firstSeen.contains(item.key())) // Ours counts as an edit of theirs.
+                record.base.insert(item.key(), {item.value(), item.value()});
         }
         for (const ChannelId &id : m_selected) {
             const ChannelStatus status = m_server.statuses.value(id);
@@ -207,6 +216,7 @@ private:
     const Comparison m_before;
     PullOutcome &m_outcome;
     std::vector<ChannelId> m_selected;
+    QStringList m_firstSeen; // The items that differ, and were never pulled or pushed.
     PropertyTree m_file{"serverConfiguration", {{"version", m_server.version.toUtf8()}}, {}, {}};
 };
 

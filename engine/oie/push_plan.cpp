@@ -156,9 +156,12 @@ private:
             return refuse(
                 u"The server cannot load its version of this channel, and returns only a stub. A push would destroy the original."_s);
         const SyncState state = m_facts.comparison.stateOf(m_id);
-        if (state == SyncState::ChangedThere || state == SyncState::ChangedBoth)
+        if (state == SyncState::ChangedBoth && !m_facts.comparison.base.contains(m_id))
             refuse(
-                u"The channel has changed on the server, or was never pulled from it. Pull it, overwriting yours, and apply your changes again. They stay in its revisions."_s);
+                u"The channel was never pulled from this server. Pull it first, which keeps your version."_s);
+        else if (state == SyncState::ChangedThere || state == SyncState::ChangedBoth)
+            refuse(
+                u"The channel has changed on the server. Pull it, overwriting yours, and apply your changes again. They stay in its revisions."_s);
         if (!m_there)
             warn(u"The server does not have this channel, so it will be created."_s);
         for (const PropertyTree &other : server.channels) {

@@ -11,7 +11,9 @@ import time
 import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "support"))
+from fake_oie import FakeOie
 from harness import DESTINATION, check, expect, main, use_connector
+from oie_admin import OieAdmin
 from oie_sandbox import REAL_URL, SCRIPT, STEP, OieSandbox, library_xml, template_xml
 
 FIX = "var fixed = 1;"
@@ -627,6 +629,31 @@ def other_users_of_a_code_template_are_named_at_each_step(box):
     for action in "deploy", "rollback":
         assert named.search(box.do(action, code=1))
         box.do(action, "--yes")
+
+
+@check
+def a_change_goes_from_one_server_to_a_second(box):
+    box.save_template(WARD)
+    box.run_on_server("good", "bad")
+    box.add_server("--access", "read-write")
+    front = box.listen(FakeOie().answer)
+    test = OieAdmin(front.url, "admin", "admin")
+    test.save(box.oie.call("GET", box.path))
+    template = template_xml("t1", WARD)
+    test.call("PUT", "/codeTemplateLibraries", f"<list>{library_xml('wards', template)}</list>")
+    test.call("PUT", "/codeTemplates/t1?override=true", template)
+    box.add_server("--access", "read-write", name="test", url=front.url, password="admin")
+    box.run("oie", "pull", "test", "--accept", "all")
+    box.edit_here(SCRIPT, FIX)
+    box.edit_template_here("return 1;", "return 2;")
+    box.run("oie", "push", "test", "--channel", box.name, "--yes")
+
+    assert "Pull it first, which keeps" in box.do("push", "--yes", code=1)
+    assert "before the first pull" in box.do("pull", "--rate", 1000)
+    assert "- 1  " + STEP in box.do("push", "--yes")
+    expect(script_there(box), FIX)
+    assert "return 2;" in box.oie.call("GET", "/codeTemplates/t1")
+    expect([box.status()["compared"], box.status("test")["compared"]], ["same", "same"])
 
 
 sys.exit(main(__doc__, OieSandbox, stopped=1, library=0))
