@@ -28,7 +28,7 @@ public:
     Result<std::vector<ChannelId>> run(Client &client, ServerRecords &records,
                                        const Workbench &workbench)
     {
-        RETURN_IF_ERROR(addChannels());
+        RETURN_IF_ERROR(addChannels(workbench.channels));
         addLibraries();
         if (takes(Inventory::globalScriptsKey, u"The global scripts were"_s))
             add("globalScripts", m_server.globalScriptMap.children);
@@ -91,26 +91,46 @@ private:
         return false;
     }
 
-    Result<void> addChannels()
+    // Returns the server's IDs of the requested channels. One may have another ID there.
+    Result<QStringList> requestedIds(const ChannelService &workspace) const
     {
+        QStringList ids;
         for (const ChannelId &id : m_request.channels) {
-            if (!m_server.channel(id))
+            const auto isNamesake = [&](const PropertyTree &channel) {
+                return workspace.channelIdByName(channel.string("name")) == id;
+            };
+            const auto namesake = std::ranges::find_if(m_server.channels, isNamesake);
+            if (!m_server.channel(id) && namesake == m_server.channels.end())
                 return Error{ErrorCode::NotFound,
                              u"The server has no channel with the ID %1"_s.arg(id)};
+            ids += m_server.channel(id) ? id : namesake->trimmed("id");
         }
+        return ids;
+    }
+
+    Result<void> addChannels(const ChannelService &workspace)
+    {
+        ASSIGN_OR_RETURN(const QStringList requested, requestedIds(workspace));
         std::vector<PropertyTree> taken;
         for (const PropertyTree &channel : m_server.channels) {
             const ChannelId id = channel.trimmed("id");
             const QString subject = u"Channel \"%1\" was"_s.arg(channel.string("name"));
-            if (!m_request.channels.empty() && std::ranges::count(m_request.channels, id) == 0)
+            if (!requested.isEmpty() && !requested.contains(id))
                 continue;
             if (isStub(channel)) {
                 m_outcome.problems += subject
                     + u" not pulled, because the server cannot load it. It may lack an extension"_s;
                 continue;
             }
+            const bool isTaken = takes(id, subject);
+            if (const ChannelId other = workspace.channelIdByName(channel.string("name"));
+                isTaken && !other.isEmpty() && other != id) {
+                m_outcome.problems += subject
+                    + u" not pulled, because a channel here has its name and another ID. Rename that one, or use another workspace for this server"_s;
+                continue;
+            }
             m_selected.push_back(id);
-            if (takes(id, subject))
+            if (isTaken)
                 taken.push_back(channel);
         }
         add("channels", std::move(taken));

@@ -330,4 +330,18 @@ def recorded_messages_of_oie_are_compared_by_meaning(box):
         assert field in box.output("check-history", "--channel-file", edited, code=1)
 
 
+@check
+def a_namesake_with_another_id_does_not_stop_the_pull(box):
+    box.run_on_server("one")
+    twin = box.name + "-twin"
+    box.callback(box.oie.remove, twin)
+    box.oie.save(box.channel(twin).read_text())
+    box.run("import", box.channel(twin, settings={"id": "another"}))
+    box.add_server()
+    for options in [], ["--channel", twin]:
+        said = box.run("oie", "pull", "prod", *FAST, *options, code=1).stderr.decode()
+        assert f'"{twin}" was not pulled' in said and "another ID" in said, said
+        expect(box.status()["pulled"], 1)
+
+
 sys.exit(main(__doc__, OieSandbox))
