@@ -18409,6 +18409,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::ServerDialogs</name>
     <message>
+        <source>Only these messages</source>
+        <translation>Nur diese Nachrichten</translation>
+    </message>
+    <message>
+        <source>IDs on the server, such as 47, 112</source>
+        <translation>IDs auf dem Server, etwa 47, 112</translation>
+    </message>
+    <message>
         <source>Add a server</source>
         <translation>Server hinzufügen</translation>
     </message>

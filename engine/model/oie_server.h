@@ -95,6 +95,9 @@ struct PullRequest
     ConfigurationMap configurationMap = ConfigurationMap::LeaveOut;
     LocalEdits localEdits = LocalEdits::Keep;
     ImportParts accepted = {}; ///< See ChannelService::importUntrusted().
+    /// If not empty, the server's IDs of the messages to pull instead. It needs exactly one
+    /// channel.
+    std::vector<MessageId> messageIds = {};
 };
 
 /// What a pull has done.

@@ -81,6 +81,76 @@ Result<MessageSample> selectSample(Client &client, const ChannelId &id, int coun
     return sample;
 }
 
+namespace {
+
+constexpr size_t listedPageSize = 100;
+
+// Returns a page of the messages that match `filter`, from `highest` down if that is not zero.
+// `lowest` becomes the ID of the last one, or zero if there are no more.
+Result<std::vector<ListedOnServer>> listProcessed(Client &client, const ChannelId &id,
+                                                  const QByteArray &filter, MessageId highest,
+                                                  MessageId &lowest)
+{
+    QByteArray path = channelPath(id) + "/messages?includeContent=false&offset=0&limit="
+        + QByteArray::number(qint64(listedPageSize)) + filter;
+    if (highest > 0)
+        path += "&maxMessageId=" + QByteArray::number(highest);
+    ASSIGN_OR_RETURN(const PropertyTree page, client.get(path, "list"));
+    std::vector<ListedOnServer> messages;
+    lowest = highest > 0 ? highest + 1 : std::numeric_limits<MessageId>::max();
+    for (const PropertyTree &message : page.children) {
+        ListedOnServer listed{{message.number("messageId", 0),
+                               message.number("receivedDate/time", 0),
+                               message.trimmed("serverId").left(36)}};
+        if (listed.message.id < 1 || listed.message.id >= lowest)
+            return client.malformed(path, u"the messages are not in descending order"_s);
+        lowest = listed.message.id;
+        for (const PropertyTree &entry : childrenOf(message, "connectorMessages"))
+            listed.connectors.push_back({MetaDataId(entry.number("int", 0)),
+                                         entry.string("connectorMessage/connectorName"),
+                                         entry.trimmed("connectorMessage/status"),
+                                         entry.number("connectorMessage/receivedDate/time", 0)});
+        if (message.flag("processed", false))
+            messages.push_back(std::move(listed));
+    }
+    if (page.children.size() < listedPageSize || lowest == 1)
+        lowest = 0;
+    return messages;
+}
+
+} // namespace
+
+bool ListedOnServer::hasChangedSince(Message copy) const
+{
+    std::ranges::for_each(copy.connectorMessages, restoreUnfinished);
+    return std::ranges::any_of(connectors, [&copy](const Connector &now) {
+        const auto row = std::ranges::find(copy.connectorMessages, now.id,
+                                           &ConnectorMessage::metaDataId);
+        return row == copy.connectorMessages.end() || now.status != statusName(row->status)
+            || now.receivedDate != row->receivedDate;
+    });
+}
+
+Result<std::vector<ListedOnServer>> findMessages(Client &client, const ChannelId &id,
+                                                 const std::set<MessageId> &ids)
+{
+    std::vector<ListedOnServer> found;
+    for (auto rest = ids.end(); rest != ids.begin();) {
+        MessageId lowest = 0;
+        ASSIGN_OR_RETURN(const std::vector<ListedOnServer> page,
+                         listProcessed(client, id,
+                                       "&minMessageId=" + QByteArray::number(*ids.begin()),
+                                       *std::prev(rest), lowest));
+        for (const ListedOnServer &listed : page) {
+            if (ids.contains(listed.message.id))
+                found.push_back(listed);
+        }
+        rest = ids.lower_bound(lowest);
+    }
+    std::ranges::reverse(found);
+    return found;
+}
+
 Result<MessageDocument> readMessage(Client &client, const ChannelId &id, MessageId messageId)
 {
     ASSIGN_OR_RETURN(

@@ -7,6 +7,8 @@
 #include "engine/model/message_document.h"
 #include "engine/oie/oie_client.h"
 
+#include <set>
+
 namespace millrace::oie {
 
 /// A message in a list of the server.
@@ -15,6 +17,24 @@ struct ServerMessage
     MessageId id = 0;
     Timestamp receivedDate = 0;
     QString serverId = {};
+};
+
+/// A message with what a list says about its connectors.
+struct ListedOnServer
+{
+    struct Connector
+    {
+        MetaDataId id = sourceMetaDataId;
+        QString name = {};
+        QString status = {}; ///< Such as "SENT".
+        Timestamp receivedDate = 0;
+    };
+
+    /// Returns whether the server has processed it further or again since `copy` was imported.
+    bool hasChangedSince(Message copy) const;
+
+    ServerMessage message;
+    std::vector<Connector> connectors = {};
 };
 
 /// The messages to pull from one channel.
@@ -28,6 +48,11 @@ struct MessageSample
 /// Selects up to `count` processed messages: the latest that have failed, for at most half of that
 /// number, and then the latest that have not.
 Result<MessageSample> selectSample(Client &client, const ChannelId &id, int count);
+
+/// Returns those of the messages `ids` that the server has processed, oldest first. It needs one
+/// request for up to 100 neighboring IDs.
+Result<std::vector<ListedOnServer>> findMessages(Client &client, const ChannelId &id,
+                                                 const std::set<MessageId> &ids);
 
 /// Reads a message without its attachments. Fails with NotFound if it is gone, and with Corrupt if
 /// it cannot be imported. Unlike a list, this has all connectors, and content in clear text.

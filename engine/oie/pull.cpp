@@ -255,7 +255,9 @@ public:
         std::vector<MessageSample> samples;
         QStringList serverIds;
         for (const ChannelId &id : channels) {
-            Result<MessageSample> sample = selectSample(m_client, id, m_request.messages);
+            Result<MessageSample> sample = m_request.messageIds.empty()
+                ? selectSample(m_client, id, m_request.messages)
+                : requestedMessages(id);
             if (!sample && sample.error().code == ErrorCode::NotFound)
                 continue;
             if (!sample && isRefusal(sample.error())) {
@@ -288,6 +290,25 @@ private:
     {
         const Result<ChannelConfig> channel = m_workbench.channels.channelConfig(id);
         return u"Channel \"%1\": %2"_s.arg(channel ? channel->name : id, text);
+    }
+
+    Result<MessageSample> requestedMessages(const ChannelId &id)
+    {
+        std::set<MessageId> missing(m_request.messageIds.begin(), m_request.messageIds.end());
+        const Result<std::vector<ListedOnServer>> found = findMessages(m_client, id, missing);
+        if (!found && found.error().code != ErrorCode::NotFound)
+            return found.error();
+        MessageSample sample{id, {}, true};
+        if (found) {
+            for (const ListedOnServer &listed : *found) {
+                sample.messages.push_back(listed.message);
+                missing.erase(listed.message.id);
+            }
+        }
+        for (const MessageId message : missing)
+            m_outcome.problems += aboutChannel(
+                id, u"the server has no message %1, or is still processing it"_s.arg(message));
+        return sample;
     }
 
     Result<void> pullSample(const MessageSample &sample)
@@ -428,6 +449,10 @@ Result<PullOutcome> pull(const PullRequest &request, Client &client, ServerRecor
 {
     if (request.messages < 0 || request.messagesPerSecond < 1)
         return Error{ErrorCode::Invalid, u"The number of messages or their rate is too low"_s};
+    if (!request.messageIds.empty()
+        && (request.channels.size() != 1 || std::ranges::min(request.messageIds) < 1))
+        return Error{ErrorCode::Invalid,
+                     u"Pulling messages by ID needs one channel, and IDs from 1"_s};
     ASSIGN_OR_RETURN(const ServerState server, readServerState(client));
     ASSIGN_OR_RETURN(const ServerRecord record, records.read(client.name()));
     PullOutcome outcome;
@@ -435,7 +460,7 @@ Result<PullOutcome> pull(const PullRequest &request, Client &client, ServerRecor
     ASSIGN_OR_RETURN(const std::vector<ChannelId> channels,
                      configuration.run(client, records, workbench));
     control.annotate(u"channelIds"_s, QStringList(channels.begin(), channels.end()).join(u','));
-    if (request.messages > 0)
+    if (request.messages > 0 || !request.messageIds.empty())
         RETURN_IF_ERROR(
             MessagePull(request, client, workbench, control, outcome).run(channels, records));
     return outcome;

@@ -611,7 +611,7 @@ STRUCT(ServerCertificate, info, isVerified);
 STRUCT(ServerChannel, id, name, sync, state, statistics, runsOtherVersion, pulledMessages, push);
 STRUCT(ServerOverview, version, channels, globalScripts);
 STRUCT(PullRequest, server, channels, messages, messagesPerSecond, content, configurationMap,
-       localEdits, accepted);
+       localEdits, accepted, messageIds);
 STRUCT(PullOutcome, channels, messages, knownMessages, kept, warnings, problems, held);
 STRUCT(PulledFailure, id, serverId, receivedDate, connector, connectorName);
 STRUCT(ProofRequest, server, channels, patientData, ignored, allowed);

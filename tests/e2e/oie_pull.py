@@ -344,4 +344,14 @@ def a_namesake_with_another_id_does_not_stop_the_pull(box):
         expect(box.status()["pulled"], 1)
 
 
+@check
+def particular_messages_are_pulled_by_id(box):
+    box.run_on_server(*"abcde")
+    box.add_server()
+    box.do("pull", "--id", 4, "--id", 2, *FAST)
+    assert "no message 9" in box.do("pull", "--id", 9, "--id", 1, *FAST, code=1)
+    expect([message["importId"] for message in box.stored()], [2, 4, 1])
+    assert b"one channel" in box.run("oie", "pull", "prod", "--id", 1, code=1).stderr
+
+
 sys.exit(main(__doc__, OieSandbox))

@@ -268,6 +268,8 @@ class FakeOie:
         if action == "/_reprocess":
             self.process(channel, message["raw"], message["id"])
             return 204, ""
+        if action == "/attachments":
+            return 200, "<list/>"
         return 200, self.message_xml(channel, message, True)
 
     def message_xml(self, channel, message, has_content):

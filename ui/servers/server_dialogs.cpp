@@ -17,6 +17,7 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QRegularExpressionValidator>
 #include <QUrl>
 
 namespace millrace::ui {
@@ -112,6 +113,15 @@ void openPullDialog(const PullRequest &original, QWidget *parent,
                          ServerDialogs::tr("The selected ones: %1").arg(request.channels.size())});
     dialog->addNumber(ServerDialogs::tr("Messages of each channel"), request.messages, 0, 1'000'000)
         ->setToolTip(ServerDialogs::tr("Up to half of them are the latest failed messages."));
+    QString &ids = dialog->keep(QString());
+    if (request.channels.size() == 1) {
+        QLineEdit *field = dialog->addText(ServerDialogs::tr("Only these messages"), ids,
+                                           ServerDialogs::tr("IDs on the server, such as 47, 112"));
+        field->setObjectName(u"pullIds"_s);
+        field->setValidator(new QRegularExpressionValidator(
+            QRegularExpression(uR"((?:[ ,]*[1-9]\d{0,17}(?!\d))*[ ,]*)"_s), field));
+        dialog->showIf(field, [&scope] { return scope == Scope::Selected; });
+    }
     dialog->addNumber(ServerDialogs::tr("Messages per second"), request.messagesPerSecond, 1, 1000);
     dialog->addEnum(ServerDialogs::tr("Patient data"), request.content,
                     {ServerDialogs::tr("Copy it"),
@@ -123,9 +133,14 @@ void openPullDialog(const PullRequest &original, QWidget *parent,
                     {ServerDialogs::tr("Keep them"), ServerDialogs::tr("Overwrite them")});
     dialog->openFor(
         ServerDialogs::tr("Pull"), [] { return readyFuture(Result<void>()); },
-        [&request, &scope, chosen](const Result<void> &) {
+        [&request, &scope, &ids, chosen](const Result<void> &) {
             if (scope == Scope::All)
                 request.channels.clear();
+            for (const QString &id :
+                 QString(ids).replace(u',', u' ').split(u' ', Qt::SkipEmptyParts)) {
+                if (scope == Scope::Selected)
+                    request.messageIds.push_back(id.toLongLong());
+            }
             chosen(request);
         });
 }

@@ -370,6 +370,7 @@ void ServersPage::showPulled(const PullRequest &request, const PullOutcome &outc
     if (request.localEdits == PullRequest::LocalEdits::Overwrite && !outcome.kept.isEmpty()) {
         PullRequest again = request; // See acceptHeld().
         again.messages = 0;
+        again.messageIds.clear();
         links.push_back({tr("Overwrite what was changed here"), [this, again] { pull(again); }});
     }
     std::vector<ChannelId> failing;
@@ -394,6 +395,7 @@ void ServersPage::acceptHeld(const PullRequest &request, const std::vector<HeldC
 {
     const auto pullKeeping = [this](PullRequest again) {
         again.messages = 0;
+        again.messageIds.clear();
         again.localEdits = PullRequest::LocalEdits::Keep;
         return m_service.pull(again);
     };

@@ -175,6 +175,15 @@ Result<ExitCode> printOieStatus(const OieCall &call)
     return ExitCode::Done;
 }
 
+// Returns the values of --id, with 0 for one that is not a number.
+std::vector<MessageId> oieMessageIds(const CommandLine &line)
+{
+    std::vector<MessageId> ids;
+    for (const QString &text : line.values(u"--id"_s))
+        ids.push_back(text.toLongLong());
+    return ids;
+}
+
 Result<ExitCode> pullFromOie(const OieCall &call)
 {
     const CommandLine &line = call.line;
@@ -187,6 +196,7 @@ Result<ExitCode> pullFromOie(const OieCall &call)
     request.messages = int(*messages);
     request.messagesPerSecond = int(*rate);
     request.accepted = *accepted;
+    request.messageIds = oieMessageIds(line);
     if (line.has(u"--deidentify"_s))
         request.content = PullRequest::Content::Deidentified;
     if (line.has(u"--configuration-map"_s))
@@ -324,9 +334,7 @@ Result<ExitCode> rollBackOnOie(const OieCall &call)
 
 Result<ExitCode> reprocessOnOie(const OieCall &call)
 {
-    std::vector<MessageId> messages;
-    for (const QString &text : call.line.values(u"--id"_s))
-        messages.push_back(text.toLongLong());
+    const std::vector<MessageId> messages = oieMessageIds(call.line);
     if (messages.empty() || std::ranges::min(messages) < 1)
         return misused({ErrorCode::Invalid,
                         u"oie reprocess needs --id N, with the server's ID of a message"_s});
@@ -363,7 +371,7 @@ constexpr OieAction oieActions[] = {
     {"status SERVER", "Compare its channels with the workspace's", "--json", Need::Write,
      printOieStatus},
     {"pull SERVER", "Import its channels and a sample of their messages",
-     "--channel --messages --rate --deidentify --configuration-map --overwrite --accept",
+     "--channel --messages --id --rate --deidentify --configuration-map --overwrite --accept",
      Need::Write, pullFromOie},
     {"prove SERVER", "Replay the pulled messages and write a report",
      "--channel --report --patient-data --ignore --allow", Need::Read, proveAgainstOie},
@@ -435,7 +443,7 @@ void addOieCommands(CommandList &list)
         .allow()
         .flag("--yes", "push: really push. deploy, finish, rollback: accept the warnings")
         .flag("--accept-differences", "push: even if messages or tests would fail or change")
-        .option("--id", "N", "reprocess: the ID of a message on the server (repeatable)")
+        .option("--id", "N", "pull, reprocess: a message's ID on the server (repeatable)")
         .ignoreFiles()
         .footer(actions.toStdString())
         .example("oie add prod --url https://host:8443 --user me --password-file -")
