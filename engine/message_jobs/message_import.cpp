@@ -199,6 +199,13 @@ Result<void> MessageImport::add(MessageDocument document, const QString &positio
     return {};
 }
 
+Result<void> MessageImport::remove(MessageId id)
+{
+    RETURN_IF_ERROR(m_store.removeMessages({m_channel.id, {id}}));
+    std::erase_if(m_known, [id](const auto &entry) { return entry.second.id == id; });
+    return {};
+}
+
 void MessageImport::submitLast(Durability durability)
 {
     if (m_last)

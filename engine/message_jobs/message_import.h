@@ -35,6 +35,9 @@ public:
     Result<void> add(MessageDocument document, const QString &position);
     /// Returns whether add() would skip this message, which needs no content.
     bool contains(const MessageDocument &document) const;
+    /// Deletes a message that an earlier run has imported, so that add() takes it again. Fails with
+    /// Io.
+    Result<void> remove(MessageId id);
     /// Waits until all messages are on disk. Call it last.
     JobOutcome finish();
 

@@ -252,6 +252,7 @@ public:
 
     Result<void> run(const std::vector<ChannelId> &channels, ServerRecords &records)
     {
+        ASSIGN_OR_RETURN(const ServerRecord before, records.read(m_client.name()));
         std::vector<MessageSample> samples;
         QStringList serverIds;
         for (const ChannelId &id : channels) {
@@ -265,6 +266,7 @@ public:
                 continue;
             }
             RETURN_IF_ERROR(sample);
+            RETURN_IF_ERROR(addChanged(*sample, before));
             for (const ServerMessage &message : sample->messages)
                 serverIds += message.serverId;
             serverIds.removeDuplicates();
@@ -278,6 +280,10 @@ public:
         }));
         for (const MessageSample &sample : samples)
             RETURN_IF_ERROR(pullSample(sample));
+        if (m_replaced > 0)
+            m_outcome.warnings +=
+                u"%1 of the messages were pulled again, because they have changed on the server."_s
+                    .arg(m_replaced);
         if (!m_unverified.isEmpty())
             m_outcome.warnings +=
                 u"These fields have free text, which may still identify someone: "_s
@@ -286,6 +292,12 @@ public:
     }
 
 private:
+    struct OutdatedCopy
+    {
+        MessageId id = 0; // In the workspace.
+        PullRequest::Content content = PullRequest::Content::Original; // Of its replacement.
+    };
+
     QString aboutChannel(const ChannelId &id, const QString &text) const
     {
         const Result<ChannelConfig> channel = m_workbench.channels.channelConfig(id);
@@ -311,6 +323,45 @@ private:
         return sample;
     }
 
+    // Adds the messages that were pulled before, and have changed on the server since: a queue has
+    // sent them, or they were reprocessed with Overwrite.
+    Result<void> addChanged(MessageSample &sample, const ServerRecord &record)
+    {
+        const std::unique_ptr<MessageReader> reader = m_workbench.store.openReader();
+        ASSIGN_OR_RETURN(const std::vector<ImportedMessage> pulled,
+                         pulledMessages(*reader, record, sample.channelId));
+        std::map<std::pair<MessageId, Timestamp>, MessageId> copies;
+        std::set<MessageId> ids;
+        for (const ImportedMessage &copy : pulled) {
+            copies[{copy.importId, copy.receivedDate}] = copy.id;
+            if (m_request.messageIds.empty()
+                || std::ranges::count(m_request.messageIds, copy.importId) > 0)
+                ids.insert(copy.importId);
+        }
+        ASSIGN_OR_RETURN(const std::vector<ListedOnServer> found,
+                         findMessages(m_client, sample.channelId, ids));
+        for (const ListedOnServer &listed : found) {
+            const ServerMessage &message = listed.message;
+            const auto known = copies.find({message.id, message.receivedDate});
+            if (known == copies.end())
+                continue;
+            const Result<Message> stored = reader->load(sample.channelId, known->second);
+            if (!stored || stored->connectorMessages.empty() || !listed.hasChangedSince(*stored))
+                continue;
+            m_outdated[{sample.channelId, message.id}] = {
+                known->second,
+                stored->connectorMessages.front().sourceMap.contains(deidentifiedKey)
+                    ? PullRequest::Content::Deidentified
+                    : m_request.content};
+            if (std::ranges::count(sample.messages, message.id, &ServerMessage::id) == 0) {
+                sample.messages.push_back(message);
+                sample.hasAttachments = true;
+            }
+        }
+        std::ranges::sort(sample.messages, {}, &ServerMessage::id);
+        return {};
+    }
+
     Result<void> pullSample(const MessageSample &sample)
     {
         QMap<QString, QStringList> leftOut; // The IDs by reason.
@@ -323,11 +374,19 @@ private:
                         {message.id, sample.channelId, true, message.receivedDate, {}, {}, {}, {}},
                         {},
                         message.serverId};
-                    if (import.contains(known)) {
+                    const auto outdated = m_outdated.find({sample.channelId, message.id});
+                    const bool replaces = outdated != m_outdated.end();
+                    if (!replaces && import.contains(known)) {
                         ++m_outcome.knownMessages;
                         continue;
                     }
-                    Result<MessageDocument> document = read(sample, message.id);
+                    Result<MessageDocument> document = read(sample, message.id,
+                                                            replaces ? outdated->second.content
+                                                                     : m_request.content);
+                    if (document && replaces) {
+                        RETURN_IF_ERROR(import.remove(outdated->second.id));
+                        ++m_replaced;
+                    }
                     if (document)
                         RETURN_IF_ERROR(
                             import.add(std::move(*document), u"message %1: "_s.arg(message.id)));
@@ -366,7 +425,8 @@ private:
         return code == ErrorCode::Corrupt || code == ErrorCode::Exhausted;
     }
 
-    Result<MessageDocument> read(const MessageSample &sample, MessageId id)
+    Result<MessageDocument> read(const MessageSample &sample, MessageId id,
+                                 PullRequest::Content content)
     {
         using namespace std::chrono;
         sleepUnlessStopped(ceil<milliseconds>(m_nextRequest - steady_clock::now()), m_control.stop);
@@ -378,7 +438,7 @@ private:
                 ? Error{ErrorCode::Corrupt, u"the server has refused to send them"_s}
                 : document.error();
         document->message.importId.reset(); // Its ID on this server is the one to keep.
-        if (m_request.content == PullRequest::Content::Deidentified) {
+        if (content == PullRequest::Content::Deidentified) {
             document = deidentified(*document, m_seed, m_unverified);
             if (!document)
                 return Error{ErrorCode::Corrupt,
@@ -404,6 +464,8 @@ private:
     const quint64 m_seed = QRandomGenerator::system()->generate64();
     QStringList m_unverified;
     std::chrono::steady_clock::time_point m_nextRequest = std::chrono::steady_clock::now();
+    std::map<std::pair<ChannelId, MessageId>, OutdatedCopy> m_outdated; // By the server's ID.
+    qint64 m_replaced = 0;
     qint64 m_done = 0;
     qint64 m_total = 0;
 };

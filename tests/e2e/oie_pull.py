@@ -4,6 +4,7 @@
 
 import json
 import pathlib
+import re
 import sys
 import xml.etree.ElementTree as ET
 
@@ -352,6 +353,27 @@ def particular_messages_are_pulled_by_id(box):
     assert "no message 9" in box.do("pull", "--id", 9, "--id", 1, *FAST, code=1)
     expect([message["importId"] for message in box.stored()], [2, 4, 1])
     assert b"one channel" in box.run("oie", "pull", "prod", "--id", 1, code=1).stderr
+
+
+@check
+def a_message_that_has_changed_on_the_server_is_replaced(box):
+    box.run_on_server("one", "two", "three")
+    box.add_server()
+
+    def still_queued(_, target, forward):
+        answer = forward()
+        if not re.search(r"/messages/[12]$", target):
+            return answer
+        return answer[0], answer[1].replace("<status>SENT<", "<status>QUEUED<")
+
+    box.front.intercept = still_queued
+    box.do("pull", *FAST)
+    box.front.intercept = None
+    assert "QUEUED" in json.dumps(box.stored())
+    assert "2 of the messages were pulled again" in box.do("pull", "--messages", 1, *FAST)
+    assert "pulled again" not in box.do("pull", *FAST)
+    expect([message["importId"] for message in box.stored()], [3, 1, 2])
+    assert "QUEUED" not in json.dumps(box.stored())
 
 
 sys.exit(main(__doc__, OieSandbox))
