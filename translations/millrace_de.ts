@@ -18409,6 +18409,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::ServerDialogs</name>
     <message>
+        <source>Pull it to see its error</source>
+        <translation>Der Fehler ist nach dem Abrufen sichtbar</translation>
+    </message>
+    <message>
+        <source>Failed messages</source>
+        <translation>Fehlgeschlagene Nachrichten</translation>
+    </message>
+    <message>
+        <source>Select all</source>
+        <translation>Alle auswählen</translation>
+    </message>
+    <message>
         <source>Only these messages</source>
         <translation>Nur diese Nachrichten</translation>
     </message>
@@ -18591,6 +18603,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 </context>
 <context>
     <name>millrace::ui::ServersPage</name>
+    <message>
+        <source>The server has no failed message in this channel.</source>
+        <translation>Der Server hat in diesem Kanal keine fehlgeschlagene Nachricht.</translation>
+    </message>
     <message>
         <source>The server gets the channel and the shared code templates from before your push. If yours was deployed, it redeploys the channel. A channel that was not deployed before is undeployed, and one that the push has created is deleted unless it has messages.</source>
         <translation>Der Server erhält den Kanal und die gemeinsamen Codevorlagen von vor Ihrer Übertragung. War Ihre Version bereitgestellt, stellt er den Kanal neu bereit. War der Kanal vorher nicht bereitgestellt, wird er zurückgezogen. Hat die Übertragung ihn angelegt, wird er gelöscht, sofern er keine Nachrichten hat.</translation>

@@ -35,8 +35,11 @@ public:
     /// A job that imports channels and messages. Repeating it adds only what is missing.
     virtual QFuture<Result<PullOutcome>> pull(const PullRequest &request) = 0;
     /// Returns the latest 1,000 pulled messages of a channel that had failed, newest first.
-    virtual QFuture<Result<std::vector<PulledFailure>>> pulledFailures(const QString &name,
+    virtual QFuture<Result<std::vector<ServerFailure>>> pulledFailures(const QString &name,
                                                                        const ChannelId &id) = 0;
+    /// Like pulledFailures(), but asks the server, so it also has those that were not pulled.
+    virtual QFuture<Result<std::vector<ServerFailure>>> failures(const QString &name,
+                                                                 const ChannelId &id) = 0;
     /// A job that replays pulled messages through the saved channels.
     virtual QFuture<Result<Proof>> prove(const ProofRequest &request) = 0;
 

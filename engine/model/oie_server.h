@@ -112,14 +112,17 @@ struct PullOutcome
     std::vector<HeldChange> held = {}; ///< Pull again, accepting these, to apply them.
 };
 
-/// A pulled message that had failed on its server.
-struct PulledFailure
+/// A message that has failed on a server.
+struct ServerFailure
 {
-    MessageId id = 0; ///< In the workspace.
+    MessageId id = 0; ///< In the workspace, or zero if it was not pulled.
     MessageId serverId = 0;
     Timestamp receivedDate = 0;
     MetaDataId connector = sourceMetaDataId; ///< The first that has failed.
     QString connectorName = {};
+    // Only ServerService::failures() sets these, and only for a message that was pulled.
+    QString error = {}; ///< An errorSummary().
+    QString controlId = {}; ///< MSH-10.
 };
 
 /// Replays the messages that were pulled from a server. It does not connect to that.

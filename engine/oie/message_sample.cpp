@@ -85,7 +85,7 @@ namespace {
 
 constexpr size_t listedPageSize = 100;
 
-// Returns a page of the messages that match `filter`, from `highest` down if that is not zero.
+// Returns a page of the messages that match `filter`, from `highest` down if that is positive.
 // `lowest` becomes the ID of the last one, or zero if there are no more.
 Result<std::vector<ListedOnServer>> listProcessed(Client &client, const ChannelId &id,
                                                   const QByteArray &filter, MessageId highest,
@@ -148,6 +148,20 @@ Result<std::vector<ListedOnServer>> findMessages(Client &client, const ChannelId
         rest = ids.lower_bound(lowest);
     }
     std::ranges::reverse(found);
+    return found;
+}
+
+Result<std::vector<ListedOnServer>> findFailures(Client &client, const ChannelId &id, size_t count)
+{
+    std::vector<ListedOnServer> found;
+    MessageId lowest = 0;
+    do {
+        ASSIGN_OR_RETURN(const std::vector<ListedOnServer> page,
+                         listProcessed(client, id, "&status=ERROR", lowest - 1, lowest));
+        found.insert(found.end(), page.begin(), page.end());
+    } while (lowest > 0 && found.size() < count);
+    if (found.size() > count)
+        found.erase(found.begin() + std::ptrdiff_t(count), found.end());
     return found;
 }
 

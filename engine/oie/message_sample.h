@@ -54,6 +54,9 @@ Result<MessageSample> selectSample(Client &client, const ChannelId &id, int coun
 Result<std::vector<ListedOnServer>> findMessages(Client &client, const ChannelId &id,
                                                  const std::set<MessageId> &ids);
 
+/// Returns the latest `count` processed messages that have failed, newest first.
+Result<std::vector<ListedOnServer>> findFailures(Client &client, const ChannelId &id, size_t count);
+
 /// Reads a message without its attachments. Fails with NotFound if it is gone, and with Corrupt if
 /// it cannot be imported. Unlike a list, this has all connectors, and content in clear text.
 Result<MessageDocument> readMessage(Client &client, const ChannelId &id, MessageId messageId);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/oie/pull.h"
 
+#include "engine/authoring/content/field_comparison.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/message_jobs/message_import.h"
+#include "engine/model/error_text.h"
 #include "engine/model/imported_message.h"
 #include "engine/oie/message_sample.h"
 #include "engine/oie/packed_code.h"
@@ -470,6 +472,33 @@ private:
     qint64 m_total = 0;
 };
 
+QString controlIdIn(const QByteArray &raw)
+{
+    const QByteArray start = raw.left(2000); // The header is enough.
+    TextFormat format;
+    format.kind = authoring::textKindOf(start, {});
+    if (format.kind != TextKind::Hl7)
+        return {};
+    for (const authoring::ContentField &field : authoring::contentFields(start, format)) {
+        if (field.name() == u"MSH-10")
+            return field.value;
+    }
+    return {};
+}
+
+// A server's list has neither errors nor content.
+void describeFailure(ServerFailure &failure, const Message &copy)
+{
+    failure.id = copy.messageId;
+    for (const ConnectorMessage &row : copy.connectorMessages) {
+        if (row.isSource() && row.raw)
+            failure.controlId = controlIdIn(row.raw->data);
+        if (row.metaDataId == failure.connector)
+            failure.error = errorSummary(row.processingError.isEmpty() ? row.responseError
+                                                                       : row.processingError);
+    }
+}
+
 } // namespace
 
 Result<ServerOverview> readOverview(Client &client, const ServerRecords &records,
@@ -528,13 +557,13 @@ Result<PullOutcome> pull(const PullRequest &request, Client &client, ServerRecor
     return outcome;
 }
 
-Result<std::vector<PulledFailure>> pulledFailures(const ServerRecord &record, const ChannelId &id,
+Result<std::vector<ServerFailure>> pulledFailures(const ServerRecord &record, const ChannelId &id,
                                                   const Workbench &workbench)
 {
     const std::unique_ptr<MessageReader> reader = workbench.store.openReader();
     ASSIGN_OR_RETURN(const std::vector<ImportedMessage> pulled,
                      pulledMessages(*reader, record, id));
-    std::vector<PulledFailure> failures;
+    std::vector<ServerFailure> failures;
     if (pulled.empty())
         return failures;
     std::set<MessageId> ids;
@@ -556,7 +585,36 @@ Result<std::vector<PulledFailure>> pulledFailures(const ServerRecord &record, co
             failures.push_back({message.messageId, *message.importId, message.receivedDate,
                                 failed->metaDataId, failed->connectorName});
     }
-    std::ranges::sort(failures, std::greater(), &PulledFailure::serverId);
+    std::ranges::sort(failures, std::greater(), &ServerFailure::serverId);
+    return failures;
+}
+
+Result<std::vector<ServerFailure>> readFailures(Client &client, const ServerRecord &record,
+                                                const ChannelId &id, const Workbench &workbench)
+{
+    std::vector<ServerFailure> failures;
+    const Result<std::vector<ListedOnServer>> found = findFailures(client, id, 1000);
+    if (!found && found.error().code == ErrorCode::NotFound) // It was never deployed.
+        return failures;
+    RETURN_IF_ERROR(found);
+    const std::unique_ptr<MessageReader> reader = workbench.store.openReader();
+    ASSIGN_OR_RETURN(const std::vector<ImportedMessage> pulled,
+                     pulledMessages(*reader, record, id));
+    for (const ListedOnServer &listed : *found) {
+        const ServerMessage &message = listed.message;
+        const auto failed = std::ranges::find(listed.connectors, u"ERROR"_s,
+                                              &ListedOnServer::Connector::status);
+        if (failed == listed.connectors.end())
+            continue;
+        failures.push_back({0, message.id, message.receivedDate, failed->id, failed->name});
+        const auto copy = std::ranges::find_if(pulled, [&message](const ImportedMessage &each) {
+            return each.importId == message.id && each.receivedDate == message.receivedDate;
+        });
+        if (copy == pulled.end())
+            continue;
+        if (const Result<Message> stored = reader->load(id, copy->id))
+            describeFailure(failures.back(), *stored);
+    }
     return failures;
 }
 

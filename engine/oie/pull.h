@@ -16,7 +16,10 @@ Result<ServerOverview> readOverview(Client &client, const ServerRecords &records
 Result<PullOutcome> pull(const PullRequest &request, Client &client, ServerRecords &records,
                          const Workbench &workbench, const JobControl &control);
 
-Result<std::vector<PulledFailure>> pulledFailures(const ServerRecord &record, const ChannelId &id,
+Result<std::vector<ServerFailure>> pulledFailures(const ServerRecord &record, const ChannelId &id,
                                                   const Workbench &workbench);
+
+Result<std::vector<ServerFailure>> readFailures(Client &client, const ServerRecord &record,
+                                                const ChannelId &id, const Workbench &workbench);
 
 } // namespace millrace::oie

@@ -721,8 +721,13 @@ public:
     {
         return call(__func__, request);
     }
-    QFuture<Result<std::vector<PulledFailure>>> pulledFailures(const QString &name,
+    QFuture<Result<std::vector<ServerFailure>>> pulledFailures(const QString &name,
                                                                const ChannelId &id) override
+    {
+        return call(__func__, name, id);
+    }
+    QFuture<Result<std::vector<ServerFailure>>> failures(const QString &name,
+                                                         const ChannelId &id) override
     {
         return call(__func__, name, id);
     }

@@ -347,6 +347,7 @@ Methods serviceMethods(const EngineServices &services)
     servers.add("overview", &ServerService::overview);
     servers.add("pull", &ServerService::pull, Everything);
     servers.add("pulledFailures", &ServerService::pulledFailures);
+    servers.add("failures", &ServerService::failures);
     servers.add("prove", &ServerService::prove);
     servers.add("reviewPush", &ServerService::reviewPush);
     servers.add("push", &ServerService::push);

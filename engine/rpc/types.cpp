@@ -613,7 +613,7 @@ STRUCT(ServerOverview, version, channels, globalScripts);
 STRUCT(PullRequest, server, channels, messages, messagesPerSecond, content, configurationMap,
        localEdits, accepted, messageIds);
 STRUCT(PullOutcome, channels, messages, knownMessages, kept, warnings, problems, held);
-STRUCT(PulledFailure, id, serverId, receivedDate, connector, connectorName);
+STRUCT(ServerFailure, id, serverId, receivedDate, connector, connectorName, error, controlId);
 STRUCT(ProofRequest, server, channels, patientData, ignored, allowed);
 STRUCT(ReplayVerdict, kind, summary, notes);
 STRUCT(ChannelProof, id, name, verdict, report);

@@ -139,13 +139,25 @@ QFuture<Result<PullOutcome>> LocalServerService::pull(const PullRequest &request
                         });
 }
 
-QFuture<Result<std::vector<PulledFailure>>> LocalServerService::pulledFailures(const QString &name,
+QFuture<Result<std::vector<ServerFailure>>> LocalServerService::pulledFailures(const QString &name,
                                                                                const ChannelId &id)
 {
-    return m_runner.run([this, name, id]() -> Result<std::vector<PulledFailure>> {
+    return m_runner.run([this, name, id]() -> Result<std::vector<ServerFailure>> {
         ASSIGN_OR_RETURN(const oie::ServerRecord record, m_records.read(name));
         return oie::pulledFailures(record, id, m_workbench);
     });
+}
+
+QFuture<Result<std::vector<ServerFailure>>> LocalServerService::failures(const QString &name,
+                                                                         const ChannelId &id)
+{
+    return m_runner.runCancelable(
+        serverAudit(u"List failures on server"_s, name, id),
+        [this, name, id](std::stop_token stop) -> Result<std::vector<ServerFailure>> {
+            ASSIGN_OR_RETURN(oie::Client client, connect(name, {stop}));
+            ASSIGN_OR_RETURN(const oie::ServerRecord record, m_records.read(name));
+            return oie::readFailures(client, record, id, m_workbench);
+        });
 }
 
 QFuture<Result<Proof>> LocalServerService::prove(const ProofRequest &request)

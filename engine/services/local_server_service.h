@@ -27,8 +27,10 @@ public:
     QFuture<Result<ServerCertificate>> readCertificate(const QString &url) override;
     QFuture<Result<ServerOverview>> overview(const QString &name) override;
     QFuture<Result<PullOutcome>> pull(const PullRequest &request) override;
-    QFuture<Result<std::vector<PulledFailure>>> pulledFailures(const QString &name,
+    QFuture<Result<std::vector<ServerFailure>>> pulledFailures(const QString &name,
                                                                const ChannelId &id) override;
+    QFuture<Result<std::vector<ServerFailure>>> failures(const QString &name,
+                                                         const ChannelId &id) override;
     QFuture<Result<Proof>> prove(const ProofRequest &request) override;
     QFuture<Result<PushReview>> reviewPush(const QString &name, const ChannelId &id) override;
     QFuture<Result<QString>> push(const QString &name, const ChannelId &id,

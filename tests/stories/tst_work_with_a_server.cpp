@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A user who keeps an OIE server goes from an empty list of servers to the debugger, stopped in a
 // message that has failed there, and on to its delivery by the server.
+#include "engine/api/server_service.h"
 #include "engine/authoring/documents.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "tests/support/need.h"
@@ -132,7 +133,9 @@ class tst_WorkWithAServer : public QObject
                  qPrintable(bar->text()));
 
         QVERIFY(window.run(u"servers.reprocess"_s));
-        window.find<QListWidget>("serverFailures")->item(0)->setCheckState(Qt::Checked);
+        const QString row = window.find<QListWidget>("serverFailures")->item(0)->text();
+        QVERIFY2(row.contains(u"no ward"_s), qPrintable(row));
+        window.find<QCheckBox>("allServerFailures")->click();
         inspect(*window.find("serverConfirmation"), "reprocess");
         QVERIFY(window.click(window.find("confirm")));
         QCOMPARE(bar->text().trimmed(), say("The server has sent %1 of %2.").arg(1).arg(1));
@@ -145,6 +148,24 @@ class tst_WorkWithAServer : public QObject
     QStringList m_flaws;
 
 private Q_SLOTS:
+    void offersFailuresThatWereNotPulled()
+    {
+        const FakeServer server;
+        ExampleWindow window({1280, 720}, u"en"_s);
+        ServerProfile profile{u"prod"_s, server.url, u"admin"_s, u"admin"_s};
+        profile.access = ServerProfile::Access::ReadWrite;
+        QVERIFY(await(window.engine().servers().addServer(profile)));
+        QVERIFY(window.open(u"servers"_s));
+        auto *table = window.find<QTreeWidget>("serverChannels");
+        table->setCurrentItem(table->topLevelItem(1));
+        QVERIFY(window.run(u"servers.reprocess"_s));
+        const auto *list = window.find<QListWidget>("serverFailures");
+        QVERIFY(list);
+        QCOMPARE(list->count(), 1);
+        QCOMPARE(list->item(0)->data(Qt::UserRole).toLongLong(), 2);
+        QVERIFY(submit(window, "serverConfirmation"));
+    }
+
     void fixesAFailedMessage_data()
     {
         QTest::addColumn<QString>("language");

@@ -2,10 +2,12 @@
 #include "ui/servers/server_dialogs.h"
 
 #include "engine/base/shared_promise.h"
+#include "engine/model/error_text.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/core/message_text.h"
 #include "ui/review/diff_view.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
@@ -55,6 +57,20 @@ QPushButton *openConfirmation(const QString &title, const QString &text, QWidget
     dialog->resize(scaled(760, parent), scaled(480, parent));
     dialog->open();
     return button;
+}
+
+QString failureText(const ServerFailure &failure)
+{
+    QStringList parts{QString::number(failure.serverId), shortTime(failure.receivedDate),
+                      connectorLabel(failure.connector, failure.connectorName)};
+    if (failure.id == 0)
+        parts += ServerDialogs::tr("Pull it to see its error");
+    else if (isMaskOn())
+        parts += errorCategory(failure.error);
+    else
+        parts << failure.controlId << failure.error;
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
 }
 
 } // namespace
@@ -179,21 +195,35 @@ void openPushDialog(const QString &channel, const QString &server, const PushRev
     QObject::connect(consent, &QCheckBox::toggled, push, &QPushButton::setEnabled);
 }
 
-void openReprocessDialog(const QString &server, const std::vector<PulledFailure> &failures,
+void openReprocessDialog(const QString &server, const std::vector<ServerFailure> &failures,
                          QWidget *parent,
                          const std::function<void(const std::vector<MessageId> &)> &chosen)
 {
     auto *list = new QListWidget;
     list->setObjectName(u"serverFailures"_s);
-    for (const PulledFailure &failure : failures) {
-        auto *item = new QListWidgetItem(
-            u"%1 · %2 · %3"_s.arg(QString::number(failure.serverId),
-                                  shortTime(failure.receivedDate),
-                                  connectorLabel(failure.connector, failure.connectorName)),
-            list);
+    for (const ServerFailure &failure : failures) {
+        auto *item = new QListWidgetItem(failureText(failure), list);
         item->setData(Qt::UserRole, failure.serverId);
         item->setCheckState(Qt::Unchecked);
     }
+    list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    list->setWordWrap(true);
+    list->setAccessibleName(ServerDialogs::tr("Failed messages"));
+    onMaskChanged(list, [list, failures] {
+        for (int row = 0; row < list->count(); ++row)
+            list->item(row)->setText(failureText(failures[size_t(row)]));
+    });
+    auto *all = new QCheckBox(ServerDialogs::tr("Select all"));
+    all->setObjectName(u"allServerFailures"_s);
+    QObject::connect(all, &QCheckBox::clicked, list, [list](bool isChecked) {
+        for (int row = 0; row < list->count(); ++row)
+            list->item(row)->setCheckState(isChecked ? Qt::Checked : Qt::Unchecked);
+    });
+    auto *body = new QWidget;
+    auto *column = new QVBoxLayout(body);
+    column->setContentsMargins({});
+    column->addWidget(all);
+    column->addWidget(list, 1);
     const auto ticked = [list] {
         std::vector<MessageId> ids;
         for (int row = 0; row < list->count(); ++row) {
@@ -207,10 +237,13 @@ void openReprocessDialog(const QString &server, const std::vector<PulledFailure>
         ServerDialogs::tr("The server sends each ticked message to the destinations at which it "
                           "has failed, or to all if it has failed at the source. After a timeout, "
                           "a receiver may have it already."),
-        list, ServerDialogs::tr("Reprocess"), parent, [ticked, chosen] { chosen(ticked()); });
+        body, ServerDialogs::tr("Reprocess"), parent, [ticked, chosen] { chosen(ticked()); });
     button->setEnabled(false);
-    QObject::connect(list, &QListWidget::itemChanged, button,
-                     [button, ticked] { button->setEnabled(!ticked().empty()); });
+    QObject::connect(list, &QListWidget::itemChanged, button, [button, all, list, ticked] {
+        const size_t count = ticked().size();
+        button->setEnabled(count > 0);
+        all->setChecked(count == size_t(list->count()));
+    });
 }
 
 } // namespace millrace::ui

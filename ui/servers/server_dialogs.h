@@ -26,7 +26,7 @@ void openPushDialog(const QString &channel, const QString &server, const PushRev
                     QWidget *parent, const std::function<void()> &confirmed);
 
 /// Asks which of the `failures` the server is to send again. `chosen` gets their IDs there.
-void openReprocessDialog(const QString &server, const std::vector<PulledFailure> &failures,
+void openReprocessDialog(const QString &server, const std::vector<ServerFailure> &failures,
                          QWidget *parent,
                          const std::function<void(const std::vector<MessageId> &)> &chosen);
 

@@ -478,7 +478,7 @@ void ServersPage::debugFailure(std::vector<ChannelId> candidates)
     const ChannelId id = candidates.front();
     candidates.erase(candidates.begin());
     whenReady(this, m_service.pulledFailures(m_current, id),
-              [this, id, candidates](const Result<std::vector<PulledFailure>> &failures) {
+              [this, id, candidates](const Result<std::vector<ServerFailure>> &failures) {
                   if (!failures)
                       return m_bar->show(BarKind::Error, tr("The messages can't be read."),
                                          failures.error().message);
@@ -578,16 +578,15 @@ void ServersPage::chooseMessages(const ServerChannel &channel)
             },
             Job::ChangesServer);
     };
-    whenReady(this, m_service.pulledFailures(m_current, channel.id),
-              [this, reprocess](const Result<std::vector<PulledFailure>> &failures) {
-                  if (!failures)
-                      m_bar->show(BarKind::Error, tr("The messages can't be read."),
-                                  failures.error().message);
-                  else if (failures->empty())
-                      m_bar->show(BarKind::Info, tr("None of the pulled messages has failed."));
-                  else
-                      openReprocessDialog(m_current, *failures, this, reprocess);
-              });
+    runJob<std::vector<ServerFailure>>(
+        tr("Waiting for the server…"), m_service.failures(m_current, channel.id),
+        [this, reprocess](const std::vector<ServerFailure> &failures) {
+            if (failures.empty())
+                return m_bar->show(BarKind::Info,
+                                   tr("The server has no failed message in this channel."));
+            m_bar->dismiss();
+            openReprocessDialog(m_current, failures, this, reprocess);
+        });
 }
 
 void ServersPage::changeServer(const QFuture<Result<QString>> &change)
@@ -655,7 +654,7 @@ void ServersPage::showSelection()
     m_deploy->setEnabled(
         mayChange && (channel->push == PushStage::Saved || channel->push == PushStage::Deployed));
     m_rollBack->setEnabled(mayChange && channel->push != PushStage::None);
-    m_reprocess->setEnabled(mayChange && channel->pulledMessages > 0);
+    m_reprocess->setEnabled(mayChange && channel->sync != SyncState::OnlyHere);
 
     QStringList lines = m_notes;
     const auto proof = std::ranges::find(m_proofs, channel ? channel->id : ChannelId(),
