@@ -8109,6 +8109,14 @@
 <context>
     <name>millrace::ui::ChannelHeader</name>
     <message>
+        <source>Push…</source>
+        <translation>Übertragen…</translation>
+    </message>
+    <message>
+        <source>Save the channel, and review a push to its server</source>
+        <translation>Den Kanal speichern und die Übertragung an seinen Server prüfen</translation>
+    </message>
+    <message>
         <source>Save and deploy</source>
         <translation>Speichern und bereitstellen</translation>
     </message>
@@ -9963,6 +9971,10 @@
 </context>
 <context>
     <name>millrace::ui::DeployReviewDialog</name>
+    <message>
+        <source>Deploying runs it in Millrace, not on an OIE server.</source>
+        <translation>Nach dem Bereitstellen läuft er in Millrace, nicht auf einem OIE-Server.</translation>
+    </message>
     <message>
         <source>Deploy imported channels</source>
         <translation>Importierte Kanäle bereitstellen</translation>

@@ -27,6 +27,7 @@ struct ServerProfile
     // Saving ignores the other members.
     bool isLoginRefused = false; ///< No login is tried until a password is saved.
     QStringList unfinishedPushes = {}; ///< The names of the channels.
+    QStringList pulledChannels = {}; ///< Their IDs.
 };
 
 /// The certificate that a server presents.

@@ -189,6 +189,7 @@ Result<std::vector<ServerProfile>> ServerRecords::list() const
     for (const QString &name : std::as_const(names)) {
         ASSIGN_OR_RETURN(ServerRecord record, read(name));
         record.profile.password.clear();
+        record.profile.pulledChannels = record.pulled.keys();
         for (const PushRecord &push : std::as_const(record.pushes)) {
             if (isUnfinished(push.stage))
                 record.profile.unfinishedPushes += push.channel.name;

@@ -606,7 +606,7 @@ STRUCT(SharedState, channelGroups, channelTags, codeTemplateLibraries, configura
 STRUCT(Announcements, workspace, channelList, folder, channels, messages);
 STRUCT(StateUpdate, number, channelIds, snapshots, channels, shared, announcements);
 STRUCT(ServerProfile, name, url, user, password, certificate, access, isLoginRefused,
-       unfinishedPushes);
+       unfinishedPushes, pulledChannels);
 STRUCT(ServerCertificate, info, isVerified);
 STRUCT(ServerChannel, id, name, sync, state, statistics, runsOtherVersion, pulledMessages, push);
 STRUCT(ServerOverview, version, channels, globalScripts);

@@ -196,6 +196,9 @@ private Q_SLOTS:
         QCOMPARE(window.page()->location().page, PageId::Steps);
         keepScreen(*window, u"servers-debugger"_s);
         QCOMPARE(window.snapshot(server.id).state, ChannelState::Undeployed);
+        QVERIFY(window.click(window.find("saveAndPush")));
+        QCOMPARE(window.page()->location().page, PageId::Servers);
+        QVERIFY(submit(window, "serverConfirmation"));
 
         QVERIFY(window.open(u"servers"_s));
         QVERIFY(window.run(u"servers.prove"_s));

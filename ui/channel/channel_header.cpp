@@ -97,7 +97,8 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
       m_name(new DropDownLabel(120, this)), m_state(new DropDownLabel(200, this)),
       m_edited(new ElidedLabel(this)), m_send(new QPushButton(icon(u"send"_s), tr("Send"), this)),
       m_save(new QPushButton(tr("Save"), this)),
-      m_deploy(new QPushButton(tr("Save and deploy"), this))
+      m_deploy(new QPushButton(tr("Save and deploy"), this)),
+      m_push(new QPushButton(tr("Push…"), this))
 {
     setObjectName(u"channelHeader"_s);
     setFixedHeight(scaled(headerHeight, this));
@@ -122,12 +123,16 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
         withKey(tr("Save the channel"),
                 QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
     m_deploy->setObjectName(u"saveAndDeploy"_s);
+    m_push->setObjectName(u"saveAndPush"_s);
+    m_push->setProperty("primary", true);
+    m_push->setToolTip(tr("Save the channel, and review a push to its server"));
+    m_push->hide();
     m_layout->setContentsMargins(scaled(6, this), 0, scaled(10, this), 1);
     m_layout->setSpacing(scaled(8, this));
     m_layout->addWidget(m_name);
     m_layout->addWidget(m_state);
     m_layout->addWidget(m_edited, 1);
-    for (QPushButton *button : {m_send, m_save, m_deploy}) {
+    for (QPushButton *button : {m_send, m_save, m_deploy, m_push}) {
         button->setAccessibleName(button->text());
         m_layout->addWidget(button);
     }
@@ -155,6 +160,7 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     });
     connect(m_deploy, &QPushButton::clicked, &commands,
             [&commands, channel] { commands.run(ChannelCommands::Command::Deploy, channel); });
+    connect(m_push, &QPushButton::clicked, this, &ChannelHeader::saveAndPush);
     connect(&m_channel, &EditedChannel::changed, this, &ChannelHeader::refresh);
 }
 
@@ -171,6 +177,30 @@ void ChannelHeader::setTestStatus(QWidget *status)
     setTabOrder(m_send, status);
 }
 
+void ChannelHeader::setOrigin(Origin origin)
+{
+    m_origin = origin;
+    refresh();
+}
+
+void ChannelHeader::saveAndPush()
+{
+    ChannelDocument *document = m_channel.document();
+    if (document)
+        document->flush();
+    if (!document || !document->isModified()) {
+        Q_EMIT pushRequested();
+        return;
+    }
+    auto *turn = new QObject(this);
+    connect(document, &ChannelDocument::saveFailed, turn, &QObject::deleteLater);
+    connect(document, &ChannelDocument::saved, turn, [this, turn] {
+        turn->deleteLater();
+        Q_EMIT pushRequested();
+    });
+    document->save();
+}
+
 void ChannelHeader::setPage(PageId page)
 {
     if (m_tests)
@@ -181,6 +211,7 @@ void ChannelHeader::showEvent(QShowEvent *event)
 {
     CompactRow::showEvent(event);
     refresh();
+    Q_EMIT appeared();
 }
 
 void ChannelHeader::changeEvent(QEvent *event)
@@ -203,6 +234,9 @@ void ChannelHeader::refresh()
         || snapshot->state == ChannelState::Undeploying;
     const QString why = isBusy ? channelStateLabel(snapshot->state)
                                : m_channel.problems().blockingReason;
+    const bool pushes = m_origin == Origin::Server && snapshot->state == ChannelState::Undeployed;
+    m_push->setVisible(pushes);
+    m_deploy->setVisible(!pushes);
     m_deploy->setEnabled(why.isEmpty());
     m_deploy->setIcon(icon(u"deploy"_s, why.isEmpty() ? Token::OnAccent : Token::Disabled));
     m_deploy->setToolTip(why.isEmpty() ? tr("Save and deploy the channel") : why);

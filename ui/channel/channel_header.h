@@ -33,12 +33,19 @@ public:
     void setSampleChooser(QWidget *chooser);
     /// Puts `status` before the Save button and takes ownership of it.
     void setTestStatus(QWidget *status);
+    enum class Origin { Workspace, Server };
+    /// The main button of a channel from a server is Push, unless the channel is deployed here.
+    void setOrigin(Origin origin);
     /// Leaves out what the page below shows itself.
     void setPage(PageId page);
 
 Q_SIGNALS:
     /// Asks for the list of channels at a global position, because the user clicked the name.
     void channelListRequested(const QPoint &position);
+    /// The user wants to push the channel, which has been saved.
+    void pushRequested();
+    /// The header has become visible, so setOrigin() is due.
+    void appeared();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -46,6 +53,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void saveAndPush();
     void refresh();
     void showState(const ChannelSnapshot &snapshot);
 
@@ -58,6 +66,8 @@ private:
     QWidget *m_tests = nullptr;
     QPushButton *m_save;
     QPushButton *m_deploy;
+    QPushButton *m_push;
+    Origin m_origin = Origin::Workspace;
 };
 
 } // namespace millrace::ui

@@ -80,6 +80,7 @@ struct PlaceWriter
     PageId page;
 
     QStringList operator()(std::monostate) const { return {}; }
+    QStringList operator()(const PushPlace &) const { return {}; }
     QStringList operator()(const ItemPlace &place) const { return {place.id}; }
     QStringList operator()(const TemplatePlace &place) const
     {

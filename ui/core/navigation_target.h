@@ -38,7 +38,7 @@ enum class PageId {
     ScriptReference,
     Broker, ///< TabPlace.
     As4, ///< TabPlace, possibly with a transfer.
-    Servers, ///< ItemPlace with a server's name.
+    Servers, ///< ItemPlace with a server's name, or PushPlace.
     Connections,
     Queues,
     GlobalMaps,
@@ -189,10 +189,17 @@ struct TabPlace
     bool operator==(const TabPlace &) const = default;
 };
 
+/// The review of a push to the server that a channel was pulled from. It is not saved.
+struct PushPlace
+{
+    ChannelId channel;
+    bool operator==(const PushPlace &) const = default;
+};
+
 /// A place in a page. std::monostate leaves the page where it is.
 using Place = std::variant<std::monostate, ItemPlace, TemplatePlace, HelpPlace, SummaryPlace,
                            ConnectorPlace, ScriptPlace, StepPlace, MessagesPlace, ComparePlace,
-                           TestsPlace, HistoryPlace, TabPlace>;
+                           TestsPlace, HistoryPlace, TabPlace, PushPlace>;
 
 /// Identifies a position in the UI, much like a URL. Links, the locator, the history and the saved
 /// session all use it, so pages need not know each other. For example,

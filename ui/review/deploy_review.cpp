@@ -60,6 +60,7 @@ public:
                 makeText(tr("An imported channel runs with your permissions. Check what it uses "
                             "before you deploy it. Scripts can do more than this list shows, so "
                             "deploy only files that you trust.")));
+            column->addWidget(makeText(tr("Deploying runs it in Millrace, not on an OIE server.")));
             column->addWidget(makeTree(review->imports), 1);
         }
         const bool hasChanges = review && std::ranges::any_of(review->changes, hasEarlierVersion);

@@ -151,7 +151,10 @@ NavigationTarget ServersPage::location() const
 
 void ServersPage::goTo(const NavigationTarget &location)
 {
-    if (!m_isBusy)
+    m_toPush.clear();
+    if (const auto *push = location.at<PushPlace>(); push && !m_isBusy)
+        showForPush(push->channel);
+    else if (!m_isBusy)
         loadProfiles(location.item().isEmpty() ? m_server->currentText() : location.item());
     m_table->setFocus(Qt::OtherFocusReason);
 }
@@ -205,6 +208,21 @@ void ServersPage::loadProfiles(const QString &current, Then then)
               });
 }
 
+// Stays with the server that is shown, if the channel was pulled from that one too.
+void ServersPage::showForPush(const ChannelId &id)
+{
+    whenReady(this, m_service.servers(),
+              [this, id](const Result<std::vector<ServerProfile>> &profiles) {
+                  QStringList names;
+                  for (size_t at = 0; profiles && at < profiles->size(); ++at) {
+                      if (profiles->at(at).pulledChannels.contains(id))
+                          names += profiles->at(at).name;
+                  }
+                  m_toPush = id;
+                  loadProfiles(names.contains(m_current) ? m_current : names.value(0));
+              });
+}
+
 void ServersPage::refresh()
 {
     m_reading.cancel();
@@ -237,6 +255,13 @@ void ServersPage::refresh()
                         {{tr("Edit the server"), [this] { editProfile(*profile()); }}});
         }
         offerToFinish();
+        const auto toPush = std::ranges::find(m_overview.channels, std::exchange(m_toPush, {}),
+                                              &ServerChannel::id);
+        if (toPush != m_overview.channels.end() && !m_isBusy) {
+            m_table->setCurrentItem(
+                m_table->topLevelItem(int(toPush - m_overview.channels.begin())));
+            reviewPush(*toPush);
+        }
     });
 }
 

@@ -53,6 +53,7 @@ private:
     const ServerProfile *profile() const;
     enum class Then { Connect, Wait };
     void loadProfiles(const QString &current, Then then = Then::Connect);
+    void showForPush(const ChannelId &id);
     void refresh();
     void editProfile(const ServerProfile &profile);
     void checkCertificate(const ServerProfile &profile);
@@ -89,6 +90,7 @@ private:
     QStringList m_notes; ///< The details of the last pull or reprocessing.
     QFuture<void> m_job;
     QFuture<void> m_reading;
+    ChannelId m_toPush; ///< The channel whose push to review once the server has been read.
     QString m_lastError; ///< Of the last job.
     bool m_isBusy = false;
     int m_round = 0; ///< Identifies late answers.

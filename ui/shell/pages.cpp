@@ -2,6 +2,7 @@
 #include "ui/shell/pages.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/alerts/alerts_page.h"
 #include "ui/as4/as4_page.h"
 #include "ui/broker/broker_page.h"
@@ -469,6 +470,20 @@ ChannelHeader *makeChannelHeader(const ChannelId &channel, const PageContext &co
     QObject::connect(tests, &TestStatus::clicked, header,
                      [navigate, channel] { navigate({PageId::Tests, channel, TestsPlace()}); });
     header->setTestStatus(tests);
+    const auto showOrigin = [header, channel](const Result<std::vector<ServerProfile>> &profiles) {
+        const auto hasPulled = [&channel](const ServerProfile &profile) {
+            return profile.pulledChannels.contains(channel);
+        };
+        header->setOrigin(profiles && std::ranges::any_of(*profiles, hasPulled)
+                              ? ChannelHeader::Origin::Server
+                              : ChannelHeader::Origin::Workspace);
+    };
+    QObject::connect(header, &ChannelHeader::appeared, header,
+                     [header, &servers = context.services.servers, showOrigin] {
+                         whenReady(header, servers.servers(), showOrigin);
+                     });
+    QObject::connect(header, &ChannelHeader::pushRequested, header,
+                     [navigate, channel] { navigate({PageId::Servers, {}, PushPlace{channel}}); });
     return header;
 }
 
