@@ -19317,6 +19317,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::StartPage</name>
     <message>
+        <source>Connect to an OIE or Mirth Connect server</source>
+        <translation>Mit einem OIE- oder Mirth-Connect-Server verbinden</translation>
+    </message>
+    <message>
+        <source>Pull its channels and messages, test a fix, and push it back.</source>
+        <translation>Kanäle und Nachrichten abrufen, eine Korrektur testen und übertragen.</translation>
+    </message>
+    <message>
         <source>The engine is running, so a channel can receive messages as soon as it is deployed.</source>
         <translation>In diesem Arbeitsbereich läuft die Engine bereits; ein Kanal empfängt, sobald er bereitgestellt ist.</translation>
     </message>

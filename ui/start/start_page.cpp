@@ -146,6 +146,9 @@ QWidget *StartPage::makeChoices()
     StartChoice *import = add("startImport", u"import"_s,
                               tr("Import channels from OIE or Mirth Connect"),
                               tr("Channel, channel group or backup, as XML."), tr("Ctrl+I"));
+    StartChoice *server = add(
+        "startServer", u"plug"_s, tr("Connect to an OIE or Mirth Connect server"),
+        tr("Pull its channels and messages, test a fix, and push it back."), {});
     StartChoice *open = add("startOpen", u"folder"_s, tr("Open another workspace"),
                             tr("An existing workspace or an empty folder."), tr("Ctrl+O"));
 
@@ -170,6 +173,8 @@ QWidget *StartPage::makeChoices()
     connect(m_template, &StartChoice::clicked, this,
             [this] { m_templateButtons.first()->setFocus(Qt::TabFocusReason); });
     connect(import, &StartChoice::clicked, this, &StartPage::importRequested);
+    connect(server, &StartChoice::clicked, this,
+            [this] { Q_EMIT navigationRequested({PageId::Servers}); });
     connect(open, &StartChoice::clicked, this, &StartPage::workspaceRequested);
     return box;
 }

@@ -15,9 +15,9 @@ namespace millrace::ui {
 class ErrorLine;
 class StartChoice;
 
-/// The page "start", shown for an empty workspace. It offers examples, channel templates, import
-/// and switching workspaces, and emits a signal for the user's choice. An invalid channel name is
-/// reported below its field. UI thread only.
+/// The page "start", shown for an empty workspace. It offers examples, channel templates, import,
+/// a server and switching workspaces, and emits a signal for the user's choice. An invalid channel
+/// name is reported below its field. UI thread only.
 class StartPage : public Page
 {
     Q_OBJECT

@@ -63,6 +63,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void exampleWithOneClick();
+    void startPageLeadsToServers();
     void allExamplesRunTogether();
     void templateByKeyboard();
     void reportsDuplicateNameAtField();
@@ -224,6 +225,13 @@ void tst_MainWindow::type(const NavigationTarget &location, const char *field, c
     line->selectAll();
     QTest::keyClicks(line, text);
     QVERIFY(m_window->pages()->current()->isModified());
+}
+
+void tst_MainWindow::startPageLeadsToServers()
+{
+    click(find<QAbstractButton>("startServer"));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Servers);
 }
 
 void tst_MainWindow::exampleWithOneClick()
