@@ -18422,7 +18422,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <name>millrace::ui::ServerDialogs</name>
     <message>
         <source>Pull it to see its error</source>
-        <translation>Der Fehler ist nach dem Abrufen sichtbar</translation>
+        <translation>Der Fehler ist nach dem Holen sichtbar</translation>
     </message>
     <message>
         <source>Failed messages</source>
@@ -19322,7 +19322,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Pull its channels and messages, test a fix, and push it back.</source>
-        <translation>Kanäle und Nachrichten abrufen, eine Korrektur testen und übertragen.</translation>
+        <translation>Kanäle und Nachrichten holen, eine Korrektur testen und übertragen.</translation>
     </message>
     <message>
         <source>The engine is running, so a channel can receive messages as soon as it is deployed.</source>

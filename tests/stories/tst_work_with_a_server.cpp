@@ -154,7 +154,7 @@ private Q_SLOTS:
         ExampleWindow window({1280, 720}, u"en"_s);
         ServerProfile profile{u"prod"_s, server.url, u"admin"_s, u"admin"_s};
         profile.access = ServerProfile::Access::ReadWrite;
-        QVERIFY(await(window.engine().servers().addServer(profile)));
+        QVERIFY(await(window.engine().services().servers.addServer(profile)));
         QVERIFY(window.open(u"servers"_s));
         auto *table = window.find<QTreeWidget>("serverChannels");
         table->setCurrentItem(table->topLevelItem(1));
