@@ -18616,6 +18616,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::ServersPage</name>
     <message>
+        <source>Read from the real peers</source>
+        <translation>Von den echten Gegenstellen lesen</translation>
+    </message>
+    <message>
         <source>The server has no failed message in this channel.</source>
         <translation>Der Server hat in diesem Kanal keine fehlgeschlagene Nachricht.</translation>
     </message>

@@ -136,6 +136,7 @@ struct ProofRequest
     PatientData patientData = PatientData::LeaveOut;
     QStringList ignored = {}; ///< See HistoryCheckRequest.
     SideEffects allowed = {};
+    SideEffects recorded = {}; ///< See PreviewSetup. The answers are not kept.
 };
 
 /// The result of replaying the pulled messages of one channel.

@@ -614,7 +614,7 @@ STRUCT(PullRequest, server, channels, messages, messagesPerSecond, content, conf
        localEdits, accepted, messageIds);
 STRUCT(PullOutcome, channels, messages, knownMessages, kept, warnings, problems, held);
 STRUCT(ServerFailure, id, serverId, receivedDate, connector, connectorName, error, controlId);
-STRUCT(ProofRequest, server, channels, patientData, ignored, allowed);
+STRUCT(ProofRequest, server, channels, patientData, ignored, allowed, recorded);
 STRUCT(ReplayVerdict, kind, summary, notes);
 STRUCT(ChannelProof, id, name, verdict, report);
 STRUCT(Proof, channels, html);

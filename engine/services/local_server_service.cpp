@@ -162,7 +162,8 @@ QFuture<Result<std::vector<ServerFailure>>> LocalServerService::failures(const Q
 
 QFuture<Result<Proof>> LocalServerService::prove(const ProofRequest &request)
 {
-    auditSideEffects(m_runner, {.channel = {}, .allowed = request.allowed});
+    auditSideEffects(m_runner,
+                     {.channel = {}, .allowed = request.allowed, .recorded = request.recorded});
     RequestRunner::Audit audit = serverAudit(u"Prove against server"_s, request.server);
     if (request.patientData == ProofRequest::PatientData::Include)
         audit.attributes.insert(u"patientData"_s, u"included"_s);

@@ -376,4 +376,17 @@ def a_message_that_has_changed_on_the_server_is_replaced(box):
     assert "QUEUED" not in json.dumps(box.stored())
 
 
+@check
+def a_proof_can_make_reads_and_skip_writes(box):
+    (table,), log = box.files(["wards"]), box.folder / "written"
+    step = f"FileUtil.read('{table}'); FileUtil.write('{log}', true, 'x');"
+    box.run_on_server("one", xml=box.channel_xml(step))
+    log.unlink(missing_ok=True)  # A real server has written it.
+    box.add_server()
+    box.do("pull", *FAST)
+    assert "add --record-calls" in box.do("prove", code=1)
+    assert "1 messages checked" in box.do("prove", "--record-calls")
+    assert not log.exists()
+
+
 sys.exit(main(__doc__, OieSandbox))

@@ -449,7 +449,11 @@ void ServersPage::acceptHeld(const PullRequest &request, const std::vector<HeldC
 
 void ServersPage::prove()
 {
-    const ProofRequest request{m_current};
+    runProof({m_current});
+}
+
+void ServersPage::runProof(const ProofRequest &request)
+{
     runJob<Proof>(
         tr("Replaying the pulled messages…"), m_service.prove(request),
         [this, request](const Proof &proof) {
@@ -473,6 +477,18 @@ void ServersPage::prove()
                                   saveReport(full.html);
                               });
             };
+            std::vector<MessageBar::Link> links{
+                {tr("Save report…"), [this, html = proof.html] { saveReport(html); }},
+                {tr("With patient data…"), saveWithData}};
+            const auto lacksRecording = [](const ChannelProof &each) {
+                return bool(each.report.obstacle.unrecorded);
+            };
+            if (!request.recorded && std::ranges::any_of(m_proofs, lacksRecording)) {
+                ProofRequest recording = request;
+                recording.recorded = recordableEffects;
+                links.push_back(
+                    {tr("Read from the real peers"), [this, recording] { runProof(recording); }});
+            }
             m_bar->show(different > 0                  ? BarKind::Error
                             : others > 0 || hasUnsaved ? BarKind::Warning
                                                        : BarKind::Good,
@@ -481,9 +497,7 @@ void ServersPage::prove()
                             .arg(count(Repaired))
                             .arg(different)
                             .arg(others),
-                        hasUnsaved ? tr("Unsaved changes were not included.") : QString(),
-                        {{tr("Save report…"), [this, html = proof.html] { saveReport(html); }},
-                         {tr("With patient data…"), saveWithData}});
+                        hasUnsaved ? tr("Unsaved changes were not included.") : QString(), links);
         });
 }
 

@@ -67,6 +67,7 @@ private:
     void acceptHeld(const PullRequest &request, const std::vector<HeldChange> &shown,
                     const ImportParts &chosen);
     void prove();
+    void runProof(const ProofRequest &request);
     void saveReport(const QByteArray &html);
     void debugFailure(std::vector<ChannelId> candidates);
     void reviewPush(const ServerChannel &channel);

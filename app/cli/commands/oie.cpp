@@ -227,6 +227,8 @@ Result<ExitCode> proveAgainstOie(const OieCall &call)
         return misused(allowed.error());
     ProofRequest request{
         .server = call.server, .ignored = call.line.values(u"--ignore"_s), .allowed = *allowed};
+    if (call.line.has(u"--record-calls"_s))
+        request.recorded = recordableEffects;
     if (call.line.has(u"--patient-data"_s))
         request.patientData = ProofRequest::PatientData::Include;
     ASSIGN_OR_RETURN(request.channels, oieChannels(call));
@@ -241,6 +243,9 @@ Result<ExitCode> proveAgainstOie(const OieCall &call)
     for (const ChannelProof &channel : proof.channels) {
         std::ranges::for_each(verdictLines(channel.name, channel.verdict, channel.report),
                               printOieLine);
+        if (channel.report.obstacle.unrecorded && !request.recorded)
+            printOieLine(
+                u"  To make the scripts' reads and skip their writes, add --record-calls."_s);
         checked += channel.report.checked;
         hasFailed = hasFailed || channel.verdict.isFailure();
     }
@@ -374,7 +379,8 @@ constexpr OieAction oieActions[] = {
      "--channel --messages --id --rate --deidentify --configuration-map --overwrite --accept",
      Need::Write, pullFromOie},
     {"prove SERVER", "Replay the pulled messages and write a report",
-     "--channel --report --patient-data --ignore --allow", Need::Read, proveAgainstOie},
+     "--channel --report --patient-data --ignore --allow --record-calls", Need::Read,
+     proveAgainstOie},
     {"push SERVER", "Review a channel; with --yes, save it there",
      "--channel --yes --accept-differences", Need::Write, pushToOie},
     {"deploy SERVER", "Deploy what was pushed", "--channel --yes", Need::Write, deployOnOie},
@@ -441,6 +447,7 @@ void addOieCommands(CommandList &list)
         .flag("--patient-data", "prove: show the values that differ in the report")
         .option("--ignore", "RULE", "prove: ignore these fields, such as MSH-7 (repeatable)")
         .allow()
+        .flag("--record-calls", "prove: really make the reads of scripts, and skip their writes")
         .flag("--yes", "push: really push. deploy, finish, rollback: accept the warnings")
         .flag("--accept-differences", "push: even if messages or tests would fail or change")
         .option("--id", "N", "pull, reprocess: a message's ID on the server (repeatable)")
