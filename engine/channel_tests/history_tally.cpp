@@ -209,6 +209,12 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
         entry.matters = entry.matters || (isImported && !isReproduced && !isOlder && !curesOie);
     }
 
+    // A key that the server's version lacks too is harmless if that gives the server's results.
+    const bool lacksKeys = isImported && !isReproduced && !rerun.notes.missingKeys.empty();
+    if (lacksKeys || (isImported && before))
+        noteMissingKeys(rerun.notes,
+                        lacksKeys ? std::vector<MissingKey>() : before->notes.missingKeys);
+
     const auto excuse = [&differences](const QString &explanation) {
         for (TestDifference &difference : differences.list) {
             if (!std::exchange(difference.isIgnored, true))
@@ -221,6 +227,9 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
         std::ranges::copy(compareRuns(*before, rerun), std::back_inserter(differences.list));
         if (isReproduced || !differences.isEqual())
             countDirection(message, before->message, rerun.message, differences);
+    } else if (lacksKeys && m_baseline && m_version == Version::Unedited) {
+        ++m_report.notReproduced;
+        excuse(u"A script has read a key that the global maps here lack"_s);
     } else if (!isReproduced && knowsVersion && m_version == Version::Unedited) {
         ++m_report.notReproduced;
         if (isOlder)
@@ -310,6 +319,17 @@ void HistoryTally::countDirection(const Message &stored, const Message &before,
         ++m_report.repaired;
     else
         ++m_report.otherOutput;
+}
+
+void HistoryTally::noteMissingKeys(const RunNotes &notes, const std::vector<MissingKey> &harmless)
+{
+    constexpr size_t maxKeys = 10;
+    std::vector<MissingKey> &all = m_report.missingKeys;
+    for (const MissingKey &key : notes.missingKeys) {
+        if (all.size() < maxKeys && std::ranges::count(all, key) == 0
+            && std::ranges::count(harmless, key) == 0)
+            all.push_back(key);
+    }
 }
 
 void HistoryTally::noteRepeatedFailures(const Message &imported, const Message &rerun)

@@ -100,6 +100,7 @@ private:
                                             const ReplayedMessage &after);
     void countDirection(const Message &stored, const Message &before, const Message &after,
                         const Differences &differences);
+    void noteMissingKeys(const RunNotes &notes, const std::vector<MissingKey> &harmless);
     void noteRepeatedFailures(const Message &imported, const Message &rerun);
     RepeatedOieDifference &entryOf(const OieDifference &difference);
     void noteFormerDifferences(const RunNotes &notes);

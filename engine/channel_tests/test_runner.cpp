@@ -168,11 +168,8 @@ bool isRepeatable(const PreviewSetup &setup)
 RunNotes takeRunNotes(ChannelPreview &preview)
 {
     const PreviewResult trace = preview.takeTrace();
-    RunNotes notes{obstacleIn(trace, preview),
-                   trace.oieDifferences,
-                   {},
-                   preview.takeReached(),
-                   !trace.errors.empty()};
+    RunNotes notes{obstacleIn(trace, preview), trace.oieDifferences,  {},
+                   preview.takeReached(),      !trace.errors.empty(), trace.missingKeys};
     addWrites(notes.writes, trace.calls);
     return notes;
 }

@@ -30,6 +30,7 @@ struct RunNotes
     TestResults writes = {}; ///< Such as "write1/call".
     std::set<int> reached = {}; ///< See ChannelPreview::takeReached().
     bool hasScriptError = false;
+    std::vector<MissingKey> missingKeys = {};
 };
 
 /// Takes the preview's trace and returns what matters of it.

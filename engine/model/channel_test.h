@@ -229,6 +229,9 @@ struct HistoryCheckReport
     /// The messages whose scripts write or route something, which there was no run to compare with.
     qint64 uncomparedWrites = 0;
     std::vector<UncheckedEdit> uncheckedEdits = {};
+    /// The first few keys that only the server may have had for its messages: those that an edit
+    /// reads, and those of the messages that were not reproduced.
+    std::vector<MissingKey> missingKeys = {};
 };
 
 } // namespace millrace

@@ -106,6 +106,10 @@ void removePatientData(HistoryCheckReport &report, const QByteArray &code)
     }
     for (UncheckedMessages &unchecked : report.unchecked)
         unchecked.detail.clear();
+    for (MissingKey &missing : report.missingKeys) {
+        if (!code.contains(missing.key.toUtf8()))
+            missing.key = u"…"_s;
+    }
     report.recording.clear();
 }
 

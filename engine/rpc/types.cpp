@@ -529,7 +529,7 @@ STRUCT(RepeatedOieDifference, difference, messages, matters);
 STRUCT(UncheckedEdit, place, reason);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
        recording, failures, oieDifferences, repaired, newlyFailing, otherOutput, unchanged,
-       notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits);
+       notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits, missingKeys);
 STRUCT(HistoryCheckRequest, setup, count, ignored);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,

@@ -13,7 +13,7 @@ from driver import adt
 from fake_oie import THROW, FakeOie
 from harness import check, expect, main
 from oie_admin import OieAdmin
-from oie_sandbox import PASSWORD, SCRIPT, STEP, OieSandbox
+from oie_sandbox import PASSWORD, REAL_URL, SCRIPT, STEP, OieSandbox
 
 FAST = "--rate", 1000
 
@@ -387,6 +387,21 @@ def a_proof_can_make_reads_and_skip_writes(box):
     assert "add --record-calls" in box.do("prove", code=1)
     assert "1 messages checked" in box.do("prove", "--record-calls")
     assert not log.exists()
+
+
+@check
+def a_key_that_only_the_server_has_is_named(box):
+    # The server passes each message on unchanged, because its global map has the ward.
+    step = "if ($g('ward') == null && $g('no' + msg) == null) msg = 'unknown';"
+    if REAL_URL:
+        deploy = {"deployScript": "$g('ward', 'north');"}
+        box.run_on_server(xml=box.channel_xml(step, **deploy))
+    box.run_on_server("Smithers", xml=box.channel_xml(step))
+    box.add_server()
+    box.do("pull", *FAST)
+    said = box.do("prove")
+    assert "PARTLY CHECKED" in said and "$g('ward') has no value" in said, said
+    assert "Smithers" not in said + (box.folder / "proof.html").read_text()
 
 
 sys.exit(main(__doc__, OieSandbox))
