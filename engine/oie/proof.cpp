@@ -88,7 +88,8 @@ QByteArray codeOf(const ChannelConfig &channel, const Inventory &here)
 } // namespace
 
 Result<Proof> prove(const ProofRequest &request, const ServerRecord &record,
-                    const Workbench &workbench, const JobControl &control)
+                    const Workbench &workbench, const JobControl &control,
+                    const std::map<ChannelId, ChannelCode> &versions)
 {
     const std::unique_ptr<MessageReader> reader = workbench.store.openReader();
     std::vector<ChannelToProve> subjects;
@@ -118,8 +119,13 @@ Result<Proof> prove(const ProofRequest &request, const ServerRecord &record,
         std::vector<MessageId> messages;
         for (const ImportedMessage &message : subject.messages)
             messages.push_back(message.id);
-        const ChannelCode code{subject.channel, here.libraries, globalScripts};
+        const auto given = versions.find(subject.channel.id);
+        const ChannelCode code = given != versions.end()
+            ? given->second
+            : ChannelCode{subject.channel, here.libraries, globalScripts};
         ProofBasis basis = basisOfProof(code, record, here);
+        if (given != versions.end()) // These are about the workspace's version.
+            basis.notes.clear();
         HistoryCheckReport report;
         if (!messages.empty()) {
             // The global maps of this engine say nothing about those of the server.
@@ -150,7 +156,7 @@ Result<Proof> prove(const ProofRequest &request, const ServerRecord &record,
             basis.notes +=
                 u"%1 of the messages are older than the last deployment, so another version may have processed them."_s
                     .arg(older);
-        ReplayVerdict verdict = verdictOn(report, subject.channel, basis.limits);
+        ReplayVerdict verdict = verdictOn(report, code.channel, basis.limits);
         verdict.notes += basis.notes;
         proof.channels.push_back(
             {subject.channel.id, subject.channel.name, std::move(verdict), std::move(report)});

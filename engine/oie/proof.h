@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/channel_code.h"
 #include "engine/oie/server_records.h"
 #include "engine/oie/workbench.h"
 
 namespace millrace::oie {
 
 /// See ServerService::prove(). Blocks. Fails with NotFound if nothing was pulled, with Stopped or
-/// with Io.
+/// with Io. A channel in `versions` is proved in that version, instead of the workspace's.
 Result<Proof> prove(const ProofRequest &request, const ServerRecord &record,
-                    const Workbench &workbench, const JobControl &control);
+                    const Workbench &workbench, const JobControl &control,
+                    const std::map<ChannelId, ChannelCode> &versions = {});
 
 } // namespace millrace::oie

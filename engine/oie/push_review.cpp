@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/oie/push_review.h"
 
+#include "engine/authoring/documents.h"
 #include "engine/oie/packed_code.h"
 #include "engine/oie/proof.h"
 
@@ -76,6 +77,68 @@ ServerRecord withPresentVersions(ServerRecord record, const ServerState &server)
     return record;
 }
 
+// Returns the server's libraries as they are after the push.
+Result<std::vector<CodeTemplateLibrary>> librariesAfter(const PushRecord &push,
+                                                        const ServerState &server,
+                                                        const Workbench &workbench)
+{
+    std::map<QString, CodeTemplate> pushed;
+    for (const CodeTemplateLibrary &library : workbench.configuration.codeTemplateLibraries()) {
+        for (const CodeTemplate &code : library.templates) {
+            if (std::ranges::count(push.templates, code.id, &PushedItem::id) > 0)
+                pushed[code.id] = code;
+        }
+    }
+    std::vector<CodeTemplateLibrary> libraries = server.libraries;
+    RETURN_IF_ERROR(addToLibraries(libraries, push.libraries, push.channel.id));
+    for (CodeTemplateLibrary &library : libraries) {
+        for (CodeTemplate &code : library.templates) {
+            if (pushed.contains(code.id))
+                code = pushed[code.id];
+        }
+    }
+    return libraries;
+}
+
+// The other channels are proved as the server has them, because their edits here are not pushed.
+Result<void> proveOtherUsers(const PushPlan &plan, const ServerState &server,
+                             const ServerRecord &record, const Workbench &workbench,
+                             const JobControl &control, PushReview &review)
+{
+    QMap<ChannelId, QString> users;
+    for (const SharedTemplate &code : plan.shared)
+        users.insert(code.users);
+    ASSIGN_OR_RETURN(const std::vector<CodeTemplateLibrary> libraries,
+                     librariesAfter(plan.record, server, workbench));
+    ProofRequest request{record.profile.name};
+    std::map<ChannelId, ChannelCode> versions;
+    QStringList unchecked;
+    for (auto user = users.begin(); user != users.end(); ++user) {
+        const ChannelId &id = user.key();
+        const Result<ChannelConfig> channel = authoring::readChannel(*server.channel(id));
+        if (!channel || !record.pulled.contains(id) || !workbench.channels.channelConfig(id)) {
+            unchecked += user.value();
+            continue;
+        }
+        request.channels.push_back(id);
+        versions.emplace(id, ChannelCode{*channel, libraries, server.globalScripts});
+    }
+    if (!versions.empty()) {
+        ASSIGN_OR_RETURN(const Proof proof, prove(request, record, workbench, control, versions));
+        for (const ChannelProof &other : proof.channels) {
+            review.checks += verdictLines(other.name, other.verdict, other.report);
+            for (const QString &harm : harmOf(other.report))
+                review.harm += u"In the channel \"%1\": %2"_s.arg(other.name, harm);
+        }
+    }
+    unchecked.sort(Qt::CaseInsensitive);
+    if (!unchecked.isEmpty())
+        review.checks +=
+            u"Not checked with the changed code templates, because they were not pulled: %1."_s.arg(
+                unchecked.join(u", "_s));
+    return {};
+}
+
 } // namespace
 
 Result<PushPlan> readPushPlan(Client &client, const ServerRecord &record, const ChannelId &id,
@@ -112,6 +175,7 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
     const ChannelProof &own = proof.channels.front();
     review.checks += verdictLines(own.name, own.verdict, own.report);
     review.harm += harmOf(own.report);
+    RETURN_IF_ERROR(proveOtherUsers(plan, server, present, workbench, control, review));
     return review;
 }
 

@@ -656,4 +656,24 @@ def a_change_goes_from_one_server_to_a_second(box):
     expect([box.status()["compared"], box.status("test")["compared"]], ["same", "same"])
 
 
+@check
+def a_push_proves_the_other_users_of_a_code_template(box):
+    box.save_template(WARD)
+    prepare(box, "good")
+    pulled, unknown = box.name + "-pulled", box.name + "-unknown"
+    for name in pulled, unknown:
+        box.callback(box.oie.remove, name)
+        box.oie.save(box.channel(name, step="ward();").read_text())
+    box.oie.deploy(pulled)
+    box.oie.send(pulled, "one", [1])
+    box.run("oie", "pull", "prod", "--channel", pulled, "--rate", 1000)
+    box.edit_template_here("function ward()", "function room()")
+    # This edit is not pushed, so it does not help.
+    box.run("import", "--replace", box.channel(pulled, step="room();"))
+    said = box.do("push", "--yes", code=1)
+    assert f"DIFFERENT {pulled}: 0 repaired, 1 newly failing" in said, said
+    assert re.search(f"because they were not pulled: .*{unknown}", said), said
+    expect(box.changes_sent(), [])
+
+
 sys.exit(main(__doc__, OieSandbox, stopped=1, library=0))
