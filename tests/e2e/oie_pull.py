@@ -404,4 +404,16 @@ def a_key_that_only_the_server_has_is_named(box):
     assert "Smithers" not in said + (box.folder / "proof.html").read_text()
 
 
+@check
+def a_proof_names_each_deliberate_difference_with_its_line(box):
+    step = "var text = String(msg).replaceAll('o', '0');\nmsg = [text].at(0);"
+    box.run_on_server("one", xml=box.channel_xml(step))
+    box.add_server()
+    box.do("pull", *FAST)
+    said = box.do("prove", code=1)
+    assert f"DIFFERS ON OIE {box.name}" in said, said
+    for line, member in (1, "replaceAll"), (2, "at"):
+        assert re.search(rf"Differs on OIE.*line {line}: .*\b{member}\(\)", said), said
+
+
 sys.exit(main(__doc__, OieSandbox))
