@@ -5737,6 +5737,10 @@
 <context>
     <name>millrace::ui::AlertConditionsForm</name>
     <message>
+        <source>Needs attention for</source>
+        <translation>Handlungsbedarf seit</translation>
+    </message>
+    <message>
         <source>And weekends</source>
         <translation>Und am Wochenende</translation>
     </message>

@@ -186,6 +186,7 @@ std::vector<AlertProperty> alertProperties(Alert &alert)
             {u"millrace.maxWaitingMinutes"_s, limit, &conditions.maxWaitingMinutes},
             {u"millrace.maxFailingMinutes"_s, limit, &conditions.maxFailingMinutes},
             {u"millrace.maxSilentMinutes"_s, limit, &conditions.maxSilentMinutes},
+            {u"millrace.maxAttentionMinutes"_s, limit, &conditions.maxAttentionMinutes},
             {u"millrace.quietFromMinute"_s, lastMinute, &conditions.quietHours.from},
             {u"millrace.quietUntilMinute"_s, lastMinute, &conditions.quietHours.until},
             {u"millrace.quietWeekends"_s, 1, &conditions.quietHours.includesWeekends},

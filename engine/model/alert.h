@@ -71,10 +71,13 @@ struct AlertConditions
     int maxFailingMinutes = 0;
     int maxSilentMinutes = 0; ///< Quiet hours do not count.
     QuietHours quietHours = {};
+    int maxAttentionMinutes = 0; ///< Any row of Needs attention that has no limit of its own here.
 
     bool hasLimit() const
     {
-        return maxWaiting + maxWaitingMinutes + maxFailingMinutes + maxSilentMinutes > 0;
+        return maxWaiting + maxWaitingMinutes + maxFailingMinutes + maxSilentMinutes
+            + maxAttentionMinutes
+            > 0;
     }
     bool operator==(const AlertConditions &) const = default;
 };

@@ -13,7 +13,7 @@ namespace millrace {
 /// One thing that is wrong.
 struct AttentionItem
 {
-    /// The most urgent comes first.
+    /// The most urgent comes first. The values are stored with the conditions of alerts.
     enum class Kind {
         Storage, ///< The database cannot be written or read, or the disk is full.
         NotRunning, ///< A channel should run, and does not.

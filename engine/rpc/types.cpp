@@ -450,7 +450,7 @@ STRUCT(AlertAction, protocol, recipient);
 STRUCT(AlertActionGroup, actions, subject, bodyTemplate);
 STRUCT(QuietHours, from, until, includesWeekends);
 STRUCT(AlertConditions, maxWaiting, maxWaitingMinutes, maxFailingMinutes, maxSilentMinutes,
-       quietHours);
+       quietHours, maxAttentionMinutes);
 STRUCT(Alert, id, name, enabled, trigger, actionGroups, document, conditions, notifiesDesktop);
 STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWarnings,
        warningsAsErrors, scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms,

@@ -22,6 +22,8 @@ AlertConditionsForm::AlertConditionsForm(QWidget *parent)
     layout->setSpacing(scaled(6, this));
     layout->setColumnStretch(3, 1);
     const QString minutes = tr(" min");
+    addLimit(layout, u"alertMaxAttentionMinutes"_s, tr("Needs attention for"), minutes,
+             &AlertConditions::maxAttentionMinutes);
     addLimit(layout, u"alertMaxWaiting"_s, tr("Backlog longer than"), {},
              &AlertConditions::maxWaiting);
     addLimit(layout, u"alertMaxWaitingMinutes"_s, tr("Backlog older than"), minutes,

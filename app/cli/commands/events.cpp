@@ -45,7 +45,8 @@ QJsonObject alertConditionsJson(const AlertConditions &conditions)
     for (const auto &[key, limit] : {std::pair(u"maxWaiting"_s, conditions.maxWaiting),
                                      {u"maxWaitingMinutes"_s, conditions.maxWaitingMinutes},
                                      {u"maxFailingMinutes"_s, conditions.maxFailingMinutes},
-                                     {u"maxSilentMinutes"_s, conditions.maxSilentMinutes}}) {
+                                     {u"maxSilentMinutes"_s, conditions.maxSilentMinutes},
+                                     {u"maxAttentionMinutes"_s, conditions.maxAttentionMinutes}}) {
         if (limit > 0)
             json.insert(key, limit);
     }

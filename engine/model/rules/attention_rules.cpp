@@ -128,8 +128,9 @@ private:
             if (now.enabled && (shouldRun || !now.problem.isEmpty()))
                 addRemembered(item, prefix);
         } else if (now.state == Deploying || now.state == Starting) {
-            // It is too early to tell whether this attempt succeeds.
-            if (m_earlier.contains(prefix + keyOf(item)) || !now.problem.isEmpty())
+            // It is too early to tell whether this attempt succeeds, but it may also never end.
+            if (m_earlier.contains(prefix + keyOf(item)) || !now.problem.isEmpty()
+                || !now.waitingFor.empty())
                 addRemembered(item, prefix);
         } else if (!now.problem.isEmpty()) {
             item.kind = IncidentKind::ChannelProblem;

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 
 #include <algorithm>
+#include <array>
 
 namespace millrace {
 
@@ -48,6 +49,7 @@ bool hasLimitFor(const AlertConditions &limits, AlertCondition condition)
     switch (condition) {
     case AlertCondition::Backlog: return limits.maxWaiting > 0 || limits.maxWaitingMinutes > 0;
     case AlertCondition::Failing: return limits.maxFailingMinutes > 0;
+    case AlertCondition::Attention: return limits.maxAttentionMinutes > 0;
     case AlertCondition::Silence: break;
     }
     return limits.maxSilentMinutes > 0;
@@ -58,9 +60,28 @@ bool showsCondition(const AttentionItem &item, AlertCondition condition)
     switch (condition) {
     case AlertCondition::Backlog: return item.waiting > 0;
     case AlertCondition::Failing: return item.kind == AttentionItem::Kind::Failing;
+    case AlertCondition::Attention: return true;
     case AlertCondition::Silence: break;
     }
     return item.kind == AttentionItem::Kind::Silence;
+}
+
+// Returns whether `alert` applies a limit for `condition` to the place and kind of `item`.
+bool isCovered(const AttentionItem &item, const Alert &alert, AlertCondition condition)
+{
+    if (!hasLimitFor(alert.conditions, condition))
+        return false;
+    if (condition != AlertCondition::Attention)
+        return isWatchedBy(item, alert);
+    // One incident must not fire the alert twice.
+    using Kind = AttentionItem::Kind;
+    if ((item.kind == Kind::Backlog && isCovered(item, alert, AlertCondition::Backlog))
+        || (item.kind == Kind::Failing && isCovered(item, alert, AlertCondition::Failing))
+        || (item.kind == Kind::Silence && isCovered(item, alert, AlertCondition::Silence)))
+        return false;
+    return alert.enabled
+        && (item.channelId.isEmpty()
+            || alert.trigger.channels.select(item.channelId, item.metaDataId));
 }
 
 bool exceedsBacklog(const AttentionItem &item, const AlertConditions &limits, Timestamp now,
@@ -89,6 +110,10 @@ bool stillHolds(const ActiveCondition &active, const AttentionItem &item,
         // Half the limit, so that a queue which hovers around it does not fire again and again.
         return item.since == active.item.since || exceedsBacklog(item, limits, now, 2);
     case AlertCondition::Failing: return true;
+    case AlertCondition::Attention: // Neither failures nor a backlog end by turning into Failing.
+        return item.kind == active.item.kind
+            || (active.item.kind == AttentionItem::Kind::Failures && item.failed > 0)
+            || (active.item.kind == AttentionItem::Kind::Backlog && item.waiting > 0);
     case AlertCondition::Silence: break;
     }
     // After a restart, the time of the same message comes from the store and differs a little.
@@ -119,36 +144,76 @@ QString placeName(const AttentionItem &item)
     return item.connectorName.isEmpty() ? item.name : item.name + u" / "_s + item.connectorName;
 }
 
+AttentionItem::Kind kindFor(AlertCondition condition, const AttentionItem &item)
+{
+    switch (condition) {
+    case AlertCondition::Backlog: return AttentionItem::Kind::Backlog;
+    case AlertCondition::Failing: return AttentionItem::Kind::Failing;
+    case AlertCondition::Silence: return AttentionItem::Kind::Silence;
+    case AlertCondition::Attention: break;
+    }
+    return item.kind;
+}
+
+QString noticeTime(Timestamp time)
+{
+    return QDateTime::fromMSecsSinceEpoch(time).toString(u"yyyy-MM-dd HH:mm");
+}
+
+// The item's reason is left out, because it can quote a message or a secret.
+QString startSentence(AttentionItem::Kind kind, const AttentionItem &item)
+{
+    using Kind = AttentionItem::Kind;
+    const QString place = placeName(item);
+    const QString since = noticeTime(item.since);
+    switch (kind) {
+    case Kind::Storage: return u"The workspace has had a storage problem since %1"_s.arg(since);
+    case Kind::NotRunning: return u"%1 should be running, but has not since %2"_s.arg(place, since);
+    case Kind::Failing: return u"%1 has been failing since %2"_s.arg(place, since);
+    case Kind::Backlog:
+        return u"%1 has %2 waiting, the oldest since %3"_s.arg(place, QString::number(item.waiting),
+                                                               since);
+    case Kind::Failures:
+        return u"%1 has %2 failed, the first at %3"_s.arg(place, QString::number(item.failed),
+                                                          since);
+    case Kind::Postprocessor:
+        return u"The postprocessor of %1 has been failing since %2"_s.arg(place, since);
+    case Kind::Silence: return u"%1 has received no message since %2"_s.arg(place, since);
+    case Kind::ChannelProblem: return u"%1 has had a problem since %2"_s.arg(place, since);
+    case Kind::Certificate: break;
+    }
+    return u"The certificate %1 is valid only until %2"_s.arg(place, noticeTime(item.until));
+}
+
+QString endSentence(AttentionItem::Kind kind, const QString &place)
+{
+    using Kind = AttentionItem::Kind;
+    switch (kind) {
+    case Kind::Storage: return u"The storage problem is over"_s;
+    case Kind::NotRunning: return u"%1 is running, or is no longer meant to"_s.arg(place);
+    case Kind::Failing: return u"%1 is no longer failing"_s.arg(place);
+    case Kind::Backlog: return u"The backlog of %1 has cleared"_s.arg(place);
+    case Kind::Failures: return u"%1 has no unresolved failures"_s.arg(place);
+    case Kind::Postprocessor: return u"The postprocessor of %1 is no longer failing"_s.arg(place);
+    case Kind::Silence: return u"%1 receives messages again"_s.arg(place);
+    case Kind::ChannelProblem: return u"The problem of %1 is over"_s.arg(place);
+    case Kind::Certificate: break;
+    }
+    return u"The certificate %1 has been replaced or removed"_s.arg(place);
+}
+
 ConditionNotice noticeOfStart(const QString &alertId, AlertCondition condition,
                               const AttentionItem &item)
 {
-    const QString place = placeName(item);
-    const QString since = QDateTime::fromMSecsSinceEpoch(item.since).toString(u"yyyy-MM-dd HH:mm");
-    switch (condition) {
-    case AlertCondition::Backlog:
-        return {alertId, item, u"BACKLOG"_s,
-                u"%1 has %2 waiting, the oldest since %3"_s.arg(
-                    place, QString::number(item.waiting), since)};
-    case AlertCondition::Failing:
-        return {alertId, item, u"FAILING"_s, u"%1 has been failing since %2"_s.arg(place, since)};
-    case AlertCondition::Silence: break;
-    }
-    return {alertId, item, u"SILENCE"_s,
-            u"%1 has received no message since %2"_s.arg(place, since)};
+    const AttentionItem::Kind kind = kindFor(condition, item);
+    return {alertId, item, attentionKindName(kind).toUpper(), startSentence(kind, item)};
 }
 
 ConditionNotice noticeOfEnd(const ActiveCondition &ended)
 {
-    const auto &[alertId, condition, item] = ended;
-    const QString place = placeName(item);
-    switch (condition) {
-    case AlertCondition::Backlog:
-        return {alertId, item, u"BACKLOG_ENDED"_s, u"The backlog of %1 has cleared"_s.arg(place)};
-    case AlertCondition::Failing:
-        return {alertId, item, u"FAILING_ENDED"_s, u"%1 is no longer failing"_s.arg(place)};
-    case AlertCondition::Silence: break;
-    }
-    return {alertId, item, u"SILENCE_ENDED"_s, u"%1 receives messages again"_s.arg(place)};
+    const AttentionItem::Kind kind = kindFor(ended.condition, ended.item);
+    return {ended.alertId, ended.item, QString(attentionKindName(kind).toUpper() + u"_ENDED"_s),
+            endSentence(kind, placeName(ended.item))};
 }
 
 } // namespace
@@ -167,13 +232,14 @@ bool exceedsLimit(const AttentionItem &item, const Alert &alert, AlertCondition 
                   Timestamp now)
 {
     const AlertConditions &limits = alert.conditions;
-    if (!hasLimitFor(limits, condition) || !showsCondition(item, condition)
-        || !isWatchedBy(item, alert))
+    if (!isCovered(item, alert, condition) || !showsCondition(item, condition))
         return false;
     switch (condition) {
     case AlertCondition::Backlog: return exceedsBacklog(item, limits, now, 1);
     case AlertCondition::Failing:
         return now - item.since > limits.maxFailingMinutes * millisPerMinute;
+    case AlertCondition::Attention:
+        return now - item.since > limits.maxAttentionMinutes * millisPerMinute;
     case AlertCondition::Silence: break;
     }
     return exceedsOutsideQuietHours(limits.quietHours, item.since, now,
@@ -184,30 +250,39 @@ std::vector<ConditionNotice> updateConditions(const std::vector<AttentionItem> &
                                               const Observation &seen,
                                               std::vector<ActiveCondition> &active)
 {
-    using enum AlertCondition;
+    constexpr std::array conditions{AlertCondition::Backlog, AlertCondition::Failing,
+                                    AlertCondition::Silence, AlertCondition::Attention};
+    const auto applies = [&seen](AlertCondition condition, const AttentionItem &incident) {
+        return condition != AlertCondition::Attention
+            || !needingAttention({incident}, seen).empty();
+    };
     std::vector<ConditionNotice> notices;
     for (ActiveCondition &each : std::exchange(active, {})) {
         const auto alert = std::ranges::find(seen.alerts, each.alertId, &Alert::id);
-        if (alert == seen.alerts.end() || !hasLimitFor(alert->conditions, each.condition)
-            || !isWatchedBy(each.item, *alert))
+        if (alert == seen.alerts.end() || !isCovered(each.item, *alert, each.condition))
             continue;
+        const AttentionItem::Kind kind = kindFor(each.condition, each.item);
         bool canEnd = seen.work.problem.isEmpty(); // Otherwise the figures may be outdated.
         if (!each.item.channelId.isEmpty()) {
             const auto channel = std::ranges::find(
                 seen.channels, each.item.channelId,
                 [](const ObservedChannel &one) { return one.snapshot.id; });
+            // These rows disappear with the deployment, although nothing has been mended.
+            const bool needsDeployment = kind == AttentionItem::Kind::Silence
+                || kind == AttentionItem::Kind::Postprocessor;
             if (channel == seen.channels.end()
-                || (each.condition == Silence && channel->wanted == ChannelState::Undeployed))
+                || (needsDeployment && channel->wanted == ChannelState::Undeployed))
                 continue;
             each.item.name = channel->snapshot.name;
             // A source that does not run cannot show that it works again.
-            if (each.condition == Failing && each.item.metaDataId == sourceMetaDataId
+            if (kind == AttentionItem::Kind::Failing && each.item.metaDataId == sourceMetaDataId
                 && (channel->snapshot.state != ChannelState::Started || channel->isSourceUntried))
                 canEnd = false;
         }
         const auto holds = [&](const AttentionItem &item) {
             return stillHolds(each, itemFor(each.condition, item, seen), alert->conditions,
-                              seen.now);
+                              seen.now)
+                && applies(each.condition, item);
         };
         if (!canEnd || std::ranges::any_of(incidents, holds))
             active.push_back(each);
@@ -218,19 +293,21 @@ std::vector<ConditionNotice> updateConditions(const std::vector<AttentionItem> &
         if (!alert.conditions.hasLimit() || isQuietAt(alert.conditions.quietHours, seen.now))
             continue;
         for (const AttentionItem &incident : incidents) {
-            for (const AlertCondition condition : {Backlog, Failing, Silence}) {
+            for (const AlertCondition condition : conditions) {
                 const AttentionItem item = itemFor(condition, incident, seen);
                 const auto isSame = [&](const ActiveCondition &other) {
                     return other.alertId == alert.id && other.condition == condition
+                        && kindFor(condition, other.item) == kindFor(condition, item)
                         && isSamePlace(other.item, item);
                 };
-                if (!exceedsLimit(item, alert, condition, seen.now)
+                if (!exceedsLimit(item, alert, condition, seen.now) || !applies(condition, item)
                     || std::ranges::any_of(active, isSame))
                     continue;
                 notices.push_back(noticeOfStart(alert.id, condition, item));
                 active.push_back({alert.id,
                                   condition,
-                                  {.channelId = item.channelId,
+                                  {.kind = kindFor(condition, item),
+                                   .channelId = item.channelId,
                                    .metaDataId = item.metaDataId,
                                    .store = item.store,
                                    .name = item.name,

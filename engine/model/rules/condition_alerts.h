@@ -10,12 +10,13 @@
 namespace millrace {
 
 /// The conditions that AlertConditions has limits for. The values are stored.
-enum class AlertCondition { Backlog, Failing, Silence };
+enum class AlertCondition { Backlog, Failing, Silence, Attention };
 
 /// Returns whether `alert` is enabled and selects the place of `item`. Like their errors, the
 /// stores outside channels are selected by the alerts that include new destinations.
 bool isWatchedBy(const AttentionItem &item, const Alert &alert);
-/// Returns whether `alert` watches `item`, and has a limit for `condition` that it exceeds.
+/// Returns whether `alert` watches `item`, and has a limit for `condition` that it exceeds. For
+/// Attention, `item` must be one that needingAttention() has returned.
 bool exceedsLimit(const AttentionItem &item, const Alert &alert, AlertCondition condition,
                   Timestamp now);
 
@@ -24,7 +25,7 @@ struct ActiveCondition
 {
     QString alertId;
     AlertCondition condition = AlertCondition::Backlog;
-    /// The incident as it was then. Only its place, names and start are set.
+    /// The incident as it was then. Only its kind, place, names and start are set.
     AttentionItem item = {};
 
     bool operator==(const ActiveCondition &) const = default;
@@ -35,7 +36,7 @@ struct ConditionNotice
 {
     QString alertId;
     AttentionItem item;
-    QString type; ///< Such as "BACKLOG" or "BACKLOG_ENDED".
+    QString type; ///< Such as "NOT_RUNNING" or "NOT_RUNNING_ENDED".
     QString text; ///< One sentence that names the place and quotes no message.
 };
 

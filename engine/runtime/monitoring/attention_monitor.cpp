@@ -35,6 +35,7 @@ QString AttentionMonitor::State::toJson() const
         active.append(QJsonObject{
             {u"alert"_s, alertId},
             {u"condition"_s, int(condition)},
+            {u"kind"_s, int(item.kind)},
             {u"channel"_s, item.channelId},
             {u"connector"_s, item.metaDataId ? QJsonValue(*item.metaDataId) : QJsonValue()},
             {u"store"_s, item.store ? QJsonValue(int(*item.store)) : QJsonValue()},
@@ -55,7 +56,8 @@ AttentionMonitor::State AttentionMonitor::State::fromJson(const QString &json)
         state.starts[time.key()] = time->toInteger();
     const QJsonArray active = document[u"conditions"].toArray();
     for (const QJsonValue each : active) {
-        AttentionItem item{.channelId = each[u"channel"].toString(),
+        AttentionItem item{.kind = AttentionItem::Kind(each[u"kind"].toInt()),
+                           .channelId = each[u"channel"].toString(),
                            .name = each[u"name"].toString(),
                            .connectorName = each[u"connectorName"].toString(),
                            .since = each[u"since"].toInteger()};

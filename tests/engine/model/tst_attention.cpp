@@ -204,6 +204,66 @@ private Q_SLOTS:
         QCOMPARE(m_items[2].since, m_seen.now - 30 * minute);
     }
 
+    void aChannelThatCannotStartFiresOnce()
+    {
+        limits().maxAttentionMinutes = 5;
+        lab().enabled = true;
+        lab().state = ChannelState::Stopped;
+        lab().problem = u"The port is in use"_s;
+        QCOMPARE(after(0), u"not_running"_s);
+        QCOMPARE(after(6), u"not_running NOT_RUNNING"_s);
+        QCOMPARE(after(6), u"not_running"_s);
+        lab().state = ChannelState::Started;
+        lab().problem.clear();
+        QCOMPARE(after(1), u"NOT_RUNNING_ENDED"_s);
+
+        lab().state = ChannelState::Starting;
+        lab().waitingFor = {{ChannelWork::Kind::Transformer, 1}};
+        QCOMPARE(after(0), QString());
+        QCOMPARE(after(6), u"not_running NOT_RUNNING"_s);
+    }
+
+    void everyKindOfRowFiresAndEnds()
+    {
+        using Kind = AttentionItem::Kind;
+        // Only a limit makes silence a row.
+        m_seen.alerts.push_back(m_seen.alerts[0]);
+        m_seen.alerts[1].id = u"other"_s;
+        m_seen.alerts[1].conditions.maxSilentMinutes = 1;
+        limits().maxAttentionMinutes = 5;
+        m_seen.alerts[0].trigger.channels = {};
+        m_seen.alerts[0].trigger.channels.enabled = {u"id"_s};
+        m_seen.storageProblem = u"Full"_s;
+        const auto fired = [this](const std::vector<AttentionItem> &incidents) {
+            QStringList types;
+            for (const ConditionNotice &notice : updateConditions(incidents, m_seen, m_active)) {
+                if (notice.alertId.isEmpty())
+                    types << (notice.text.contains(u"Doe") ? notice.text : notice.type);
+            }
+            return types.join(u' ');
+        };
+        for (int number = 0; number <= int(Kind::Certificate); ++number) {
+            AttentionItem item{.kind = Kind(number), .reason = u"Doe"_s};
+            item.since = m_seen.now - 20 * minute;
+            if (item.kind != Kind::Storage && item.kind != Kind::Certificate)
+                item.channelId = u"id"_s;
+            const QString type = attentionKindName(item.kind).toUpper();
+            QCOMPARE(fired({item}), type);
+            QCOMPARE(fired({item}), QString());
+            QCOMPARE(fired({}), QString(type + u"_ENDED"_s));
+        }
+    }
+
+    void aLimitOfItsOwnDecidesForItsKind()
+    {
+        limits().maxAttentionMinutes = 5;
+        limits().maxFailingMinutes = 30;
+        lab().connectors[0].isRetrying = true;
+        QCOMPARE(after(0), u"failing"_s);
+        QCOMPARE(after(6), u"failing"_s);
+        QCOMPARE(after(30), u"failing FAILING"_s);
+    }
+
     void barsFollowTheLocalClock()
     {
         const auto days = volumeBetween(
