@@ -306,8 +306,8 @@ void ChannelCommands::deploy(const ChannelId &id)
                       [this, channel, wasReported,
                        name = m_channels.name(channel)](const Result<void> &done) {
                           if (!done)
-                              Q_EMIT failed(tr("%1 could not be deployed.").arg(name),
-                                            done.error().message);
+                              reportNotRunning(channel, tr("%1 could not be deployed.").arg(name),
+                                               done.error());
                           else if (!wasReported)
                               Q_EMIT deployed(tr("%1 is deployed.").arg(name));
                           if (done)
@@ -327,8 +327,12 @@ void ChannelCommands::run(Command command, const ChannelId &id)
                tr("%1 could not be undeployed.").arg(name));
         break;
     case Command::Start:
-        report(m_deploymentService.apply(ChannelAction::Start, id),
-               tr("%1 could not be started.").arg(name));
+        whenReady(this, m_deploymentService.apply(ChannelAction::Start, id),
+                  [this, id, name](const Result<void> &done) {
+                      if (!done)
+                          reportNotRunning(id, tr("%1 could not be started.").arg(name),
+                                           done.error());
+                  });
         break;
     case Command::Pause:
         report(m_deploymentService.apply(ChannelAction::Pause, id),
@@ -383,14 +387,30 @@ void ChannelCommands::readdress(const std::vector<OutdatedQueue> &queues)
 bool ChannelCommands::reportQueuedMessages(const ChannelSnapshot &channel)
 {
     const qint64 queued = channel.statistics.current.queued;
-    if (queued > 0)
-        Q_EMIT noticeRaised((queued == 1
-                                 ? tr("1 message is queued in %1.")
-                                 : tr("%n messages are queued in %1.", nullptr, int(queued)))
-                                .arg(channel.name),
-                            tr("Messages already prepared for sending keep their old address and "
-                               "content unless “Regenerate template” is on."));
-    return queued > 0;
+    if (queued <= 0)
+        return false;
+    Q_EMIT noticeRaised((queued == 1 ? tr("1 message is queued in %1.")
+                                     : tr("%n messages are queued in %1.", nullptr, int(queued)))
+                            .arg(channel.name),
+                        tr("Messages already prepared for sending keep their old address and "
+                           "content unless “Regenerate template” is on."));
+    Q_EMIT noticeLimited(
+        channel.id, [](const ChannelSnapshot &now) { return now.statistics.current.queued == 0; });
+    return true;
+}
+
+void ChannelCommands::reportNotRunning(const ChannelId &id, const QString &lead, const Error &error)
+{
+    Q_EMIT failed(lead, error.message);
+    // A channel whose redeployment has failed may still be running its earlier version.
+    const ChannelSnapshot *channel = m_channels.find(id);
+    const Timestamp running = channel && channel->state == ChannelState::Started
+        ? channel->deployedDate
+        : 0;
+    Q_EMIT noticeLimited(id, [running](const ChannelSnapshot &now) {
+        return now.state == ChannelState::Started && now.problem.isEmpty()
+            && now.deployedDate != running;
+    });
 }
 
 void ChannelCommands::run(ConnectorCommand command, const ChannelId &id, MetaDataId connector)

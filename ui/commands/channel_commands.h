@@ -16,6 +16,9 @@ namespace millrace::ui {
 
 class ChannelDocuments;
 
+/// A test of a channel. It has a name because moc misreads this type in a signal.
+using ChannelCondition = std::function<bool(const ChannelSnapshot &)>;
+
 /// The actions on the selected channels, shared by menus and toolbars. An action is enabled if it
 /// applies to at least one selected channel, and skips the others.
 ///
@@ -99,6 +102,9 @@ Q_SIGNALS:
     void deployed(const QString &lead);
     /// Reports a consequence that the user should know about, such as messages left in a queue.
     void noticeRaised(const QString &lead, const QString &text);
+    /// Follows a failed() or noticeRaised() that is true only for a while. `isOver` tells from the
+    /// channel's snapshot when that has ended.
+    void noticeLimited(const QString &channelId, const millrace::ui::ChannelCondition &isOver);
     /// Reports, after a deployment, the queues whose messages still have a former address.
     void queuesOutdated(const std::vector<millrace::OutdatedQueue> &queues);
     /// Asks to confirm DeployAll or RedeployAll.
@@ -132,6 +138,7 @@ private:
     void checkQueueAddresses(const std::vector<ChannelId> &ids);
     bool reportQueuedMessages(const ChannelSnapshot &channel);
     void report(const QFuture<Result<void>> &done, const QString &lead);
+    void reportNotRunning(const ChannelId &id, const QString &lead, const Error &error);
     bool fits(Command command, const ChannelSnapshot &channel) const;
 
     ChannelService &m_channelService;

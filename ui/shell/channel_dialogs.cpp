@@ -80,6 +80,7 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
             [this](const QString &lead, const QString &text) {
                 m_notice->show(MessageBar::Kind::Info, lead, text);
             });
+    connect(&commands, &ChannelCommands::noticeLimited, this, &ChannelDialogs::limitNotice);
     // The status bar reports the success, which supersedes an earlier failure or offer.
     connect(&commands, &ChannelCommands::deployed, m_notice, &MessageBar::dismiss);
     connect(&commands, &ChannelCommands::deployAllRequested, this, &ChannelDialogs::askDeployAll);
@@ -104,6 +105,21 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
         Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace{u"name"_s}});
     });
     connect(&maker, &ChannelMaker::finished, this, &ChannelDialogs::showMade);
+}
+
+void ChannelDialogs::limitNotice(const ChannelId &id,
+                                 const std::function<bool(const ChannelSnapshot &)> &isOver)
+{
+    disconnect(m_noticeWatch);
+    m_noticeWatch = connect(&m_channels, &ChannelList::channelsChanged, this,
+                            [this, id, isOver, shown = m_notice->text()] {
+                                const ChannelSnapshot *channel = m_channels.find(id);
+                                if (channel && !isOver(*channel))
+                                    return;
+                                if (m_notice->text() == shown)
+                                    m_notice->dismiss();
+                                disconnect(m_noticeWatch);
+                            });
 }
 
 void ChannelDialogs::showMade(const ChannelId &id)

@@ -63,6 +63,9 @@ Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 private:
+    /// Dismisses the present notice once `isOver` holds for the channel.
+    void limitNotice(const ChannelId &id,
+                     const std::function<bool(const ChannelSnapshot &)> &isOver);
     void mapPaths(const authoring::PathProposal &proposal,
                   const std::vector<ChannelId> &deployable);
     MessageBar::Link deployLink(const std::vector<ChannelId> &ids);
@@ -109,6 +112,7 @@ private:
     MessageBar *m_importQuestion;
     QWidget *m_window;
     QPointer<SendDialog> m_sendDialog;
+    QMetaObject::Connection m_noticeWatch;
 };
 
 } // namespace millrace::ui

@@ -6,6 +6,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_template.h"
 #include "ui/commands/importer.h"
 #include "ui/core/channel_list.h"
@@ -64,6 +65,7 @@ private Q_SLOTS:
     void cleanup();
     void exampleWithOneClick();
     void startPageLeadsToServers();
+    void aFailureToStartIsDismissedOnceTheChannelRuns();
     void allExamplesRunTogether();
     void templateByKeyboard();
     void reportsDuplicateNameAtField();
@@ -275,6 +277,30 @@ void tst_MainWindow::exampleWithOneClick()
     click(find<QAbstractButton>("startExample"));
     QVERIFY(pages->current()->findChild<QTreeView *>(u"dashboardTree"_s));
     QCOMPARE(channel(u"ADT example"_s)->statistics.current.received, 5);
+}
+
+void tst_MainWindow::aFailureToStartIsDismissedOnceTheChannelRuns()
+{
+    Engine &engine = m_workspace->engine();
+    const int port = freePort();
+    std::vector<ChannelId> ids;
+    for (const QString &name : {u"First"_s, u"Second"_s}) {
+        const Result<ImportOutcome> outcome = await(
+            engine.channels().importXml(fillTemplate(channelTemplates()[1], {name, port, {}})));
+        QVERIFY(outcome.ok());
+        ids.push_back(outcome->channels.front());
+    }
+    QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, ids[0])).ok());
+    QVERIFY(waitForIdle());
+    m_window->pages()->context().commands.run(ChannelCommands::Command::Deploy, ids[1]);
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->hasMessage() && notice()->text().contains(u"could not be deployed"_s));
+
+    QVERIFY(await(engine.deployment().apply(ChannelAction::Undeploy, ids[0])).ok());
+    QVERIFY(waitForIdle() && notice()->hasMessage());
+    QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, ids[1])).ok());
+    QVERIFY(waitForIdle());
+    QVERIFY(!notice()->hasMessage());
 }
 
 void tst_MainWindow::allExamplesRunTogether()
