@@ -6531,6 +6531,10 @@
 <context>
     <name>millrace::ui::AttentionList</name>
     <message>
+        <source>Damaged and not used</source>
+        <translation>Beschädigt und nicht verwendet</translation>
+    </message>
+    <message>
         <source>Storage</source>
         <translation>Speicher</translation>
     </message>

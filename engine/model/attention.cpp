@@ -8,9 +8,9 @@ namespace millrace {
 
 QString attentionKindName(AttentionItem::Kind kind)
 {
-    static constexpr std::array names{"storage", "not_running",     "failing",
-                                      "backlog", "failures",        "postprocessor",
-                                      "silence", "channel_problem", "certificate"};
+    static constexpr std::array names{"storage",  "not_running",   "failing", "backlog",
+                                      "failures", "postprocessor", "silence", "channel_problem",
+                                      "damaged",  "certificate"};
     return QString::fromLatin1(names[size_t(kind)]);
 }
 

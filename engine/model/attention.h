@@ -23,6 +23,7 @@ struct AttentionItem
         Postprocessor, ///< It has failed for the newest messages.
         Silence, ///< No message has arrived within the limit of an alert.
         ChannelProblem, ///< A running channel has a ChannelSnapshot::problem.
+        Damaged, ///< Stored channels, alerts or certificates are damaged, and so are not used.
         Certificate, ///< It has expired, or soon will.
     };
 

@@ -214,6 +214,12 @@ struct Engine::Components
         return result;
     }
 
+    Result<QStringList> findDamaged()
+    {
+        ASSIGN_OR_RETURN(const DamagedItems items, DamagedItems::find(*store));
+        return items.names();
+    }
+
     Result<void> load()
     {
         globalScripts.setServices(scriptServices(), router);
@@ -364,10 +370,11 @@ struct Engine::Components
     ReaderThread reader{*store};
     UndeliveredAccount undelivered{status, *store, embeddedBroker, documents};
     VolumeRecorder volumeRecorder{*store, repository, deployments, deploymentRecord};
-    AttentionMonitor attention{{status, deploymentRecord, undelivered, certificates},
-                               store->configuration(),
-                               alerts,
-                               volumeRecorder};
+    AttentionMonitor attention{
+        {status, deploymentRecord, undelivered, certificates, [this] { return findDamaged(); }},
+        store->configuration(),
+        alerts,
+        volumeRecorder};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
     // These two refer to a later member, which only the runner's threads use.
@@ -526,7 +533,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                                                ? std::optional(DiskReserve(options.dataDir))
                                                : std::nullopt);
             components->volumeRecorder.start();
-            components->attention.start();
+            components->attention.start(damaged);
             components->as4Handler.msh().start();
         }
     } else {

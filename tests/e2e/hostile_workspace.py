@@ -180,6 +180,8 @@ def a_linked_folder_keeps_its_copy_of_a_damaged_channel(box):
         database.execute("UPDATE channel SET channel = x'000000'")
     box.serve()
     assert "Damaged items are not used" in box.output("events")
+    rows = box.json("status")[0]["attention"]["items"]
+    expect([(row["kind"], row["reason"]) for row in rows], [("damaged", 'channel "plain"')])
     box.run("folder")
     expect(sorted(folder.rglob("channel.xml")), files)
 

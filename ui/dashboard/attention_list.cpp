@@ -37,6 +37,8 @@ QString whatText(const AttentionItem &item)
 {
     if (item.kind == ItemKind::Storage)
         return AttentionList::tr("Storage");
+    if (item.kind == ItemKind::Damaged)
+        return AttentionList::tr("Damaged and not used");
     if (item.kind == ItemKind::Certificate)
         return AttentionList::tr("Certificate") + u" › "_s + item.name;
     if (item.channelId.isEmpty())
@@ -206,6 +208,7 @@ QString AttentionList::whyText(const AttentionItem &item) const
         return (item.until < now ? tr("Expired on %1") : tr("Expires on %1"))
             .arg(QDateTime::fromMSecsSinceEpoch(item.until).date().toString(Qt::ISODate));
     case ItemKind::Storage:
+    case ItemKind::Damaged:
     case ItemKind::Postprocessor:
     case ItemKind::ChannelProblem: break;
     }
@@ -227,7 +230,7 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
                           m_commands.run(command, item.channelId, *item.metaDataId);
                       }};
     };
-    if (item.kind == ItemKind::Storage)
+    if (item.kind == ItemKind::Storage || item.kind == ItemKind::Damaged)
         return open(tr("Show events"), {PageId::Events});
     if (item.kind == ItemKind::Certificate)
         return open(tr("Show certificates"), {PageId::Certificates});

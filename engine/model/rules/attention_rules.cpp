@@ -44,6 +44,8 @@ public:
         addStoreFailures();
         addPostprocessors();
         addCertificates();
+        if (!m_seen.damaged.isEmpty())
+            addRemembered({.kind = IncidentKind::Damaged, .reason = m_seen.damaged.join(u", "_s)});
         // An incident that could not be looked for is not over.
         if (!m_seen.work.problem.isEmpty()) {
             for (const auto &[key, since] : m_earlier) {

@@ -78,6 +78,7 @@ struct Observation
     QString storageProblem = {};
     std::vector<CertificateInfo> certificates = {};
     std::vector<Alert> alerts = {};
+    QStringList damaged = {}; ///< The names of the stored items that cannot be used.
 };
 
 /// When those incidents began whose start no stored message shows, such as a source that cannot

@@ -160,7 +160,7 @@ QString noticeTime(Timestamp time)
     return QDateTime::fromMSecsSinceEpoch(time).toString(u"yyyy-MM-dd HH:mm");
 }
 
-// The item's reason is left out, because it can quote a message or a secret.
+// Errors are left out, because they can quote a message or a secret.
 QString startSentence(AttentionItem::Kind kind, const AttentionItem &item)
 {
     using Kind = AttentionItem::Kind;
@@ -180,6 +180,7 @@ QString startSentence(AttentionItem::Kind kind, const AttentionItem &item)
         return u"The postprocessor of %1 has been failing since %2"_s.arg(place, since);
     case Kind::Silence: return u"%1 has received no message since %2"_s.arg(place, since);
     case Kind::ChannelProblem: return u"%1 has had a problem since %2"_s.arg(place, since);
+    case Kind::Damaged: return u"These items are damaged, and are not used: %1"_s.arg(item.reason);
     case Kind::Certificate: break;
     }
     return u"The certificate %1 is valid only until %2"_s.arg(place, noticeTime(item.until));
@@ -197,6 +198,7 @@ QString endSentence(AttentionItem::Kind kind, const QString &place)
     case Kind::Postprocessor: return u"The postprocessor of %1 is no longer failing"_s.arg(place);
     case Kind::Silence: return u"%1 receives messages again"_s.arg(place);
     case Kind::ChannelProblem: return u"The problem of %1 is over"_s.arg(place);
+    case Kind::Damaged: return u"No item is damaged any more"_s;
     case Kind::Certificate: break;
     }
     return u"The certificate %1 has been replaced or removed"_s.arg(place);

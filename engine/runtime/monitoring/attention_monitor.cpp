@@ -71,12 +71,13 @@ AttentionMonitor::State AttentionMonitor::State::fromJson(const QString &json)
     return state;
 }
 
-void AttentionMonitor::start()
+void AttentionMonitor::start(const QStringList &damaged)
 {
     // Without it, lasting incidents merely begin again.
     const auto stored = m_store.setting(attentionCategory, attentionSetting);
     const std::lock_guard lock(m_mutex);
     m_state = State::fromJson(stored ? stored->value_or(QString()) : QString());
+    m_damaged = damaged;
     m_isStarted = true;
     m_thread = std::jthread(
         [this, saved = m_state](const std::stop_token &stop) { run(stop, saved); });
@@ -98,6 +99,7 @@ Attention AttentionMonitor::check()
     seen.work.problem = counted ? counted->problem : counted.error().message;
     seen.channels = m_sources.status.observe(m_sources.record);
     seen.storageProblem = m_sources.status.storageProblem();
+    seen.damaged = m_damaged;
     seen.now = QDateTime::currentMSecsSinceEpoch();
     const std::vector<AttentionItem> incidents = findIncidents(seen, m_state.starts);
     // While channels are being deployed, the one that receives the alert may be missing.
@@ -120,6 +122,7 @@ void AttentionMonitor::run(const std::stop_token &stop, State saved)
         m_changed.wait_until(lock, stop, due, [&] { return m_state != attempted; });
         const bool isLast = stop.stop_requested();
         attempted = m_state;
+        const bool hasDamage = !m_damaged.isEmpty();
         lock.unlock();
         // StoreMonitor reports it if this fails.
         if (attempted != saved
@@ -128,6 +131,12 @@ void AttentionMonitor::run(const std::stop_token &stop, State saved)
         if (isLast)
             return;
         if (std::chrono::steady_clock::now() >= due) {
+            if (const auto damaged = hasDamage ? m_sources.findDamaged()
+                                               : Result<QStringList>(QStringList())) {
+                lock.lock();
+                m_damaged = *damaged;
+                lock.unlock();
+            }
             check();
             due = std::chrono::steady_clock::now() + attentionInterval;
         }

@@ -5,6 +5,7 @@
 #include "engine/model/rules/condition_alerts.h"
 
 #include <condition_variable>
+#include <functional>
 #include <mutex>
 #include <thread>
 
@@ -33,6 +34,7 @@ public:
         const DeploymentRecord &record;
         UndeliveredAccount &undelivered;
         const CertificateStore &certificates;
+        std::function<Result<QStringList>()> findDamaged; ///< Reads all stored configuration.
     };
 
     /// The other arguments must outlive this object too.
@@ -42,8 +44,9 @@ public:
     {}
 
     /// Reads what the last run remembered, and begins to observe. Until then, check() has no
-    /// effects. Requires AlertManager::start().
-    void start();
+    /// effects. Requires AlertManager::start(). `damaged` names the items that were found damaged
+    /// at the start. They are checked again for as long as there are any.
+    void start(const QStringList &damaged);
     /// Stores what has changed, and ends the thread.
     void stop();
     /// Observes the workspace now. Blocks for at most the time of UndeliveredAccount::read().
@@ -72,6 +75,7 @@ private:
     std::mutex m_mutex;
     std::condition_variable_any m_changed;
     State m_state;
+    QStringList m_damaged;
     bool m_isStarted = false;
     std::jthread m_thread;
 };

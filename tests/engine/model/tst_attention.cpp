@@ -245,7 +245,9 @@ private Q_SLOTS:
         for (int number = 0; number <= int(Kind::Certificate); ++number) {
             AttentionItem item{.kind = Kind(number), .reason = u"Doe"_s};
             item.since = m_seen.now - 20 * minute;
-            if (item.kind != Kind::Storage && item.kind != Kind::Certificate)
+            if (item.kind == Kind::Damaged) // Its reason is a list of names.
+                item.reason.clear();
+            else if (item.kind != Kind::Storage && item.kind != Kind::Certificate)
                 item.channelId = u"id"_s;
             const QString type = attentionKindName(item.kind).toUpper();
             QCOMPARE(fired({item}), type);
