@@ -35,7 +35,10 @@ bool AlertTrigger::matches(const ErrorEvent &event) const
     const bool isError = event.type != ErrorEventType::Warning;
     if (!(isError && types.count(ErrorEventType::Any)) && !types.count(event.type))
         return false;
-    if (!channels.select(event.channelId, event.metaDataId))
+    // The broker does not know who has sent a message, so its failures may concern any channel.
+    const bool isOfBroker = event.channelId.isEmpty()
+        && event.type == ErrorEventType::DestinationConnector;
+    if (!isOfBroker && !channels.select(event.channelId, event.metaDataId))
         return false;
     const Result<JavaRegex> pattern = JavaRegex::compile(regex);
     if (!pattern)

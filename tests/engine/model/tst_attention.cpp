@@ -266,6 +266,18 @@ private Q_SLOTS:
         QCOMPARE(after(30), u"failing FAILING"_s);
     }
 
+    void failuresOfTheBrokerConcernEveryChannel()
+    {
+        AlertTrigger trigger;
+        trigger.types = {ErrorEventType::Any};
+        trigger.channels.enabled = {u"id"_s};
+        ErrorEvent error;
+        error.type = ErrorEventType::DestinationConnector;
+        QVERIFY(trigger.matches(error));
+        error.channelId = u"other"_s;
+        QVERIFY(!trigger.matches(error));
+    }
+
     void barsFollowTheLocalClock()
     {
         const auto days = volumeBetween(
