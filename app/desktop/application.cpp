@@ -163,8 +163,7 @@ void Application::close()
         connect(&shutdownTimer, &QTimer::timeout, &loop,
                 [this] { m_engine->deployment().interruptAll(); });
         shutdownTimer.start(shutdownTimeout);
-        whenReady(&loop, m_engine->deployment().undeployAll(),
-                  [&loop](const Result<void> &) { loop.quit(); });
+        whenReady(&loop, m_engine->beginShutdown(), [&loop](const Result<void> &) { loop.quit(); });
         loop.exec();
         QGuiApplication::setQuitOnLastWindowClosed(quits);
     }

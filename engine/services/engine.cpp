@@ -617,7 +617,7 @@ Engine::~Engine()
     d->notifier.stop();
     d->diskMonitor.reset();
     d->pruner.close();
-    d->mailer.close();
+    d->mailer.limitTests();
     d->reprocessing.close();
     d->runner.shutDown();
     d->attention.stop();
@@ -629,6 +629,13 @@ Engine::~Engine()
     d->documents.stop();
     d->lateFailures.stop();
     d->storeMonitor.stop();
+    d->mailer.close(); // Last, because each of these steps can fire an alert.
+}
+
+QFuture<Result<void>> Engine::beginShutdown()
+{
+    d->alerts.flush(std::chrono::seconds(5));
+    return deployment().undeployAll();
 }
 
 const EngineServices &Engine::services() const

@@ -85,8 +85,12 @@ public:
     /// Returns a test sender and listener that need no workspace, and so record no events.
     static std::shared_ptr<TestPeerService> createTestPeer();
     /// Cancels jobs, undeploys all channels and closes the store. To avoid blocking here, wait for
-    /// DeploymentService::undeployAll() first.
+    /// beginShutdown() first.
     ~Engine();
+
+    /// Calls DeploymentService::undeployAll(). If alerts are waiting, it first blocks for up to
+    /// five seconds, because their recipients may be channels.
+    QFuture<Result<void>> beginShutdown();
 
     const EngineServices &services() const;
     ChannelService &channels() const { return services().channels; }

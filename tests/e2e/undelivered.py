@@ -256,5 +256,20 @@ def waiting_and_failed_transfers(box):
     expect_reported(box, "AS4 transfer failed", 2)
 
 
+@check
+def alerts_that_wait_are_sent_before_the_channels_stop(box):
+    failing = ("JavaScript Writer", "JavaScriptDispatcher", {"script": "throw new Error('down');"})
+    gate = box.folder / "gate"
+    slow = f"while (!new java.io.File('{gate}').exists()) java.lang.Thread.sleep(20);"
+    box.serve(box.channel("alerts", step=slow), box.channel("out", destination=failing))
+    add_alert(box, ONLY_OUT)
+    box.send_all("out", ["1", "2", "3"])
+    until(lambda: "3" in str(box.engine.session.call("monitor.alertCounts")), "the alerts")
+    box.engine.process.terminate()
+    gate.touch()
+    box.engine.process.wait()
+    expect(len(box.json("messages", "--channel", "alerts")), 3)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

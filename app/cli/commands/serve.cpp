@@ -190,7 +190,7 @@ ExitCode serve(const CommandLine &line)
         isStopping = true;
         metrics.advanceTo(MetricsServer::Phase::Stopping);
         notifier.reportStopping();
-        whenReady(&application, engine->deployment().undeployAll(),
+        whenReady(&application, engine->beginShutdown(),
                   [](const Result<void> &) { QCoreApplication::quit(); });
     });
     bool isHalting = false;

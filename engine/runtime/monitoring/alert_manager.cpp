@@ -182,6 +182,12 @@ void AlertManager::flush()
         m_queue->flush();
 }
 
+void AlertManager::flush(std::chrono::seconds timeout)
+{
+    if (m_queue)
+        m_queue->flush(timeout);
+}
+
 std::shared_ptr<const AlertManager::Alerts> AlertManager::current() const
 {
     const std::lock_guard lock(m_mutex);

@@ -46,6 +46,8 @@ public:
     void fire(const ConditionNotice &notice);
     /// Blocks until the alerts that have fired are sent.
     void flush();
+    /// Like flush(), but gives up after `timeout`.
+    void flush(std::chrono::seconds timeout);
 
     /// Returns all alerts, sorted by name.
     std::vector<Alert> alerts() const;

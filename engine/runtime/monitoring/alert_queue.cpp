@@ -44,6 +44,12 @@ void AlertQueue::flush()
     m_changed.wait(lock, [this] { return m_waiting.empty(); });
 }
 
+void AlertQueue::flush(std::chrono::seconds timeout)
+{
+    std::unique_lock lock(m_mutex);
+    m_changed.wait_for(lock, timeout, [this] { return m_waiting.empty(); });
+}
+
 void AlertQueue::work()
 {
     const ThreadName name(u"Alert Sender Thread"_s);

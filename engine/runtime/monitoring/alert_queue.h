@@ -4,6 +4,7 @@
 #include "engine/model/alert.h"
 #include "engine/model/event.h"
 
+#include <chrono>
 #include <condition_variable>
 #include <deque>
 #include <functional>
@@ -40,6 +41,8 @@ public:
     void add(FiredAlert fired);
     /// Blocks until all alerts have been sent.
     void flush();
+    /// Like flush(), but gives up after `timeout`.
+    void flush(std::chrono::seconds timeout);
 
 private:
     using Origin = std::tuple<QString, ChannelId, std::optional<MetaDataId>, ErrorEventType>;

@@ -8,6 +8,12 @@
 
 namespace millrace {
 
+namespace {
+
+constexpr std::chrono::seconds mailTimeAtShutdown{5};
+
+} // namespace
+
 Result<void> WorkspaceMailer::send(const QString &to, const QString &subject,
                                    const QByteArray &body) const
 {
@@ -17,19 +23,25 @@ Result<void> WorkspaceMailer::send(const QString &to, const QString &subject,
                    {.from = templates.expand(settings.smtpFrom),
                     .to = templates.expand(to),
                     .subject = subject,
-                    .body = {withMailLineBreaks(body)}});
+                    .body = {withMailLineBreaks(body)}},
+                   m_deadline);
 }
 
 Result<void> WorkspaceMailer::sendTest(const WorkspaceSettings &settings) const
 {
     TemplateSeries templates = newTemplates();
     const QString from = templates.expand(settings.smtpFrom);
-    return deliver(settings, templates, testMail(from, from));
+    return deliver(settings, templates, testMail(from, from), m_testDeadline);
 }
 
 void WorkspaceMailer::close()
 {
-    m_deadline = Clock::now() + std::chrono::seconds(5);
+    m_deadline = Clock::now() + mailTimeAtShutdown;
+}
+
+void WorkspaceMailer::limitTests()
+{
+    m_testDeadline = Clock::now() + mailTimeAtShutdown;
 }
 
 Result<QString> WorkspaceMailer::smtpSetting(const QString &name) const
@@ -61,7 +73,8 @@ TemplateSeries WorkspaceMailer::newTemplates() const
 }
 
 Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, TemplateSeries &templates,
-                                      const Mail &mail) const
+                                      const Mail &mail,
+                                      const std::atomic<Clock::time_point> &deadline) const
 {
     std::optional<OAuthClient> client;
     if (settings.usesSmtpOAuth()) {
@@ -87,7 +100,7 @@ Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, Templat
     if (!server)
         return Error{ErrorCode::Invalid, u"In the workspace settings, "_s + server.error().message};
     server->tokens = &m_tokens;
-    const Cancellation cancellation{.poll = [this] { return Clock::now() > m_deadline.load(); }};
+    const Cancellation cancellation{.poll = [&deadline] { return Clock::now() > deadline.load(); }};
     if (cancellation.isRequested())
         return Error{ErrorCode::Stopped, u"The engine shut down before the email was sent"_s};
     const Result<QByteArray> sent = sendMail(*server, mail, cancellation);

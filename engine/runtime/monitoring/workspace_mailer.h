@@ -28,7 +28,9 @@ public:
     Result<void> send(const QString &to, const QString &subject, const QByteArray &body) const;
     /// Uses `settings` instead of the saved ones to send a test email to their From address.
     Result<void> sendTest(const WorkspaceSettings &settings) const;
-    /// Makes all sending fail a few seconds from now, so that an unresponsive server cannot keep
+    /// Makes sendTest() fail a few seconds from now, like close().
+    void limitTests();
+    /// Makes send() fail a few seconds from now, so that an unresponsive server cannot keep
     /// the engine from shutting down.
     void close();
 
@@ -41,13 +43,14 @@ private:
     TemplateSeries newTemplates() const;
     /// Also fails if `templates` failed for the addresses of `mail`.
     Result<void> deliver(const WorkspaceSettings &settings, TemplateSeries &templates,
-                         const Mail &mail) const;
+                         const Mail &mail, const std::atomic<Clock::time_point> &deadline) const;
 
     const WorkspaceRepository &m_workspace;
     SharedMap &m_globalMap;
     const ConnectorMessage m_noMessage = {};
     mutable OAuthTokens m_tokens;
     std::atomic<Clock::time_point> m_deadline{Clock::time_point::max()};
+    std::atomic<Clock::time_point> m_testDeadline{Clock::time_point::max()};
 };
 
 } // namespace millrace
