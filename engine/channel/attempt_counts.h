@@ -39,6 +39,13 @@ public:
         return message.receivedDate <= m_coveredUpTo;
     }
 
+    /// Records that this engine began at `time`, after another one that did not shut down.
+    void setCrashTime(Timestamp time) { m_crashTime = time; }
+    bool precedesCrash(const ConnectorMessage &message) const
+    {
+        return message.receivedDate < m_crashTime;
+    }
+
 private:
     friend class Attempt;
     struct Record
@@ -51,6 +58,7 @@ private:
     void setCount(const QByteArray &key, int count);
 
     std::atomic<Timestamp> m_coveredUpTo = 0;
+    std::atomic<Timestamp> m_crashTime = 0;
     std::mutex m_mutex; ///< Guards the members below and the state of all attempts.
     std::condition_variable_any m_lastAttemptEnded;
     int m_lastAttempts = 0; ///< Running attempts that are their message's last.

@@ -110,10 +110,13 @@ public:
             recover(last);
         }
         if (m_attempted > 0) {
-            Log::info("channel", u"Messages were recovered"_s,
-                      {{"channel", m_compiled.config.name},
-                       {"attempted", QString::number(m_attempted)},
-                       {"recovered", QString::number(m_recovered)}});
+            Log::info(
+                "channel", u"Messages were recovered"_s,
+                {{"channel", m_compiled.config.name},
+                 {"interruptedBy",
+                  m_followsCrash ? u"a crash or a takeover"_s : u"a halt or a database error"_s},
+                 {"attempted", QString::number(m_attempted)},
+                 {"recovered", QString::number(m_recovered)}});
         }
         return {};
     }
@@ -219,6 +222,7 @@ private:
     Result<void> attempt(const ConnectorMessage &source,
                          const std::function<Result<void>(MessageProcessor &)> &process)
     {
+        m_followsCrash |= m_compiled.attempts && m_compiled.attempts->precedesCrash(source);
         return runCountedAttempt(
             m_compiled, source, m_halted, [&](std::shared_ptr<Attempt> counted) {
                 MessageProcessor path(m_compiled, m_pool, m_halted, std::move(counted));
@@ -249,6 +253,7 @@ private:
         : 0;
     int m_attempted = 0;
     int m_recovered = 0;
+    bool m_followsCrash = false;
 };
 
 } // namespace

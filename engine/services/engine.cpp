@@ -505,9 +505,11 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                               u"The previous run ended without an orderly shutdown"_s};
             components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
         }
-        if (hasCrashed || isTakeover)
+        if (hasCrashed || isTakeover) {
+            components->attempts.setCrashTime(QDateTime::currentMSecsSinceEpoch());
             markInterruptedSends(components->repository, components->deploymentRecord,
                                  *components->store);
+        }
         components->reprocessing.reportInterrupted(components->events);
         if (!damaged.isEmpty()) {
             const Error error{ErrorCode::Corrupt, damaged.join(u", "_s)};

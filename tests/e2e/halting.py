@@ -4,6 +4,7 @@
 import json
 import os
 import pathlib
+import re
 import signal
 import socket
 import sys
@@ -213,6 +214,34 @@ def a_batch_that_exceeds_a_limit_is_answered(box):
     first = adt(b"1").split(b"\r")[0]
     reply = Mllp(port, PATIENCE).send(first + b"\rbad\r" + b"unread\r" * 1_000_000)
     assert reply and b"MSA|AE|1" in reply, reply
+
+
+@check
+def recovery_says_what_it_waits_for_and_what_interrupted_it(box):
+    gate = box.folder / "gate"
+    step = f"{mark(box)} while (!new java.io.File('{gate}').exists()) java.lang.Thread.sleep(20);"
+    box.serve(box.channel("a", step=step))
+
+    def cause():
+        return re.findall(r"Messages were recovered.*", (box.data / "serve.log").read_text())[-1]
+
+    start_send(box, "a", "1")
+    reached(box)
+    box.run("halt", "--channel", "a")
+    start = box.spawn("start", "--channel", "a")
+    reached(box)
+    until(lambda: "message 1" in str(status(box, "a").get("waitingFor")), "the reason")
+    gate.touch()
+    expect(start.wait(PATIENCE), 0)
+    assert "a halt" in cause(), cause()
+
+    gate.unlink()
+    start_send(box, "a", "2")
+    reached(box)
+    box.kill()
+    gate.touch()
+    box.serve()
+    assert "a crash" in cause(), cause()
 
 
 if __name__ == "__main__":
