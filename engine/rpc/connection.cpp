@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/rpc/connection.h"
 
+#include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 #include "engine/rpc/scalar_codecs.h"
@@ -20,6 +21,7 @@ namespace {
 constexpr qint64 openId = 1;
 constexpr qint64 subscribeId = 2;
 constexpr std::chrono::seconds silenceBeforePing{5};
+constexpr std::chrono::seconds silenceBeforeWarning{20};
 constexpr std::chrono::seconds silenceBeforeClosing{45};
 // A future does not report its cancellation to a thread without an event loop.
 constexpr int cancellationPollMs = 50;
@@ -109,7 +111,7 @@ void Connection::run(const std::stop_token &stop, std::chrono::milliseconds retr
         if (!reason.isEmpty())
             error.message += u": "_s + reason;
         const bool isRefused = !m_isOpen && isRefusedLogin(reason);
-        endSession();
+        endSession(error.code);
         if (stop.stop_requested())
             return;
         if (!isRefused) {
@@ -141,6 +143,7 @@ Error Connection::runSession(int socket, const std::stop_token &stop)
     LineBuffer input;
     QByteArray buffer(256 << 10, Qt::Uninitialized);
     QDeadlineTimer ping(silenceBeforePing);
+    QDeadlineTimer warning(silenceBeforeWarning);
     QDeadlineTimer giveUp(silenceBeforeClosing);
     while (!stop.stop_requested()) {
         passOnCancellations();
@@ -160,10 +163,15 @@ Error Connection::runSession(int socket, const std::stop_token &stop)
             return {ErrorCode::Io, u"The connection was closed"_s};
         if (size > 0 || (waits[0].revents & POLLOUT)) {
             ping.setRemainingTime(silenceBeforePing);
+            warning.setRemainingTime(silenceBeforeWarning);
             giveUp.setRemainingTime(silenceBeforeClosing);
         }
         if (giveUp.hasExpired())
             return {ErrorCode::Timeout, u"The engine does not respond"_s};
+        if (warning.hasExpired()) {
+            warning = QDeadlineTimer::Forever;
+            Log::warning("app", u"Waiting for the engine, which does not respond"_s);
+        }
         if (ping.hasExpired()) {
             ping = QDeadlineTimer::Forever;
             call(u"state.refresh"_s, {}, {[](const Result<QJsonValue> &) {}});
@@ -273,18 +281,22 @@ Result<void> Connection::handleNotification(const QString &method, const QJsonVa
     return {};
 }
 
-void Connection::endSession()
+void Connection::endSession(ErrorCode cause)
 {
     std::unique_lock lock(m_mutex);
     m_isOpen = false;
     m_output.clear();
     const std::map<qint64, Receiver> unanswered = std::exchange(m_receivers, {});
     lock.unlock();
-    for (const auto &[id, receiver] : unanswered) {
-        receiver.finish(Error{ErrorCode::Io,
-                              u"The connection to the engine was lost. The engine may or may not "
-                              "have carried out the request."_s});
-    }
+    const QString reason = cause == ErrorCode::Timeout
+        ? u"The engine has not responded for %1 seconds."_s.arg(silenceBeforeClosing.count())
+        : u"The connection to the engine was lost."_s;
+    const Error error{
+        ErrorCode::Io,
+        u"%1 The engine may or may not have carried out the request. Check that before you repeat it."_s
+            .arg(reason)};
+    for (const auto &[id, receiver] : unanswered)
+        receiver.finish(error);
 }
 
 } // namespace millrace::rpc

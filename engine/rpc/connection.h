@@ -73,7 +73,7 @@ private:
     Result<void> finishOpening(qint64 id, const Result<QJsonValue> &outcome);
     bool writePending(int socket);
     void passOnCancellations();
-    void endSession();
+    void endSession(ErrorCode cause);
     void wake() const;
 
     Dialer m_dialer;

@@ -7,13 +7,14 @@ import pathlib
 import re
 import signal
 import socket
+import subprocess
 import sys
 import urllib.request
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import PATIENCE, TESTS, Mllp, adt, reserve_port, until
+from driver import NIGHTLY, PATIENCE, TESTS, Mllp, adt, reserve_port, until
 from harness import DESTINATION, QUEUED, SOURCE, apply_settings, check, expect, main
 
 # One call of a built-in function that takes years and has no guard.
@@ -242,6 +243,19 @@ def recovery_says_what_it_waits_for_and_what_interrupted_it(box):
     gate.touch()
     box.serve()
     assert "a crash" in cause(), cause()
+
+
+@check
+def a_command_without_an_answer_says_why_and_warns_against_repeating_it(box):
+    box.serve(box.channel("a", step=mark(box) + WAIT))
+    send = box.spawn("send", "--channel", "a", *box.files(["1"]), stderr=subprocess.PIPE, text=True)
+    reached(box)
+    # A frozen engine takes 45 seconds to notice.
+    box.engine.process.send_signal(signal.SIGSTOP if NIGHTLY else signal.SIGKILL)
+    said = send.communicate()[1]
+    box.kill()
+    reasons = ["Waiting for the engine", "has not responded"] if NIGHTLY else ["was lost"]
+    assert all(text in said for text in reasons + ["before you repeat it"]), said
 
 
 if __name__ == "__main__":
