@@ -12720,6 +12720,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
 <context>
     <name>millrace::ui::ListenerPane</name>
     <message>
+        <source>Test listener on port %1</source>
+        <translation>Test-Listener auf Port %1</translation>
+    </message>
+    <message>
         <source>Text of the reply</source>
         <translation>Text der Antwort</translation>
     </message>

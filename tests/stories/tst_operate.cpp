@@ -317,6 +317,8 @@ private Q_SLOTS:
         QVERIFY(m_user->write("listenerPort", u"x"_s) && m_user->click("listenerStart"));
         QVERIFY(m_user->see("listenerError"));
         QVERIFY(m_user->write("listenerPort", port) && m_user->click("listenerStart"));
+        const auto *ongoing = m_user->window()->findChild<QLabel *>(u"statusOngoing"_s);
+        QVERIFY(ongoing->isVisible() && ongoing->text().endsWith(port));
         QVERIFY(m_user->write("senderAddress", u"127.0.0.1:"_s + port));
         const auto exchange = [this] {
             m_user->click("senderSend");
@@ -351,6 +353,7 @@ private Q_SLOTS:
         look("test-peer-http");
         m_user->window()->registry()->run(u"window.closeTab"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!MllpClient(port.toUShort()).isConnected(), pollTimeoutMs);
+        QVERIFY(waitForIdle() && !ongoing->isVisible());
     }
 
 private:

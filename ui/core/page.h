@@ -55,6 +55,8 @@ Q_SIGNALS:
     /// Emitted when title(), iconName() or isModified() changes.
     void titleChanged();
     void statusTextChanged();
+    /// Says what the page keeps doing while others are current. `text` is empty when that ends.
+    void ongoingChanged(const QString &text);
     /// Emitted when the position changes. Adds an entry to the navigation history.
     void moved();
     /// Asks the main window to navigate to a target on any page.

@@ -130,6 +130,7 @@ MainWindow::MainWindow(const EngineServices &services,
     m_status = new StatusLine(statusBar(), m_channels, m_undelivered, m_activity, m_commands,
                               m_theme);
     connect(m_status, &StatusLine::navigationRequested, this, &MainWindow::navigateTo);
+    connect(m_pages, &PageArea::ongoingChanged, m_status, &StatusLine::setOngoing);
     connect(new DesktopNotifier(services.configuration, services.monitor, this),
             &DesktopNotifier::notified, this, [this](const QString &text) {
                 if (!QSystemTrayIcon::isSystemTrayAvailable())

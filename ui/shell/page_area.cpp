@@ -125,6 +125,8 @@ void PageArea::watch(Page *page)
 {
     page->installEventFilter(this);
     connect(page, &Page::navigationRequested, this, &PageArea::navigationRequested);
+    connect(page, &Page::ongoingChanged, this,
+            [this, page](const QString &text) { Q_EMIT ongoingChanged(page, text); });
     connect(page, &Page::moved, this, [this, page] {
         if (page != current() || m_isNavigating)
             return;

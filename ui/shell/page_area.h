@@ -79,6 +79,8 @@ Q_SIGNALS:
     void emptied();
     /// Emitted by discardEdits().
     void editsDiscarded(millrace::ui::Page *page);
+    /// Forwards Page::ongoingChanged().
+    void ongoingChanged(const QObject *page, const QString &text);
     /// Forwards Page::navigationRequested().
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 

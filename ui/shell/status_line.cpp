@@ -24,13 +24,16 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
     : QObject(bar), m_bar(bar), m_channels(channels), m_undelivered(undelivered),
       m_activity(activity), m_theme(theme), m_text(new ElidedLabel(bar)), m_count(new QLabel(bar)),
       m_queued(new QToolButton(bar)), m_warned(new QToolButton(bar)),
-      m_failed(new QToolButton(bar)), m_failurePlaces(new QMenu(bar))
+      m_failed(new QToolButton(bar)), m_failurePlaces(new QMenu(bar)), m_ongoing(new QLabel(bar))
 {
     bar->setSizeGripEnabled(false);
     bar->setFixedHeight(scaled(26, bar));
     m_text->setObjectName(u"statusText"_s);
     m_text->setContentsMargins(scaled(8, bar), 0, 0, 0);
     bar->addWidget(m_text, 1);
+    m_ongoing->setObjectName(u"statusOngoing"_s);
+    bar->addPermanentWidget(m_ongoing);
+    m_ongoing->hide();
     m_count->setObjectName(u"statusStarted"_s);
     m_count->setContentsMargins(scaled(8, bar), 0, scaled(8, bar), 0);
     bar->addPermanentWidget(m_count);
@@ -81,6 +84,22 @@ void StatusLine::showSuccess(const QString &text)
     QAccessible::updateAccessibility(&event);
 }
 
+void StatusLine::setOngoing(const QObject *owner, const QString &text)
+{
+    if (text.isEmpty()) {
+        m_ongoingTexts.erase(owner);
+    } else {
+        m_ongoingTexts[owner] = text;
+        connect(owner, &QObject::destroyed, this, &StatusLine::endOngoing, Qt::UniqueConnection);
+    }
+    QStringList texts;
+    for (const auto &each : m_ongoingTexts)
+        texts << each.second;
+    texts.removeDuplicates();
+    m_ongoing->setText(texts.join(u" · "_s));
+    m_ongoing->setHidden(texts.isEmpty());
+}
+
 QString StatusLine::startedText() const
 {
     const std::vector<ChannelSnapshot> &all = m_channels.all();
@@ -103,6 +122,7 @@ void StatusLine::refresh()
                                     : secondaryFont(m_bar->font()));
         label->setText(text);
     };
+    show(m_ongoing, m_ongoing->text(), true, Token::Warning);
     show(m_count, startedText(), false, Token::Text2);
     const UndeliveredWork &work = m_undelivered.work();
     const auto figure = [&work](qint64 count) {

@@ -7,6 +7,8 @@
 
 #include <QTimer>
 
+#include <map>
+
 class QLabel;
 class QMenu;
 class QStatusBar;
@@ -34,12 +36,16 @@ public:
     void setPageText(const QString &text);
     /// Replaces the left text for a few seconds. Unlike a message bar, this moves nothing.
     void showSuccess(const QString &text);
+    /// Shows what `owner` is doing, whichever page is current, until `text` is empty or `owner` is
+    /// destroyed.
+    void setOngoing(const QObject *owner, const QString &text);
 
 Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &target);
 
 private:
     void refresh();
+    void endOngoing(QObject *owner) { setOngoing(owner, {}); }
     void openFailures();
     QString startedText() const;
 
@@ -57,6 +63,8 @@ private:
     QToolButton *m_warned;
     QToolButton *m_failed;
     QMenu *m_failurePlaces;
+    QLabel *m_ongoing;
+    std::map<const QObject *, QString> m_ongoingTexts;
 };
 
 } // namespace millrace::ui

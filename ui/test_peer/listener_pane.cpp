@@ -163,6 +163,8 @@ void ListenerPane::setState(State state, const QString &error)
         m_listen->setText(state == State::Stopped ? tr("Start listener") : tr("Stop listener"));
         m_button->setText(state == State::Stopped ? tr("Start") : tr("Stop"));
     }
+    Q_EMIT statusChanged(
+        state == State::Listening ? tr("Test listener on port %1").arg(m_port->text()) : QString());
     m_error->setText(error);
     m_error->setVisible(!error.isEmpty());
     if (state == State::Listening)

@@ -38,6 +38,10 @@ public:
     /// Fills in the port, unless there is one already.
     void suggestPort(int port);
 
+Q_SIGNALS:
+    /// Emitted with a text for the status bar, which is empty unless the listener runs.
+    void statusChanged(const QString &text);
+
 private:
     enum class State { Stopped, Switching, Listening };
     struct Entry

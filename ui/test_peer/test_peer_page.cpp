@@ -27,6 +27,7 @@ TestPeerPage::TestPeerPage(TestPeerService &service, const ChannelList &channels
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(splitter);
+    connect(listener, &ListenerPane::statusChanged, this, &Page::ongoingChanged);
     addActions({sender->sendAction(), listener->listenAction()});
     whenReady(this, channels.findFreePort(defaultSenderPort), [sender, listener](int port) {
         sender->suggestPort(port);
