@@ -13142,6 +13142,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
 <context>
     <name>millrace::ui::MainWindow</name>
     <message>
+        <source>Saving…</source>
+        <translation>Wird gespeichert…</translation>
+    </message>
+    <message>
         <source>%1 – Millrace</source>
         <translation>%1 – Millrace</translation>
     </message>

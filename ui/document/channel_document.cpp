@@ -156,10 +156,12 @@ void ChannelDocument::save()
     if (m_channelService.channelConfig(id()))
         original.emplace().document = m_stored;
     m_isSaving = true;
+    Q_EMIT savingChanged(true);
     whenReady(this, m_channelService.saveChannel(m_channel, original),
               [this, original, saved = m_channel.document,
                enabled = m_channel.enabled](const Result<void> &outcome) {
                   m_isSaving = false;
+                  Q_EMIT savingChanged(false);
                   const bool savesAgain = std::exchange(m_savesAgain, false);
                   if (!outcome) {
                       Error error = outcome.error();

@@ -85,6 +85,8 @@ Q_SIGNALS:
     /// Emitted whenever channel() changes.
     void changed();
     void modifiedChanged(bool isModified);
+    /// Emitted when isSaving() changes.
+    void savingChanged(bool isSaving);
     void saved();
     void saveFailed(const millrace::Error &error);
     /// Asks views to commit buffered input now.

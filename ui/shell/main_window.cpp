@@ -671,6 +671,11 @@ void MainWindow::connectParts()
         if (m_commands.selection().size() == 1)
             m_workspace->selectChannel(m_commands.selection().front());
     });
+    connect(&m_documents, &ChannelDocuments::opened, this, [this](ChannelDocument *document) {
+        connect(document, &ChannelDocument::savingChanged, this, [this, document](bool isSaving) {
+            m_status->setOngoing(document, isSaving ? tr("Saving…") : QString());
+        });
+    });
     // Only a channel's editors explain a failed save, and they may be behind its other pages.
     connect(&m_documents, &ChannelDocuments::opened, this, [this](ChannelDocument *document) {
         connect(document, &ChannelDocument::saveFailed, this, [this, document] {

@@ -66,6 +66,7 @@ private Q_SLOTS:
     void exampleWithOneClick();
     void startPageLeadsToServers();
     void aFailureToStartIsDismissedOnceTheChannelRuns();
+    void showsThatASaveIsWaiting();
     void allExamplesRunTogether();
     void templateByKeyboard();
     void reportsDuplicateNameAtField();
@@ -301,6 +302,22 @@ void tst_MainWindow::aFailureToStartIsDismissedOnceTheChannelRuns()
     QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, ids[1])).ok());
     QVERIFY(waitForIdle());
     QVERIFY(!notice()->hasMessage());
+}
+
+void tst_MainWindow::showsThatASaveIsWaiting()
+{
+    const auto document = m_window->pages()->context().documents.open(deployed(u"Lab"_s));
+    QVERIFY(document->edit({}, [](PropertyTree &tree) { tree.set("description", "New"); }).ok());
+    const auto *ongoing = m_window->findChild<QLabel *>(u"statusOngoing"_s);
+    QString shown;
+    connect(document.get(), &ChannelDocument::savingChanged, document.get(), [&](bool isSaving) {
+        if (isSaving)
+            shown = ongoing->text();
+    });
+    document->save();
+    QVERIFY(waitForIdle());
+    QCOMPARE(shown, u"Saving…"_s);
+    QVERIFY(ongoing->isHidden());
 }
 
 void tst_MainWindow::allExamplesRunTogether()
