@@ -59,6 +59,8 @@ struct ConnectorTypeInfo
     QByteArray payloadKey;
     /// Whether validation warns if that property is empty.
     bool expectsPayload = false;
+    /// The only data type that a source produces, such as "DICOM". Empty if it can be any.
+    QString dataType = {};
 };
 
 /// Returns the element of `types` with this name and mode, or null if there is none.

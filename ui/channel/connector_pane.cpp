@@ -357,7 +357,10 @@ void ConnectorPane::changeType(int row)
             return; // The user has moved on.
         [[maybe_unused]] const auto done = m_document.edit(
             tr("Change connector type to %1").arg(type->transportName),
-            [&](PropertyTree &document) { setConnectorType(document, id, *type, before, port); });
+            [&](PropertyTree &document) {
+                setConnectorType(document, id, *type, before, port);
+                followSourceType(document, *type, before);
+            });
         Q_ASSERT(done.ok());
     };
     const auto portSpec = std::ranges::find(type->properties, listenerPortKey, &PropertySpec::key);

@@ -106,6 +106,18 @@ private Q_SLOTS:
     }
     void cleanup() { m_document.reset(); }
 
+    void aDicomListenerBringsItsDataType()
+    {
+        const ConnectorTypeInfo *dicom = connectorType(u"DICOM Listener"_s);
+        const ConnectorTypeInfo *tcp = connectorType(u"TCP Listener"_s);
+        const QString original = dataTypes();
+        edit([&](PropertyTree &tree) { followSourceType(tree, *dicom, tcp); });
+        QCOMPARE(connector(0).transformer.inbound.name, u"DICOM"_s);
+        QCOMPARE(connector(1).transformer.inbound.name, u"DICOM"_s);
+        edit([&](PropertyTree &tree) { followSourceType(tree, *tcp, dicom); });
+        QCOMPARE(dataTypes(), original);
+    }
+
     void aConnectorGetsItsSettingsBackUntilItIsSaved()
     {
         const PropertyTree original = m_document->tree();
