@@ -128,6 +128,7 @@ private:
     OptionBuilder add(Topic topic, const char *name, CommandFunction function, const char *help,
                       Operands operands) override;
     QString selectedCommand() const;
+    QString firstSteps() const;
     Result<void> checkRequirements(const CommandLine &line) const;
 
     CLI::App m_app{"Runs Open Integration Engine channels. Without a command, opens the UI.",
@@ -234,12 +235,15 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
 {
     const auto &[app, operands, function, details] = m_commands.at(line.command);
     if (line.files.size() < operands.min) {
-        const bool isAction = QByteArrayView(operands.usage).startsWith(" ACTION");
-        return usageError(u"%1 needs %2"_s.arg(line.command,
-                                               isAction ? u"an action"_s
-                                                   : operands.min > 1
-                                                   ? QString::fromLatin1(operands.usage).trimmed()
-                                                   : u"a file"_s));
+        const QString usage = QString::fromLatin1(operands.usage).trimmed();
+        const QString text = u"%1 needs %2"_s.arg(line.command,
+                                                  usage.startsWith(u"FILE") ? u"a file"_s : usage);
+        // The footer of such a command lists its choices.
+        const bool hasChoices = usage.startsWith(u"ACTION") || usage == u"TEMPLATE"
+            || usage == u"EXAMPLE";
+        return usageError(
+            hasChoices ? u"%1\n%2"_s.arg(text, QString::fromStdString(app->get_footer()).trimmed())
+                       : text);
     }
     if (line.files.size() > operands.max) {
         return usageError(
@@ -261,10 +265,26 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
     return {};
 }
 
+// Returns the paragraphs that the overview has before its long lists.
+QString CommandParser::firstSteps() const
+{
+    constexpr int nameWidth = 28; // As in CLI11's lists.
+    QString text = u"\n\nStart with:"_s;
+    for (const QString &name : {u"preview"_s, u"validate"_s, u"test"_s, u"import"_s, u"serve"_s}) {
+        text += u"\n  %1%2"_s.arg(name.leftJustified(nameWidth),
+                                  QString::fromStdString(find(name)->app->get_description()));
+    }
+    text += u"\n\nFor example, to see what a channel does to a message, without sending it:\n"
+            "    millrace preview --channel-file channel.xml message.hl7"_s;
+    return text;
+}
+
 QString CommandParser::help(const QString &command) const
 {
     const Definition *definition = find(command);
     QString text = QString::fromStdString((definition ? *definition->app : m_app).help()).trimmed();
+    if (!definition)
+        text.insert(text.indexOf(u"\n\n"), firstSteps());
     if (definition && !definition->details.examples.isEmpty()) {
         text += u"\n\nExamples:"_s;
         for (const QString &example : definition->details.examples)

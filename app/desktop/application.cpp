@@ -354,6 +354,14 @@ void Application::openAnother(const QString &folder)
 
 int runUi(int argc, char **argv, const CommandLine &line)
 {
+    // Qt would abort, with advice to reinstall the program.
+    if (qEnvironmentVariableIsEmpty("DISPLAY") && qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY")
+        && qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")
+        && qgetenv("XDG_SESSION_TYPE") != "wayland") {
+        commands::printError(u"there is no display for the UI. \"millrace serve\" runs the engine "
+                             "without one, and \"millrace help\" lists the other commands"_s);
+        return int(ExitCode::Usage);
+    }
     pinMmapThreshold();
     QApplication qt(argc, argv);
     // Set late, because the organization name must not affect the default data folder.

@@ -134,6 +134,26 @@ public:
         : m_engine(engine), m_services(engine.services())
     {}
 
+    Result<QJsonObject> installAdmissions()
+    {
+        constexpr int defaultPort = 6661;
+        constexpr int sampleCount = 5;
+        const auto element = [](int number) { return u"<port>%1</port>"_s.arg(number).toLatin1(); };
+        ASSIGN_OR_RETURN(const int port,
+                         awaitResult(m_services.channels.findFreePort(defaultPort)));
+        QByteArray xml = authoring::builtInFile(u":/examples/adt_example.xml"_s);
+        RETURN_IF_ERROR(add(xml.replace(element(defaultPort), element(port))));
+        RETURN_IF_ERROR(deploy());
+        const QDir samples(u":/examples/messages"_s);
+        const QStringList names = samples.entryList(QDir::Files, QDir::Name).mid(0, sampleCount);
+        for (const QString &name : names) {
+            RawMessage message;
+            message.content = authoring::builtInFile(samples.filePath(name)).replace('\n', '\r');
+            RETURN_IF_ERROR(awaitResult(m_services.messages.send(m_ids.front(), message)));
+        }
+        return QJsonObject{{u"channels"_s, m_names}, {u"sent"_s, sampleCount}};
+    }
+
     Result<QJsonObject> installBroker()
     {
         const QString folder = QDir(m_services.dataDir).filePath(u"out"_s);
@@ -220,12 +240,14 @@ private:
 Result<ExitCode> runExample(const CommandLine &line, EngineAccess &engine)
 {
     const QString name = line.files.front();
-    if (name != u"broker" && name != u"as4")
-        return misused({ErrorCode::Invalid, u"the examples are broker and as4"_s});
+    if (name != u"admissions" && name != u"broker" && name != u"as4")
+        return misused({ErrorCode::Invalid, u"the examples are admissions, broker and as4"_s});
     RETURN_IF_ERROR(engine.open(Need::RunningEngine));
     ExampleInstaller installer(engine);
     ASSIGN_OR_RETURN(const QJsonObject installed,
-                     name == u"as4" ? installer.installAs4() : installer.installBroker());
+                     name == u"as4"          ? installer.installAs4()
+                         : name == u"broker" ? installer.installBroker()
+                                             : installer.installAdmissions());
     printJson(installed);
     return ExitCode::Done;
 }
@@ -247,8 +269,13 @@ void addExampleCommands(CommandList &list)
         .example("create-channel mllp-to-file --name ADT --port 6661 --folder received")
         .example("create-channel reader-to-queue --name Orders --set-destination "
                  "destinationName=orders");
-    list.add(Topic::Messaging, "example", runExample, "Install and start the example broker or as4",
-             {" NAME", 1, 1})
+    list.add(Topic::Channel, "example", runExample, "Install and start an example",
+             {" EXAMPLE", 1, 1})
+        .footer("Choices:\n"
+                "  admissions        Receives HL7 v2 over MLLP, and is sent five sample messages\n"
+                "  broker            Publishes the rows of a table through the broker\n"
+                "  as4               Sends a large file between two local AS4 partners")
+        .example("example admissions")
         .example("example as4");
 }
 
