@@ -13142,6 +13142,26 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
 <context>
     <name>millrace::ui::MainWindow</name>
     <message>
+        <source>Broker example</source>
+        <translation>Beispiel Broker</translation>
+    </message>
+    <message>
+        <source>Database example</source>
+        <translation>Beispiel Datenbank</translation>
+    </message>
+    <message>
+        <source>HL7 to FHIR example</source>
+        <translation>Beispiel HL7 nach FHIR</translation>
+    </message>
+    <message>
+        <source>Admissions example</source>
+        <translation>Beispiel Aufnahmen</translation>
+    </message>
+    <message>
+        <source>Install and start this example</source>
+        <translation>Dieses Beispiel installieren und starten</translation>
+    </message>
+    <message>
         <source>Saving…</source>
         <translation>Wird gespeichert…</translation>
     </message>
@@ -19337,6 +19357,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::StartPage</name>
     <message>
+        <source>A workspace, a clone of Millrace or mirthSync files, or an empty folder.</source>
+        <translation>Ein Arbeitsbereich, ein Klon von Millrace- oder mirthSync-Dateien oder ein leerer Ordner.</translation>
+    </message>
+    <message>
         <source>Connect to an OIE or Mirth Connect server</source>
         <translation>Mit einem OIE- oder Mirth-Connect-Server verbinden</translation>
     </message>
@@ -19375,10 +19399,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Open another workspace</source>
         <translation>Anderen Arbeitsbereich öffnen</translation>
-    </message>
-    <message>
-        <source>An existing workspace or an empty folder.</source>
-        <translation>Ein von Millrace angelegter oder ein leerer Ordner.</translation>
     </message>
     <message>
         <source>Ctrl+O</source>

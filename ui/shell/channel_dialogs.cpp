@@ -134,10 +134,14 @@ void ChannelDialogs::showMade(const ChannelId &id)
                        tr("Take the broker offline to watch the outbound store fill."));
         return;
     }
+    const QString running = tr("%1 is running.").arg(channel->name);
     const QString where = channel->connectors.empty() ? QString()
                                                       : channel->connectors.front().endpoint;
+    // The Dashboard has little to show of these, and their point is the conversion.
+    if (id == exampleChannelId(Example::Fhir) || id == exampleChannelId(Example::Database))
+        Q_EMIT navigationRequested(targetForMessage(id, 1));
     m_notice->show(
-        MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
+        MessageBar::Kind::Good, running,
         where.isEmpty() ? QString() : tr("It listens on %1.").arg(where),
         {{tr("View messages"), [this, id] { Q_EMIT navigationRequested(targetForMessages(id)); }},
          {tr("Send a message"), [this, id] { openSendDialog(id); }}});

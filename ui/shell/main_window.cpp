@@ -335,6 +335,16 @@ void MainWindow::makeCommands()
                     [this] { navigateTo(StartPage::tutorial()); });
     m_registry->add(u"help.start"_s, {tr("&Start page"), u"star"_s, {}, tr("Show the start page")},
                     [this] { navigateTo(startPageTarget); });
+    const auto addExample = [this](const QString &id, Example example, const QString &title,
+                                   const QString &folder) {
+        m_registry->add(id, {title, {}, {}, tr("Install and start this example")},
+                        [this, example, folder] { m_maker.makeExample(example, folder); });
+    };
+    const QString output = QDir(m_services.dataDir).filePath(u"out"_s);
+    addExample(u"help.admissionsExample"_s, Example::Admissions, tr("Admissions example"), {});
+    addExample(u"help.fhirExample"_s, Example::Fhir, tr("HL7 to FHIR example"), {});
+    addExample(u"help.databaseExample"_s, Example::Database, tr("Database example"), output);
+    addExample(u"help.brokerExample"_s, Example::Broker, tr("Broker example"), output);
     auto *as4Example = new As4Example(m_services, *m_notice, this);
     connect(as4Example, &As4Example::navigationRequested, this, &MainWindow::navigateTo);
     m_registry->add(

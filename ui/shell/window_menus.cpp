@@ -74,7 +74,8 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
              "window.nextPane", "window.previousPane"});
     addMenu(tr("&Help"),
             {"help.context", "help.contents", "help.tutorial", "help.scriptReference", "-",
-             "help.start", "help.as4Example", "help.about"});
+             "help.start", "help.admissionsExample", "help.fhirExample", "help.databaseExample",
+             "help.brokerExample", "help.as4Example", "-", "help.about"});
     connect(&registry, &CommandRegistry::pageCommandsChanged, this, &WindowMenus::fillPageMenu);
     fillPageMenu();
 }

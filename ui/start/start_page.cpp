@@ -149,8 +149,10 @@ QWidget *StartPage::makeChoices()
     StartChoice *server = add(
         "startServer", u"plug"_s, tr("Connect to an OIE or Mirth Connect server"),
         tr("Pull its channels and messages, test a fix, and push it back."), {});
-    StartChoice *open = add("startOpen", u"folder"_s, tr("Open another workspace"),
-                            tr("An existing workspace or an empty folder."), tr("Ctrl+O"));
+    StartChoice *open = add(
+        "startOpen", u"folder"_s, tr("Open another workspace"),
+        tr("A workspace, a clone of Millrace or mirthSync files, or an empty folder."),
+        tr("Ctrl+O"));
 
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(scaled(8, this));

@@ -67,6 +67,7 @@ private Q_SLOTS:
     void startPageLeadsToServers();
     void aFailureToStartIsDismissedOnceTheChannelRuns();
     void showsThatASaveIsWaiting();
+    void theFhirExampleOpensItsFirstMessage();
     void allExamplesRunTogether();
     void templateByKeyboard();
     void reportsDuplicateNameAtField();
@@ -318,6 +319,15 @@ void tst_MainWindow::showsThatASaveIsWaiting()
     QVERIFY(waitForIdle());
     QCOMPARE(shown, u"Saving…"_s);
     QVERIFY(ongoing->isHidden());
+}
+
+void tst_MainWindow::theFhirExampleOpensItsFirstMessage()
+{
+    m_window->registry()->run(u"help.fhirExample"_s);
+    QVERIFY(waitForIdle());
+    auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
+    QVERIFY(page);
+    QCOMPARE(page->browser()->shownMessage(), MessageId(1));
 }
 
 void tst_MainWindow::allExamplesRunTogether()
