@@ -14,7 +14,7 @@
         <port>{{port}}</port>
       </listenerConnectorProperties>
       <sourceConnectorProperties version="4.5.2">
-        <responseVariable>Auto-generate (Destinations completed)</responseVariable>
+        <responseVariable>Auto-generate (After source transformer)</responseVariable>
         <respondAfterProcessing>true</respondAfterProcessing>
         <processBatch>false</processBatch>
         <firstResponse>false</firstResponse>
@@ -145,8 +145,8 @@
       <properties class="com.mirth.connect.connectors.file.FileDispatcherProperties" version="4.5.2">
         <pluginProperties></pluginProperties>
         <destinationConnectorProperties version="4.5.2">
-          <queueEnabled>false</queueEnabled>
-          <sendFirst>false</sendFirst>
+          <queueEnabled>true</queueEnabled>
+          <sendFirst>true</sendFirst>
           <retryIntervalMillis>10000</retryIntervalMillis>
           <regenerateTemplate>false</regenerateTemplate>
           <retryCount>0</retryCount>

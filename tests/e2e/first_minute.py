@@ -7,10 +7,11 @@ import re
 import shlex
 import subprocess
 import sys
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, desktop_program
+from driver import TESTS, Mllp, adt, desktop_program, reserve_port
 from harness import check, expect, main
 
 ROOT = TESTS.parent
@@ -65,6 +66,20 @@ def the_first_example_runs(box):
     box.serve()
     box.run("example", "admissions")
     box.wait_for("ADT example", received=5, error=0)
+
+
+@check
+def the_mllp_templates_do_not_answer_a_filtered_message_with_an_error(box):
+    rule = """<com.mirth.connect.plugins.javascriptrule.JavaScriptRule><sequenceNumber>0</sequenceNumber>
+    <enabled>true</enabled><script>return false;</script></com.mirth.connect.plugins.javascriptrule.JavaScriptRule>"""
+    for name in "mllp_to_file", "mllp_to_nowhere":
+        values = {"id": name, "name": name, "port": reserve_port(), "folder": box.folder}
+        text = (ROOT / f"resources/templates/{name}.xml").read_text()
+        channel = ET.fromstring(re.sub(r"{{(\w+)}}", lambda found: str(values[found[1]]), text))
+        channel.find("sourceConnector/filter/elements").append(ET.fromstring(rule))
+        box.serve(*box.files([ET.tostring(channel, "unicode")]))
+        reply = Mllp(values["port"]).send(adt("1"))
+        assert b"MSA|AR|" in reply, reply
 
 
 if __name__ == "__main__":

@@ -37,6 +37,10 @@ public:
         if (!file.open(QIODevice::ReadOnly))
             qFatal("no template");
         QByteArray xml = file.readAll();
+        // A failure of the destination is to be final, and to show in the response.
+        xml.replace("(After source transformer)", "(Destinations completed)")
+            .replace("<queueEnabled>true", "<queueEnabled>false")
+            .replace("<sendFirst>true", "<sendFirst>false");
         xml.replace("{{id}}", id.toUtf8()).replace("{{name}}", "Lab");
         xml.replace("{{port}}", QByteArray::number(m_port))
             .replace("{{folder}}", path("out").toUtf8());
