@@ -2,7 +2,7 @@
   <id>5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d05</id>
   <nextMetaDataId>2</nextMetaDataId>
   <name>Publish admissions</name>
-  <description>Publishes each new row of the table admission as a document of the type Admission. The table is in the SQLite file millrace-broker-example.db in your home folder. Take the broker offline on the Broker page to watch the outbound store fill, and put it online to watch it drain.</description>
+  <description>Publishes each new row of the table admission as a document of the type Admission. The table is in the SQLite file millrace-broker-example.db in your home folder. It stops after 300 rows, which takes five minutes; deploy it again for more. Take the broker offline on the Broker page to watch the outbound store fill, and put it online to watch it drain.</description>
   <revision>1</revision>
   <sourceConnector version="4.5.2">
     <metaDataId>0</metaDataId>
@@ -208,8 +208,8 @@ globalChannelMap.put('databaseUrl', url);
 var db = DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', url, '', '');
 try {
     db.executeUpdate('CREATE TABLE IF NOT EXISTS admission (id INTEGER PRIMARY KEY, ward TEXT, bed INTEGER, published INTEGER DEFAULT 0)');
-    // This trigger stands in for a hospital system. It adds a row whenever one has been published, up to the next 1000.
-    db.executeUpdate('CREATE TRIGGER IF NOT EXISTS admit AFTER UPDATE OF published ON admission WHEN NEW.id % 1000 != 0 '
+    // This trigger stands in for a hospital system. It adds a row whenever one has been published, up to the next 300.
+    db.executeUpdate('CREATE TRIGGER IF NOT EXISTS admit AFTER UPDATE OF published ON admission WHEN NEW.id % 300 != 0 '
         + "BEGIN INSERT INTO admission (ward, bed) VALUES ('Ward ' || (NEW.id % 4 + 1), NEW.id % 30 + 1); END");
     db.executeUpdate("INSERT INTO admission (ward, bed) SELECT 'Ward 1', 1 WHERE NOT EXISTS (SELECT 1 FROM admission WHERE published = 0)");
 } finally {

@@ -5,6 +5,7 @@ import os
 import pathlib
 import re
 import shlex
+import sqlite3
 import subprocess
 import sys
 import xml.etree.ElementTree as ET
@@ -80,6 +81,19 @@ def the_mllp_templates_do_not_answer_a_filtered_message_with_an_error(box):
         box.serve(*box.files([ET.tostring(channel, "unicode")]))
         reply = Mllp(values["port"]).send(adt("1"))
         assert b"MSA|AR|" in reply, reply
+
+
+@check
+def the_broker_example_comes_to_an_end(box):
+    box.serve()
+    box.run("broker", "settings", f"port={reserve_port()}")
+    box.run("example", "broker")
+    box.run("undeploy", "--channel", "Publish admissions")
+    # Publishes the rows as the channel would, but without waiting for its polls.
+    database = sqlite3.connect(box.data / "out/millrace-broker-example.db")
+    for _ in range(300):
+        database.execute("UPDATE admission SET published = 1 WHERE published = 0")
+    expect(database.execute("SELECT count(*), min(published) FROM admission").fetchone(), (300, 1))
 
 
 if __name__ == "__main__":
