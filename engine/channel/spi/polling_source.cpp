@@ -6,6 +6,7 @@
 #include "engine/base/thread_name.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 #include <cassert>
 #include <condition_variable>
@@ -104,7 +105,10 @@ void PollingSource::pollOnce(const std::stop_token &stop)
         return;
     }
     const QString &why = polled.error().message;
-    if (std::exchange(m_failure, why) != why) { // Report a repeated failure only once.
+    // Report a repeated failure only once, however long the attempt took.
+    static const QRegularExpression duration(uR"(\b\d[\d.]* ?(ms|milliseconds?|s|seconds?)\b)"_s);
+    if (const QString failure = QString(why).remove(duration);
+        std::exchange(m_failure, failure) != failure) {
         Log::error(logger, u"The source could not poll"_s,
                    {{"channel", context().channelName()},
                     {"connector", m_transportName},

@@ -53,7 +53,7 @@ private:
     const std::unique_ptr<PollClock> m_clock;
     ConnectionState m_state = ConnectionState::Disconnected; ///< Last reported.
     QString m_text;
-    QString m_failure; ///< The error of the last poll, if it failed.
+    QString m_failure; ///< The last poll's error without its durations, if it failed.
     bool m_failedAtInput = false; ///< The last poll reached its input, but failed nevertheless.
     std::jthread m_thread;
 };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/spi/polling_source.h"
 #include "tests/support/fake_channel.h"
@@ -466,6 +467,26 @@ private Q_SLOTS:
         m_clock->advanceTo(10 * 86'400'000LL);
         QCOMPARE(polls, 1);
         m_source->stop();
+    }
+
+    void aFailureThatTakesLongerIsNoNewOne()
+    {
+        int polls = 0;
+        make(settings({{"pollingFrequency", "1000"}}),
+             [&](const std::stop_token &) -> Result<void> {
+                 ++polls;
+                 return Error{
+                     ErrorCode::Io,
+                     u"No connection to port %1 after %2 ms"_s.arg(polls < 4 ? 21 : 22).arg(polls)};
+             });
+        const auto earlier = Log::after(0);
+        QVERIFY(m_source->start().ok());
+        m_clock->advanceTo(5500);
+        m_source->stop();
+        int logged = 0;
+        for (const LogEntry &entry : Log::after(earlier.empty() ? 0 : earlier.back().number))
+            logged += entry.text.startsWith(u"The source could not poll");
+        QCOMPARE(logged, 2);
     }
 
     void reportsFailuresOnce()
