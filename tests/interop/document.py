@@ -90,6 +90,8 @@ def pdf_keeps_boxes_that_are_higher_than_a_page(box):
         '<div style="position: absolute">@</div>',
         '<div style="display: inline-block">@</div>',
         '<div style="height: 5cm">@</div>',
+        "<table><thead><tr><td>@</td></tr></thead><tbody><tr><td>@</td></tr></tbody></table>",
+        "<table><tbody><tr><td>@</td></tr></tbody><tfoot><tr><td>@</td></tr></tfoot></table>",
         '<table style="display: inline-table"><tr><td>@</td></tr></table>',
         '<table style="table-layout: fixed; width: 100%"><tr><td/></tr><tr><td/><td>@</td></tr></table>',
         '<div style="float: left; width: 45%">@@</div><div style="float: right; width: 45%">@</div>',

@@ -221,17 +221,30 @@ def lay_out(root, page, images):
     return document, inventory.missing(document)
 
 
+def print_once(root, group):
+    """Turns the header or footer of a table into ordinary rows, which can cross pages."""
+    group.set("style", group.get("style", "") + "; display: table-row-group !important")
+    table = next(element for element in root.iter() if group in element)
+    table.remove(group)
+    table.insert(0 if group.tag == "thead" else len(table), group)
+
+
 def complete_layout(request, images):
     root = element_tree(request["nodes"])
     page = "@page {{ size: {width}pt {height}pt; margin: {margin}pt }}".format(**request)
-    changed = set()
+    changed, unrepeated = set(), set()
     while True:
         document, missing = lay_out(root, page, images)
         if not missing:
             return document
         # Changing one box can push its neighbor over the end of a page.
         if changed.issuperset(missing):
-            raise Refusal(f"the text of a <{list(missing)[-1].tag}> does not fit on the pages")
+            groups = [e for e in missing if e.tag in ("thead", "tfoot") and e not in unrepeated]
+            if not groups:
+                raise Refusal(f"the text of a <{list(missing)[-1].tag}> does not fit on the pages")
+            unrepeated.update(groups)
+            for group in groups:
+                print_once(root, group)
         changed.update(missing)
         for element, as_block in missing.items():
             element.set("style", element.get("style", "") + IN_FLOW + AS_BLOCK * as_block)
