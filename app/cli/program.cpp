@@ -6,8 +6,12 @@
 #include "engine/base/literals.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 
 #include <cstdio>
+
+#include <pwd.h>
+#include <unistd.h>
 
 namespace millrace {
 
@@ -25,9 +29,19 @@ ExitCode runCommand(const CommandLine &line)
 
 } // namespace
 
+void ensureHomeVariable()
+{
+    // A workspace that an earlier version has put into the root folder may have queued messages.
+    if (!qEnvironmentVariableIsEmpty("HOME") || QFileInfo::exists(u"/.local/share/millrace"_s))
+        return;
+    if (const passwd *user = ::getpwuid(::geteuid()))
+        qputenv("HOME", QByteArray(user->pw_dir));
+}
+
 int runProgram(int argc, char **argv, const char *version, DefaultCommand defaultCommand,
                std::shared_ptr<Keyring> keyring)
 {
+    ensureHomeVariable();
     // Set the names first, because the default data directory is derived from them.
     QCoreApplication::setApplicationName(u"millrace"_s);
     QCoreApplication::setApplicationVersion(QString::fromLatin1(version));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/command_line.h"
 #include "app/cli/message_selection.h"
+#include "app/cli/program.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 
@@ -24,6 +25,7 @@ private Q_SLOTS:
     void hasHelpPerCommand();
     void everyCommandHasExamplesThatParse();
     void takesTheWorkspaceFromTheEnvironment();
+    void findsTheHomeFolderWithoutTheVariable();
     void selectsMessages();
     void refusesUnclearSelections_data();
     void refusesUnclearSelections();
@@ -123,6 +125,17 @@ void TestCommandLine::takesTheWorkspaceFromTheEnvironment()
     const auto restore = qScopeGuard([] { qunsetenv("MILLRACE_DATA_DIR"); });
     QCOMPARE(parseCommandLine({u"status"_s})->dataDir, u"/srv/a"_s);
     QCOMPARE(parseCommandLine({u"status"_s, u"--data-dir=/srv/b"_s})->dataDir, u"/srv/b"_s);
+}
+
+void TestCommandLine::findsTheHomeFolderWithoutTheVariable()
+{
+    const auto restore = qScopeGuard([home = qgetenv("HOME")] { qputenv("HOME", home); });
+    qunsetenv("HOME");
+    QProcess shell;
+    shell.start(u"bash"_s, {u"-c"_s, u"echo ~"_s});
+    QVERIFY(shell.waitForFinished());
+    ensureHomeVariable();
+    QCOMPARE(QDir::homePath(), QString::fromLocal8Bit(shell.readAll().trimmed()));
 }
 
 void TestCommandLine::refuses_data()
