@@ -269,5 +269,16 @@ def a_halt_ends_the_wait_of_a_script(box):
     expect_content(box)
 
 
+@check
+def a_copied_short_attachment_token_is_refused_with_the_form_that_works(box):
+    settings = {"host": box.folder / "out", "outputPattern": "a", "template": "${message.rawData}"}
+    writer = ("File Writer", "FileDispatcher", settings)
+    box.serve(box.channel("a", destination=writer, settings={"storeAttachments": True}))
+    box.send_all("a", ["${ATTACH:5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01}"])
+    destination = box.engine.messages("a")[0]["connectorMessages"][-1]
+    assert destination["status"] == "ERROR", destination
+    assert "ATTACH:channelId:messageId:id" in str(destination), destination
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

@@ -280,8 +280,13 @@ Result<std::optional<QByteArray>> Reattacher::replacement(const AttachmentToken 
         return keepsTokens ? absoluteIn(ownKey()) : std::optional(QByteArray());
     if (keepsTokens)
         return unchanged;
-    if (token.hasGeneratedId() && !isNeverStored)
-        return missingAttachment();
+    if (token.hasGeneratedId() && !isNeverStored) {
+        Error missing = missingAttachment();
+        if (token.isLocal())
+            missing.message +=
+                u". A token that was copied from another message needs the form ${ATTACH:channelId:messageId:id}"_s;
+        return missing;
+    }
     m_warning =
         u"An attachment token was left as text, because the message has no such attachment."_s;
     return unchanged;
