@@ -452,6 +452,9 @@ ScriptOutcome<T> QuickJsPool::runOnThisThread(ScriptId id, ScriptContext &contex
         }
     }
     const bool isClean = realm->host().end();
+    // A function that refers to a connection forms a cycle, which would keep it and its locks.
+    if (std::ranges::any_of(run.connections, [](const auto &each) { return !each.expired(); }))
+        JS_RunGC(JS_GetRuntime(realm->context()));
     e4x::releaseUnusedXml(realm->context());
     // The interruption may have arrived while the maps were being written.
     if (outcome.value && (RunControl::current()->interruption() || budget.error())) {

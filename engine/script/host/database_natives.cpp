@@ -65,13 +65,16 @@ public:
 
     Result<void> close()
     {
-        m_isClosed = true;
+        if (!m_isClosed.exchange(true))
+            m_whileOpen.reset();
         return !m_database ? Result<void>() : use([](ScriptDatabase &database) {
             database.close();
             return Result<void>();
         });
     }
     bool isClosed() const { return m_isClosed; }
+    // Call it before other threads know the connection.
+    std::weak_ptr<void> whileOpen() const { return m_whileOpen; }
 
     // The running script may have fewer permissions than the one that opened the connection.
     bool checkUse(JSContext *context) const
@@ -114,6 +117,7 @@ private:
     const ScriptDatabases::Address m_address;
     ScriptDatabase::Commit m_initialCommit = ScriptDatabase::Commit::Each;
     std::atomic<bool> m_isClosed = false;
+    std::shared_ptr<void> m_whileOpen = std::make_shared<char>();
     std::timed_mutex m_mutex;
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
     std::unique_ptr<ScriptDatabase> m_database;
@@ -478,6 +482,9 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     const JSValue object = JS_NewObjectClass(context, int(connectionClass()));
     if (JS_IsException(object))
         return object;
+    std::vector<std::weak_ptr<void>> &made = Host::of(context).run()->connections;
+    std::erase_if(made, [](const std::weak_ptr<void> &each) { return each.expired(); });
+    made.push_back(connection->whileOpen());
     JS_SetOpaque(object, connection.release());
     JS_DefinePropertyValueStr(context, object, "database",
                               js::newString(context, address.url.section(u':', 1, 1)), 0);

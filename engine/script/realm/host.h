@@ -82,6 +82,8 @@ struct HostRun
     qsizetype initialResponseKeys = 0; ///< Likewise, for the response map.
     /// When each step began. Limited to its capacity, because a script could add to it.
     std::vector<std::chrono::steady_clock::time_point> stepStarts;
+    /// One for each database connection that the run has made. It expires when that is closed.
+    std::vector<std::weak_ptr<void>> connections;
 };
 
 /// The functions of runtime.js that are called from C++.

@@ -387,6 +387,26 @@ private Q_SLOTS:
                  u"2"_s);
     }
 
+    void aConnectionInACycleIsClosedWithItsRun()
+    {
+        ScriptFixture f; // Its runtime outlives the run.
+        f.context.services.databases = &m_databases;
+        const QString path = m_folder.filePath(u"a.db"_s);
+        QCOMPARE(f.returned("var db = DatabaseConnectionFactory.createDatabaseConnection("
+                            "'org.sqlite.JDBC', 'jdbc:sqlite:"
+                            + path.toUtf8()
+                            + "');"
+                              "function run(sql) { return sql ? db.executeUpdate(sql) : run; }"
+                              "run('CREATE TABLE t (x)'); db.setAutoCommit(false);"
+                              "run('INSERT INTO t VALUES (1)'); return 'left open';"),
+                 u"left open"_s);
+        // The open transaction would block this.
+        QCOMPARE(returned("db.executeUpdate('INSERT INTO t VALUES (2)');"
+                          "var r = db.executeCachedQuery('SELECT group_concat(x) FROM t');"
+                          "r.next(); return r.getString(1);"),
+                 u"2"_s);
+    }
+
     void errorsCanBeCaught()
     {
         QVERIFY(returned("try { db.executeUpdate('NONSENSE'); } catch (e) { return String(e); }")
