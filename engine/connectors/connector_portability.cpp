@@ -62,7 +62,18 @@ bool hasBracedVariable(const PropertyTree &element)
         || std::ranges::any_of(element.children, hasBracedVariable);
 }
 
+bool usesEmbeddedBroker(const ConnectorType &type, const PropertyTree &properties)
+{
+    return type.propertiesClass.contains(".jms.") && JmsProvider::isEmbedded(properties);
+}
+
 } // namespace
+
+bool isMillraceOnly(const ConnectorType &type, const PropertyTree &properties)
+{
+    return type.transportName == u"Document Publisher" || type.transportName.startsWith(u"AS4 ")
+        || usesEmbeddedBroker(type, properties);
+}
 
 std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &type,
                                                          const PropertyTree &properties)
@@ -95,7 +106,7 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
                  "Install the plugin there, or use a TLS proxy."_s);
         }
     }
-    if (type.propertiesClass.contains(".jms.") && JmsProvider::isEmbedded(properties)) {
+    if (usesEmbeddedBroker(type, properties)) {
         warn("connectionFactoryClass",
              u"OIE has no embedded broker. Enter the settings of a JMS provider."_s);
     }

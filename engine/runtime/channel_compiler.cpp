@@ -142,7 +142,7 @@ std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) 
     std::ranges::move(authoring::mapping::checkTables(config.document),
                       std::back_inserter(problems));
     std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
-    if (m_workspace.settings().portabilityWarnings) {
+    if (m_workspace.settings().portabilityWarnings && !isMadeForMillrace(config, services)) {
         std::ranges::move(checkChannelPortability(config, services), std::back_inserter(problems));
         std::ranges::move(
             checkSharedCodePortability(services.codeTemplates, services.globalScripts),

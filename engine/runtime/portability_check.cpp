@@ -102,6 +102,17 @@ void addChannelScripts(const ChannelConfig &config, const ChannelServices &servi
 
 } // namespace
 
+bool isMadeForMillrace(const ChannelConfig &config, const ChannelServices &services)
+{
+    for (const ConnectorConfig *connector : runningConnectors(config)) {
+        const ConnectorType *type = services.connectors.find(connector->transportName,
+                                                             connector->mode);
+        if (type && isMillraceOnly(*type, connector->properties))
+            return true;
+    }
+    return false;
+}
+
 std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
                                                     const ChannelServices &services)
 {

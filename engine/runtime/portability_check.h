@@ -10,6 +10,9 @@
 
 namespace millrace {
 
+/// Returns whether the channel has a connector that shows that it is not meant for OIE.
+bool isMadeForMillrace(const ChannelConfig &config, const ChannelServices &services);
+
 /// Returns the warnings about a channel's own scripts and settings. The code templates of
 /// `services` only count as polyfills.
 std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,

@@ -63,10 +63,23 @@ def the_ui_says_that_there_is_no_display(box):
 
 
 @check
-def the_first_example_runs(box):
+def examples_and_templates_have_no_problems(box):
     box.serve()
-    box.run("example", "admissions")
+    box.run("broker", "settings", f"port={reserve_port()}")
+    for name in "admissions", "broker", "as4":
+        box.run("example", name)
     box.wait_for("ADT example", received=5, error=0)
+    for name in "hl7_to_fhir", "hl7_to_database":
+        text = (ROOT / f"resources/examples/{name}.xml").read_text()
+        box.run("import", *box.files([re.sub(r"<port>\d+", f"<port>{reserve_port()}", text)]))
+    for name, help in re.findall(
+        r"(?m)^  ([a-z][\w-]+) {2,}(.*)", box.output("help", "create-channel")
+    ):
+        values = {"--port": reserve_port(), "--folder": box.folder / name}
+        options = [f"{key}={value}" for key, value in values.items() if key in help]
+        box.run("create-channel", name, "--name", name, *options)
+    expect(box.json("validate"), [])
+    assert b"OIE has no AS4" in box.run("export", "--channel", "file-to-as4").stderr
 
 
 @check
