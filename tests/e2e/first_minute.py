@@ -92,7 +92,7 @@ def the_mllp_templates_do_not_answer_a_filtered_message_with_an_error(box):
         channel = ET.fromstring(re.sub(r"{{(\w+)}}", lambda found: str(values[found[1]]), text))
         channel.find("sourceConnector/filter/elements").append(ET.fromstring(rule))
         box.serve(*box.files([ET.tostring(channel, "unicode")]))
-        reply = Mllp(values["port"]).send(adt("1"))
+        reply = Mllp(values["port"]).send(adt(b"1"))
         assert b"MSA|AR|" in reply, reply
 
 

@@ -4,7 +4,6 @@
 import json
 import os
 import pathlib
-import re
 import signal
 import socket
 import subprocess
@@ -224,7 +223,8 @@ def recovery_says_what_it_waits_for_and_what_interrupted_it(box):
     box.serve(box.channel("a", step=step))
 
     def cause():
-        return re.findall(r"Messages were recovered.*", (box.data / "serve.log").read_text())[-1]
+        entries = map(str, box.engine.session.call("monitor.logEntries", 0))
+        return next(entry for entry in entries if "Messages were recovered" in entry)
 
     start_send(box, "a", "1")
     reached(box)
