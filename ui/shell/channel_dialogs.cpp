@@ -81,6 +81,8 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
                 m_notice->show(MessageBar::Kind::Info, lead, text);
             });
     connect(&commands, &ChannelCommands::noticeLimited, this, &ChannelDialogs::limitNotice);
+    connect(&channels, &ChannelList::channelsChanged, this, &ChannelDialogs::dismissOutdatedNotice);
+    connect(&channels, &ChannelList::listChanged, this, &ChannelDialogs::dismissOutdatedNotice);
     // The status bar reports the success, which supersedes an earlier failure or offer.
     connect(&commands, &ChannelCommands::deployed, m_notice, &MessageBar::dismiss);
     connect(&commands, &ChannelCommands::deployAllRequested, this, &ChannelDialogs::askDeployAll);
@@ -110,16 +112,18 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
 void ChannelDialogs::limitNotice(const ChannelId &id,
                                  const std::function<bool(const ChannelSnapshot &)> &isOver)
 {
-    disconnect(m_noticeWatch);
-    m_noticeWatch = connect(&m_channels, &ChannelList::channelsChanged, this,
-                            [this, id, isOver, shown = m_notice->text()] {
-                                const ChannelSnapshot *channel = m_channels.find(id);
-                                if (channel && !isOver(*channel))
-                                    return;
-                                if (m_notice->text() == shown)
-                                    m_notice->dismiss();
-                                disconnect(m_noticeWatch);
-                            });
+    m_isNoticeOver = [this, id, isOver, shown = m_notice->text()] {
+        const ChannelSnapshot *channel = m_channels.find(id);
+        return m_notice->text() == shown && (!channel || isOver(*channel));
+    };
+}
+
+void ChannelDialogs::dismissOutdatedNotice()
+{
+    if (!m_isNoticeOver || !m_isNoticeOver())
+        return;
+    m_isNoticeOver = {};
+    m_notice->dismiss();
 }
 
 void ChannelDialogs::showMade(const ChannelId &id)

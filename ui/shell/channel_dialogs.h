@@ -66,6 +66,7 @@ private:
     /// Dismisses the present notice once `isOver` holds for the channel.
     void limitNotice(const ChannelId &id,
                      const std::function<bool(const ChannelSnapshot &)> &isOver);
+    void dismissOutdatedNotice();
     void mapPaths(const authoring::PathProposal &proposal,
                   const std::vector<ChannelId> &deployable);
     MessageBar::Link deployLink(const std::vector<ChannelId> &ids);
@@ -112,7 +113,7 @@ private:
     MessageBar *m_importQuestion;
     QWidget *m_window;
     QPointer<SendDialog> m_sendDialog;
-    QMetaObject::Connection m_noticeWatch;
+    std::function<bool()> m_isNoticeOver; ///< Null unless limitNotice() has set it.
 };
 
 } // namespace millrace::ui
