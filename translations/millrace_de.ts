@@ -15833,6 +15833,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::ProblemModel</name>
     <message>
+        <source>Workspace</source>
+        <translation>Arbeitsbereich</translation>
+    </message>
+    <message>
         <source>Channel</source>
         <translation>Kanal</translation>
     </message>

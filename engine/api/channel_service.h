@@ -62,6 +62,9 @@ public:
 
     /// Returns all problems of a channel, which need not be saved. Errors prevent deployment.
     virtual QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) = 0;
+    /// Returns the problems that need no channel: those of code templates, global scripts and the
+    /// linked folder. checkChannel() repeats an error that prevents the channel's deployment.
+    virtual QFuture<std::vector<ChannelProblem>> checkWorkspace() = 0;
     /// Returns which Java a channel, which need not be saved, would use if it were deployed now.
     virtual QFuture<JavaChoice> chooseJava(const ChannelConfig &channel) = 0;
     /// Connects to the peer of each destination and returns a warning for each unreachable one.

@@ -67,8 +67,8 @@ class Builder
 {
 public:
     Builder(const ChannelConfig &config, const ChannelServices &services,
-            SharedMap &globalChannelMap)
-        : m_services(services), m_java(planJava(config, services))
+            SharedMap &globalChannelMap, TemplateCode templates)
+        : m_services(services), m_java(planJava(config, services)), m_report(services.codeTemplates)
     {
         m_compiled.config = config;
         m_compiled.storage = StorageSettings::forMode(config.storageMode);
@@ -80,8 +80,10 @@ public:
         m_compiled.basis = ContentBasis(config, services);
         m_compiled.java = m_java.choice;
         m_compiled.scripts = ScriptPool::create(config.name, services.scriptLimits,
-                                                services.codeTemplates, m_java.jvm,
-                                                services.scriptPool);
+                                                templates == TemplateCode::Compiled
+                                                    ? services.codeTemplates
+                                                    : std::vector<CodeTemplate>(),
+                                                m_java.jvm, services.scriptPool);
         m_compiled.execution = services.execution;
         m_compiled.budget = services.scriptLimits.message;
         m_compiled.warningPolicy = services.warningPolicy;
@@ -415,9 +417,9 @@ private:
 } // namespace
 
 ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services,
-                          SharedMap &globalChannelMap)
+                          SharedMap &globalChannelMap, TemplateCode templates)
 {
-    return Builder(config, services, globalChannelMap).build();
+    return Builder(config, services, globalChannelMap, templates).build();
 }
 
 std::vector<ChannelLevelScript> channelScripts(const ChannelConfig &config,
@@ -425,6 +427,9 @@ std::vector<ChannelLevelScript> channelScripts(const ChannelConfig &config,
 {
     const auto at = [](const QString &item) {
         return ProblemLocation{{}, ProblemPart::Scripts, item};
+    };
+    const auto atGlobal = [](const QString &item) {
+        return ProblemLocation{{}, ProblemPart::GlobalScripts, item};
     };
     const ChannelScripts &own = config.scripts;
     const ChannelScripts &global = services.globalScripts;
@@ -437,9 +442,9 @@ std::vector<ChannelLevelScript> channelScripts(const ChannelConfig &config,
          &CompiledChannel::preprocessor},
         {at(u"Postprocessor"_s), u"Postprocessor"_s, CodeContext::Postprocessor, own.postprocessing,
          &CompiledChannel::postprocessor},
-        {at(u"Global preprocessor"_s), u"Global preprocessor"_s, CodeContext::GlobalPreprocessor,
+        {atGlobal(u"Preprocessor"_s), u"Global preprocessor"_s, CodeContext::GlobalPreprocessor,
          global.preprocessing, &CompiledChannel::globalPreprocessor},
-        {at(u"Global postprocessor"_s), u"Global postprocessor"_s, CodeContext::GlobalPostprocessor,
+        {atGlobal(u"Postprocessor"_s), u"Global postprocessor"_s, CodeContext::GlobalPostprocessor,
          global.postprocessing, &CompiledChannel::globalPostprocessor},
     };
 }

@@ -13,11 +13,15 @@ struct ChannelBuild
     std::vector<ChannelProblem> problems;
 };
 
+/// Whether the code templates are compiled with each script. Without them, a channel cannot run.
+enum class TemplateCode { Compiled, Omitted };
+
 /// Validates `config`, compiles its scripts and creates its connectors and data types. Collects all
 /// problems instead of stopping at the first. Nothing is started or stored, so validation calls
 /// this too and discards the compiled channel. Can be called from any thread.
 ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services,
-                          SharedMap &globalChannelMap);
+                          SharedMap &globalChannelMap,
+                          TemplateCode templates = TemplateCode::Compiled);
 
 /// One of the scripts that run for the channel as a whole.
 struct ChannelLevelScript

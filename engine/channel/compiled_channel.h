@@ -26,6 +26,7 @@
 
 namespace millrace {
 
+class AnalysisCache;
 class AttemptCounts;
 class EventBus;
 class StoreOutage;
@@ -58,6 +59,7 @@ struct ChannelServices
     WarningPolicy warningPolicy = WarningPolicy::Deliver;
     /// A secret, without which a stored ContentBasis would confirm a guessed configuration map.
     QByteArray basisKey = {};
+    std::shared_ptr<AnalysisCache> analyses = {}; ///< Of code templates. Set only for validation.
 };
 
 /// Destinations that run one after another. Different chains run in parallel.

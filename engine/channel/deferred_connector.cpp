@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/setting_variables.h"
+#include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/settings/property_values.h"
 
@@ -14,8 +15,9 @@ namespace millrace {
 namespace {
 
 // Repeats the validation that the variables prevented at deployment.
-Result<void> checkResolvedSettings(ConnectorType type, const ConnectorConfig &config,
-                                   const std::optional<Error> &factoryError)
+std::optional<ChannelProblem> errorInResolvedSettings(ConnectorType type,
+                                                      const ConnectorConfig &config,
+                                                      const std::optional<Error> &factoryError)
 {
     const QString where = u"After resolving variables"_s;
     type.properties = effectiveSpecs(std::move(type.properties), config.properties);
@@ -23,17 +25,38 @@ Result<void> checkResolvedSettings(ConnectorType type, const ConnectorConfig &co
     if (factoryError)
         report.connector(config, type, where, *factoryError);
     report.properties(config, type, where);
-    const std::vector<ChannelProblem> problems = report.take();
-    if (const ChannelProblem *first = firstError(problems))
-        return Error{ErrorCode::Invalid, first->sentence()};
     type.otherSettings.properties(type.properties, config.properties);
     for (const SettingProblem &problem : type.otherSettings.check(config.properties)) {
-        if (problem.severity == ProblemSeverity::Error) {
-            return Error{ErrorCode::Invalid,
-                         u"%1, %2: %3"_s.arg(where, QString::fromUtf8(problem.path), problem.text)};
-        }
+        const QString key = QString::fromUtf8(problem.path);
+        if (problem.severity == ProblemSeverity::Error)
+            report.error(ProblemKind::Setting, {config.metaDataId, ProblemPart::Properties, key},
+                         u"%1, %2"_s.arg(where, key), problem.text);
     }
-    return {};
+    const std::vector<ChannelProblem> problems = report.take();
+    const ChannelProblem *first = firstError(problems);
+    return first ? std::optional(*first) : std::nullopt;
+}
+
+// Returns the properties of `context` with the variables in the settings `keys` replaced.
+Result<PropertyTree> resolvedProperties(const ConnectorType &type, const QByteArrayList &keys,
+                                        const ConnectorContext &context, const ScriptMaps &maps)
+{
+    const PropertyTree &written = context.config().properties;
+    PropertyTree resolved = written;
+    for (const PropertySpec &spec : type.properties) {
+        if (!keys.contains(spec.key))
+            continue;
+        const Result<void> done = resolveSetting(spec, resolved, context, maps);
+        if (!done && isInUse(spec, type, written))
+            return done.error();
+    }
+    return resolved;
+}
+
+template<typename T>
+std::optional<Error> errorOfFactory(const Result<T> &created)
+{
+    return created ? std::nullopt : std::optional<Error>(created.error());
 }
 
 template<typename Base>
@@ -109,15 +132,8 @@ protected:
     // Returns a connector for the present values. The current one must not be running.
     Result<std::shared_ptr<Instance>> resolve()
     {
-        PropertyTree resolved = this->properties();
-        const ScriptMaps maps = m_original.sharedMaps();
-        for (const PropertySpec &spec : m_type.properties) {
-            if (!m_keys.contains(spec.key))
-                continue;
-            const Result<void> done = resolveSetting(spec, resolved, m_original, maps);
-            if (!done && isInUse(spec, m_type, this->properties()))
-                return done.error();
-        }
+        ASSIGN_OR_RETURN(PropertyTree resolved,
+                         resolvedProperties(m_type, m_keys, m_original, m_original.sharedMaps()));
         // A stopped connector may remember work, such as a file that it could not delete.
         const std::shared_ptr<Instance> previous = current();
         if (previous && previous->resolvedContext->config().properties == resolved)
@@ -126,11 +142,9 @@ protected:
         const auto instance = std::make_shared<Instance>();
         instance->resolvedContext = m_original.withProperties(std::move(resolved));
         auto created = m_factory(*instance->resolvedContext);
-        const Result<void> checked = checkResolvedSettings(
-            m_type, instance->resolvedContext->config(),
-            created ? std::nullopt : std::optional<Error>(created.error()));
-        if (!checked)
-            return checked.error();
+        if (const std::optional<ChannelProblem> problem = errorInResolvedSettings(
+                m_type, instance->resolvedContext->config(), errorOfFactory(created)))
+            return Error{ErrorCode::Invalid, problem->sentence()};
         instance->connector = std::move(*created);
         const std::lock_guard lock(m_mutex);
         m_instance = instance;
@@ -225,6 +239,37 @@ Result<std::unique_ptr<DestinationConnector>> createOrDeferDestination(
 {
     return createOrDefer<DeferredDestination, DestinationConnector>(type, type.createDestination,
                                                                     context);
+}
+
+void reportStartFailures(const ConnectorType &type, const ChannelConnectorContext &context,
+                         const ScriptMaps &maps, ProblemReport &report)
+{
+    const ConnectorConfig &config = context.config();
+    const QByteArrayList keys = startVariableKeys(type, config.properties);
+    const Result<PropertyTree> properties = resolvedProperties(type, keys, context, maps);
+    if (!properties)
+        return;
+    const auto resolved = context.withProperties(*properties);
+    const auto warn = [&](ProblemKind kind, const QByteArray &key, const QString &text) {
+        const ConnectorResource setting{{.key = key}, &config, &type};
+        report.warning(kind, setting.location(), setting.where(), text);
+    };
+    if (!keys.isEmpty()) {
+        const std::optional<Error> refusal = config.isSource()
+            ? errorOfFactory(type.createSource(*resolved))
+            : errorOfFactory(type.createDestination(*resolved));
+        if (const auto problem = errorInResolvedSettings(type, resolved->config(), refusal)) {
+            const QString &item = problem->location.item;
+            warn(ProblemKind::Property, item.isEmpty() ? keys.front() : item.toUtf8(),
+                 u"with the present values of its variables, the connector cannot start: "_s
+                     + problem->text);
+            return;
+        }
+    }
+    if (!type.missingCertificates)
+        return;
+    for (const SettingProblem &problem : type.missingCertificates(*resolved))
+        warn(ProblemKind::File, problem.path, problem.text);
 }
 
 } // namespace millrace

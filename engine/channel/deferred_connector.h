@@ -16,11 +16,18 @@
 
 namespace millrace {
 
+class ProblemReport;
+
 /// Creates a source, or a proxy for it.
 Result<std::unique_ptr<SourceConnector>> createOrDeferSource(const ConnectorType &type,
                                                              ChannelConnectorContext &context);
 /// Creates a destination, or a proxy for it.
 Result<std::unique_ptr<DestinationConnector>> createOrDeferDestination(
     const ConnectorType &type, ChannelConnectorContext &context);
+
+/// Warns of what would fail a start of the connector with the values in `maps`: a value that does
+/// not suit its setting, or a missing certificate. Reports nothing if a variable has no value yet.
+void reportStartFailures(const ConnectorType &type, const ChannelConnectorContext &context,
+                         const ScriptMaps &maps, ProblemReport &report);
 
 } // namespace millrace

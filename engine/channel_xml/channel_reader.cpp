@@ -247,11 +247,13 @@ std::optional<Error> ChannelReader::checkMetaDataIds() const
     std::set<MetaDataId> seen{sourceMetaDataId};
     for (const ConnectorConfig &destination : m_channel.destinations) {
         if (!seen.insert(destination.metaDataId).second || destination.metaDataId < 0) {
+            // Queues refer to the number, so only the user can say which destination keeps it.
             return invalid(
-                u"Channel \"%1\": the metaDataId %2 of destination \"%3\" is not unique"_s
-                    .arg(m_channel.name)
-                    .arg(destination.metaDataId)
-                    .arg(destination.name));
+                u"Channel \"%1\": the metaDataId %2 of destination \"%3\" is not unique. If two "
+                "branches have each added a destination, change it to %4 for the one that has "
+                "never been deployed"_s.arg(m_channel.name, QString::number(destination.metaDataId),
+                                            destination.name,
+                                            QString::number(m_channel.nextMetaDataId)));
         }
     }
     return std::nullopt;

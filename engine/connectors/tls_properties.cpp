@@ -124,6 +124,28 @@ Result<CertificateBundle> loadCertificateSource(const CertificateSource &source,
     return limits.findCertificate(source.alias);
 }
 
+std::vector<SettingProblem> certificateWarnings(const ConnectorContext &context, TlsRole role)
+{
+    const PropertyTree &properties = context.config().properties;
+    std::vector<SettingProblem> warnings;
+    for (const TlsPlugin &plugin : tlsPlugins()) {
+        const PropertyTree *element = enabledTlsElement(plugin, properties);
+        if (!element)
+            continue;
+        const TlsRequest request = readTlsElement(plugin, *element, role);
+        const auto check = [&](const CertificateSource &source) {
+            if (const auto loaded = loadCertificateSource(source, context.limits()); !loaded) {
+                warnings.push_back({ProblemSeverity::Warning,
+                                    QByteArray(plugin.path + '/' + source.key),
+                                    loaded.error().message + u", so TLS cannot be used."_s});
+            }
+        };
+        check(request.identity);
+        std::ranges::for_each(request.trusted, check);
+    }
+    return warnings;
+}
+
 // These and the keys in addTlsConditions() are those of all plugins.
 QByteArrayList tlsKeysOnlyFor(TlsRole role)
 {
@@ -200,6 +222,10 @@ void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
         type.optionalElements.push_back({plugin.path, prefix + plugin.specs.front().key, {"true"}});
         type.otherSettings.opaque({plugin.path}); // Checked below, and only if it is enabled.
     }
+    type.missingCertificates = [isServer](const ConnectorContext &context) {
+        return certificateWarnings(
+            context, isServer(context.config().properties) ? TlsRole::Server : TlsRole::Client);
+    };
     type.overriddenSettings = [others = type.overriddenSettings,
                                isServer](const PropertyTree &properties) {
         const TlsRole role = isServer(properties) ? TlsRole::Server : TlsRole::Client;

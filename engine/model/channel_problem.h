@@ -47,7 +47,7 @@ enum class ProblemKind {
     Portability, ///< Something that works here does not work on OIE.
 };
 
-/// The part of the channel editor that shows a problem.
+/// The part of the channel editor that shows a problem. The last three are outside any channel.
 enum class ProblemPart {
     Summary,
     Storage,
@@ -58,7 +58,10 @@ enum class ProblemPart {
     Filter,
     Transformer,
     ResponseTransformer,
-    Scripts
+    Scripts,
+    CodeTemplate,
+    GlobalScripts,
+    LinkedFolder
 };
 
 /// Identifies the setting or script line that has a problem.
@@ -66,18 +69,19 @@ struct ProblemLocation
 {
     std::optional<MetaDataId> connector; ///< Unset for the channel itself.
     ProblemPart part = ProblemPart::Summary;
-    /// A PropertySpec::key, the sequence number of a step or rule ("0-1"), or a script name
-    /// ("Deploy", "Undeploy", "Preprocessor" or "Postprocessor"), depending on `part`.
+    /// A PropertySpec::key, the sequence number of a step or rule ("0-1"), a script name ("Deploy",
+    /// "Undeploy", "Preprocessor" or "Postprocessor") or a code template's ID, depending on `part`.
     QString item = {};
     int line = 0; ///< In the user's script, from 1. Zero means the whole item.
     /// The field of a step or rule, such as "mapping". For the tables "values" and "replacements",
     /// `line` is the row.
     QByteArray field = {};
 
+    bool isInChannel() const { return part <= ProblemPart::Scripts; }
     bool operator==(const ProblemLocation &) const = default;
 };
 
-/// One error or warning about a channel.
+/// One error or warning about a channel, or about what channels share.
 struct ChannelProblem
 {
     ProblemSeverity severity = ProblemSeverity::Error;
@@ -85,6 +89,9 @@ struct ChannelProblem
     ProblemLocation location;
     QString where; ///< The location for display. May be empty.
     QString text; ///< The description. Starts in lower case if it follows `where`.
+    /// Identifies a cause that several channels can have in common, and that has one remedy, such
+    /// as a missing configuration key. Otherwise empty.
+    QString cause = {};
 
     bool isError() const { return severity == ProblemSeverity::Error; }
     /// Returns the location and the description as one message.

@@ -21,6 +21,12 @@ constexpr SubjectPhrase subjectPhrases[] = {
     {ProblemSubject::Kind::StartingChannel, "Both this channel and \"", "\" start when deployed"},
     {ProblemSubject::Kind::JdbcDriver, "No resource has a JDBC driver for \"", "\"."},
     {ProblemSubject::Kind::WindowsPath, "", " is a Windows path;"},
+    {ProblemSubject::Kind::Plugin, "there is no connector named \"", "\"."},
+    {ProblemSubject::Kind::Plugin, "The data type \"", "\" is not known"},
+    {ProblemSubject::Kind::Plugin, "a step of the kind ", " is not supported"},
+    {ProblemSubject::Kind::Plugin, "a rule of the kind ", " is not supported"},
+    {ProblemSubject::Kind::Plugin, "its class ", " is not supported"},
+    {ProblemSubject::Kind::Plugin, "AMQP 1.0 and loads no ", "."},
 };
 
 } // namespace
@@ -56,7 +62,27 @@ bool dependsOnMachine(const ChannelProblem &problem)
     return problem.kind == ProblemKind::Folder || problem.kind == ProblemKind::File
         || problem.kind == ProblemKind::Java || problem.kind == ProblemKind::Pruning
         || subject == Subject::WindowsPath || subject == Subject::JdbcDriver
-        || subject == Subject::Secret || subject == Subject::ConfigurationKey;
+        || subject == Subject::Secret || subject == Subject::ConfigurationKey
+        || subject == Subject::Plugin;
+}
+
+bool isSameFact(const ChannelProblem &a, const ChannelProblem &b)
+{
+    if (a.severity != b.severity || a.cause != b.cause)
+        return false;
+    if (!a.cause.isEmpty())
+        return true;
+    if (a.location.isInChannel() || a.location.part != b.location.part
+        || a.location.item != b.location.item)
+        return false;
+    // A script has only one syntax error, but its wording depends on the code around it.
+    return a.isError() || (a.location.line == b.location.line && a.text == b.text);
+}
+
+bool isWorkspaceWarning(const ChannelProblem &problem)
+{
+    return !problem.isError()
+        && (!problem.location.isInChannel() || problem.kind == ProblemKind::Pruning);
 }
 
 } // namespace millrace

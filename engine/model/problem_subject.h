@@ -22,6 +22,7 @@ struct ProblemSubject
         Library, ///< A library that the channel needs, but does not have enabled.
         TemplateContext, ///< A code template, as "library / template", that lacks a context.
         StartingChannel, ///< Another channel that also takes the port as soon as it is deployed.
+        Plugin, ///< A connector, step, data type or provider that a server may have added.
     };
 
     Kind kind = Kind::None;
@@ -35,7 +36,14 @@ struct ProblemSubject
 ProblemSubject subjectOf(const ChannelProblem &problem);
 
 /// Returns whether the problem may be absent on another machine that has the same channels: it is
-/// about folders, files, Java, secrets or the configuration map.
+/// about folders, files, Java, plugins, secrets or the configuration map.
 bool dependsOnMachine(const ChannelProblem &problem);
+
+/// Returns whether two problems, which may be those of different channels, report the same fact.
+bool isSameFact(const ChannelProblem &a, const ChannelProblem &b);
+
+/// Returns whether a problem is a warning whose remedy is outside the channel that has it: in
+/// shared code, or in the Data Pruner's settings.
+bool isWorkspaceWarning(const ChannelProblem &problem);
 
 } // namespace millrace

@@ -145,6 +145,7 @@ public:
     {
         return call(__func__, channel);
     }
+    QFuture<std::vector<ChannelProblem>> checkWorkspace() override { return call(__func__); }
     QFuture<JavaChoice> chooseJava(const ChannelConfig &channel) override
     {
         Request request = call(__func__, channel);

@@ -195,6 +195,7 @@ Methods serviceMethods(const EngineServices &services)
     channels.add("setChannelEnabled", &ChannelService::setChannelEnabled, Everything);
     channels.add("removeChannel", &ChannelService::removeChannel, Everything);
     channels.add("checkChannel", &ChannelService::checkChannel);
+    channels.add("checkWorkspace", &ChannelService::checkWorkspace);
     channels.add("chooseJava", &ChannelService::chooseJava);
     channels.add("checkDestinations", &ChannelService::checkDestinations);
     channels.add("runConnectorAction", &ChannelService::runConnectorAction);

@@ -261,7 +261,7 @@ ENUM(ProblemKind, Name, Storage, ConnectorType, DataType, Property, Attachments,
      Script, File, Folder, Dependency, PortClash, Destination, TargetChannel, Response, Variable,
      Word, Function, Unreachable, Setting, Pruning, Java, Portability);
 ENUM(ProblemPart, Summary, Storage, DataTypes, Attachments, Dependencies, Properties, Filter,
-     Transformer, ResponseTransformer, Scripts);
+     Transformer, ResponseTransformer, Scripts, CodeTemplate, GlobalScripts, LinkedFolder);
 ENUM(ProblemSeverity, Error, Warning);
 ENUM(publisher::AuditStatus, ValidationError, DiscardedVolatile, Failed, TooManyTries, Resubmitted,
      Deleted);
@@ -340,7 +340,7 @@ STRUCT(ChannelConfig, id, name, description, revision, enabled, nextMetaDataId, 
        encryption, metaDataColumns, attachmentHandler, dependencyIds, dependentIds, pruning,
        javaMode, resourceIds, document, lastModified);
 STRUCT(ProblemLocation, connector, part, item, line, field);
-STRUCT(ChannelProblem, severity, kind, location, where, text);
+STRUCT(ChannelProblem, severity, kind, location, where, text, cause);
 STRUCT(JavaChoice, usesJvm, reason, subject);
 STRUCT(SettingChange, key, text, children);
 STRUCT(ActionOption, value, label, children);

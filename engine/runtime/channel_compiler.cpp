@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_access.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/foreign_paths.h"
@@ -133,22 +134,51 @@ ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
 
 std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) const
 {
-    const ChannelServices services = servicesFor(config);
     ValidationContext context = contextFor(config.id);
     context.libraries = m_workspace.libraries();
+    ChannelServices services = servicesFor(config, context.libraries);
+    services.analyses = analysesOf(context.libraries);
     std::vector<ChannelProblem> problems = checkChannel(config, services, context);
     std::ranges::move(checkMissingSecrets(config, services.connectors),
                       std::back_inserter(problems));
     std::ranges::move(authoring::mapping::checkTables(config.document),
                       std::back_inserter(problems));
     std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
-    if (m_workspace.settings().portabilityWarnings && !isMadeForMillrace(config, services)) {
+    if (m_workspace.settings().portabilityWarnings && !isMadeForMillrace(config, services))
         std::ranges::move(checkChannelPortability(config, services), std::back_inserter(problems));
-        std::ranges::move(
-            checkSharedCodePortability(services.codeTemplates, services.globalScripts),
-            std::back_inserter(problems));
+    return problems;
+}
+
+std::vector<ChannelProblem> ChannelCompiler::checkSharedCode() const
+{
+    const std::vector<CodeTemplateLibrary> libraries = m_workspace.libraries();
+    ChannelServices services = servicesFor(ChannelConfig(), libraries);
+    services.codeTemplates = codeTemplatesOf(libraries);
+    services.analyses = analysesOf(libraries);
+    std::vector<ChannelProblem> problems = checkTemplatesAndGlobalScripts(services, contextFor({}));
+    if (m_workspace.settings().portabilityWarnings) {
+        std::ranges::move(checkSharedCodePortability(services.codeTemplates, services.globalScripts,
+                                                     services.analyses),
+                          std::back_inserter(problems));
     }
     return problems;
+}
+
+// Starting anew after each edit of a template keeps the cache from growing.
+std::shared_ptr<AnalysisCache> ChannelCompiler::analysesOf(
+    const std::vector<CodeTemplateLibrary> &libraries) const
+{
+    QByteArrayList code;
+    for (const CodeTemplateLibrary &library : libraries) {
+        for (const CodeTemplate &each : library.templates)
+            code << each.code;
+    }
+    const std::lock_guard lock(m_mutex);
+    if (!m_analyses || code != m_analyzedCode) {
+        m_analyses = std::make_shared<AnalysisCache>();
+        m_analyzedCode = code;
+    }
+    return m_analyses;
 }
 
 QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const

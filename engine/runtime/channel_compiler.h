@@ -7,6 +7,8 @@
 #include "engine/model/import_review.h"
 #include "engine/workspace/shared_code.h"
 
+#include <mutex>
+
 namespace millrace {
 
 class ChannelRepository;
@@ -39,6 +41,8 @@ public:
                    SharedMap &globalChannelMap) const;
     /// Returns all errors and warnings of a channel, which need not be saved.
     std::vector<ChannelProblem> check(const ChannelConfig &config) const;
+    /// Returns the errors and warnings of all code templates and global scripts.
+    std::vector<ChannelProblem> checkSharedCode() const;
     /// Returns the portability warnings about what these exported files contain, as sentences.
     QStringList checkExports(const QByteArrayList &files) const;
     /// Returns only the settings that cannot be honored. Unlike check(), it compiles nothing.
@@ -72,6 +76,8 @@ public:
 
 private:
     ChannelServices servicesFor(const ChannelConfig &config) const;
+    std::shared_ptr<AnalysisCache> analysesOf(
+        const std::vector<CodeTemplateLibrary> &libraries) const;
     ValidationContext contextFor(const ChannelId &id) const;
     Output compile(const ChannelConfig &config, const WorkspaceCode &code,
                    SharedMap &globalChannelMap, const ValidationContext &context) const;
@@ -81,6 +87,9 @@ private:
     const DeploymentRegistry &m_deployments;
     const WorkspaceRepository &m_workspace;
     const GlobalScripts &m_globalScripts;
+    mutable std::mutex m_mutex; ///< Guards the following members.
+    mutable QByteArrayList m_analyzedCode; ///< The templates for which m_analyses was created.
+    mutable std::shared_ptr<AnalysisCache> m_analyses;
 };
 
 } // namespace millrace

@@ -2,6 +2,7 @@
 #include "engine/runtime/portability_check.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/connectors/connector_portability.h"
@@ -17,6 +18,17 @@ namespace {
 using portability::Environment;
 using portability::ScriptRole;
 
+portability::ScriptFindings findingsInTemplate(const QByteArray &code)
+{
+    Environment environment;
+    return portability::checkScript(code, environment);
+}
+
+ScriptRole roleOfScript(const ChannelScript &script)
+{
+    return script.location.item == u"Preprocessor"_s ? ScriptRole::Preprocessor : ScriptRole::Other;
+}
+
 // Collects the findings of scripts that may define built-ins for each other.
 class ScriptWarnings
 {
@@ -24,8 +36,12 @@ public:
     void add(const ChannelScript &script, Environment &environment,
              ScriptRole role = ScriptRole::Other)
     {
-        const portability::ScriptFindings found = portability::checkScript(
-            script.text.value_or(QByteArray()), environment, role);
+        add(script,
+            portability::checkScript(script.text.value_or(QByteArray()), environment, role));
+    }
+
+    void add(const ChannelScript &script, const portability::ScriptFindings &found)
+    {
         m_provided += found.provided;
         const bool hasLines = !script.element || hasOwnScript(*script.element);
         for (const portability::Finding &finding : found.findings) {
@@ -46,11 +62,7 @@ public:
         add(script, environment, role);
     }
 
-    void addPolyfills(const QByteArray &code)
-    {
-        Environment environment;
-        m_provided += portability::checkScript(code, environment).provided;
-    }
+    void addPolyfills(const portability::ScriptFindings &found) { m_provided += found.provided; }
 
     bool mayNeedPolyfills() const
     {
@@ -81,9 +93,7 @@ void addChannelScripts(const ChannelConfig &config, const ChannelServices &servi
          scriptsOfChannel(config, services.connectors, services.scriptLimits.access)) {
         const ProblemLocation &location = script.location;
         if (!script.element) {
-            warnings.addAlone(script,
-                              location.item == u"Preprocessor"_s ? ScriptRole::Preprocessor
-                                                                 : ScriptRole::Other);
+            warnings.addAlone(script, roleOfScript(script));
             continue;
         }
         if (location.part == ProblemPart::Filter) // Each rule is a function of its own.
@@ -91,13 +101,8 @@ void addChannelScripts(const ChannelConfig &config, const ChannelServices &servi
         else
             warnings.add(script, environments[{*location.connector, location.part}]);
     }
-    const PropertyTree &inbound = config.source.transformer.inbound.properties;
-    if (SourceSettings::from(config.source.properties).processBatch
-        && inbound.value("batchProperties/splitType").trimmed() == "JavaScript") {
-        warnings.addAlone({{sourceMetaDataId, ProblemPart::DataTypes},
-                           u"Batch script"_s,
-                           inbound.value("batchProperties/batchScript")});
-    }
+    if (const std::optional<ChannelScript> batch = batchScriptOf(config))
+        warnings.addAlone(*batch);
 }
 
 } // namespace
@@ -120,7 +125,8 @@ std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
     addChannelScripts(config, services, warnings);
     if (warnings.mayNeedPolyfills()) {
         for (const CodeTemplate &codeTemplate : services.codeTemplates)
-            warnings.addPolyfills(codeTemplate.code);
+            warnings.addPolyfills(
+                *AnalysisCache::get(services.analyses, codeTemplate.code, findingsInTemplate));
     }
     std::vector<ChannelProblem> problems = warnings.problems();
     for (const ConnectorConfig *connector : runningConnectors(config)) {
@@ -138,23 +144,18 @@ std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
     return problems;
 }
 
-std::vector<ChannelProblem> checkSharedCodePortability(const std::vector<CodeTemplate> &templates,
-                                                       const ChannelScripts &globalScripts)
+std::vector<ChannelProblem> checkSharedCodePortability(
+    const std::vector<CodeTemplate> &templates, const ChannelScripts &globalScripts,
+    const std::shared_ptr<AnalysisCache> &analyses)
 {
     ScriptWarnings warnings;
-    const auto add = [&warnings](const QString &where, const QByteArray &code,
-                                 ScriptRole role = ScriptRole::Other) {
-        if (!code.trimmed().isEmpty()) // OIE replaces a blank global script with its default.
-            warnings.addAlone({{{}, ProblemPart::Dependencies}, where, code}, role);
-    };
     for (const CodeTemplate &codeTemplate : templates) {
         if (!codeTemplate.contexts.empty())
-            add(u"Code template '%1'"_s.arg(codeTemplate.name), codeTemplate.code);
+            warnings.add(scriptOfTemplate(codeTemplate),
+                         *AnalysisCache::get(analyses, codeTemplate.code, findingsInTemplate));
     }
-    add(u"Global deploy script"_s, globalScripts.deploy.toUtf8());
-    add(u"Global undeploy script"_s, globalScripts.undeploy.toUtf8());
-    add(u"Global preprocessor"_s, globalScripts.preprocessing.toUtf8(), ScriptRole::Preprocessor);
-    add(u"Global postprocessor"_s, globalScripts.postprocessing.toUtf8());
+    for (const ChannelScript &script : globalScriptsOf(globalScripts))
+        warnings.addAlone(script, roleOfScript(script));
     return warnings.problems();
 }
 

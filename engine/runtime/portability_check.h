@@ -18,9 +18,9 @@ bool isMadeForMillrace(const ChannelConfig &config, const ChannelServices &servi
 std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
                                                     const ChannelServices &services);
 
-/// Returns the warnings about code that channels share. They are located at the dependencies of a
-/// channel, and `where` names the template or script.
-std::vector<ChannelProblem> checkSharedCodePortability(const std::vector<CodeTemplate> &templates,
-                                                       const ChannelScripts &globalScripts);
+/// Returns the warnings about code that channels share. `analyses` may be null.
+std::vector<ChannelProblem> checkSharedCodePortability(
+    const std::vector<CodeTemplate> &templates, const ChannelScripts &globalScripts,
+    const std::shared_ptr<AnalysisCache> &analyses = {});
 
 } // namespace millrace

@@ -51,6 +51,16 @@ QMap<QString, QString> importedNames(const ImportOutcome &outcome)
     return names;
 }
 
+ChannelProblem differenceWarning(const ProblemLocation &location, const QString &difference)
+{
+    return {ProblemSeverity::Warning,
+            ProblemKind::File,
+            location,
+            u"Files for git"_s,
+            u"the workspace differs from its files. "_s + difference,
+            difference};
+}
+
 void addSettingWarnings(ImportOutcome &outcome, const ChannelRepository &repository,
                         const ChannelCompiler &compiler)
 {
@@ -127,19 +137,26 @@ QFuture<std::vector<ChannelProblem>> LocalChannelService::checkChannel(const Cha
     const auto work = [this, channel] {
         const ThreadName name(u"Channel Check Thread"_s);
         std::vector<ChannelProblem> problems = m_compiler.check(channel);
-        for (const QString &difference : m_folder.knownDifferences({channel.id})) {
-            problems.push_back({ProblemSeverity::Warning,
-                                ProblemKind::File,
-                                {},
-                                u"Files for git"_s,
-                                u"the workspace differs from its files. "_s + difference});
-        }
+        for (const QString &difference : m_folder.knownDifferences({channel.id}))
+            problems.push_back(differenceWarning({}, difference));
         if (!channel.pruning.metadataDays && !channel.pruning.contentDays)
             return problems; // Saves a query.
         if (const Result<PrunerSettings> pruner = m_pruner.settings()) {
             for (ChannelProblem &problem : checkPruning(channel.pruning, *pruner))
                 problems.push_back(std::move(problem));
         }
+        return problems;
+    };
+    return m_runner.run(work, {});
+}
+
+QFuture<std::vector<ChannelProblem>> LocalChannelService::checkWorkspace()
+{
+    const auto work = [this] {
+        const ThreadName name(u"Channel Check Thread"_s);
+        std::vector<ChannelProblem> problems = m_compiler.checkSharedCode();
+        for (const QString &difference : m_folder.differencesOutsideChannels())
+            problems.push_back(differenceWarning({{}, ProblemPart::LinkedFolder}, difference));
         return problems;
     };
     return m_runner.run(work, {});

@@ -36,6 +36,7 @@ public:
     QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) override;
     QFuture<Result<void>> removeChannel(const ChannelId &id) override;
     QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) override;
+    QFuture<std::vector<ChannelProblem>> checkWorkspace() override;
     QFuture<std::vector<ChannelProblem>> checkDestinations(const ChannelConfig &channel) override;
     QFuture<JavaChoice> chooseJava(const ChannelConfig &channel) override;
     QFuture<Result<ActionOutcome>> runConnectorAction(const ChannelConfig &channel,

@@ -265,6 +265,18 @@ QStringList LocalFolderService::knownDifferences(const std::vector<ChannelId> &i
     return sentences;
 }
 
+QStringList LocalFolderService::differencesOutsideChannels() const
+{
+    const std::lock_guard lock(m_mutex);
+    QStringList sentences;
+    for (const FolderIssue &issue : m_status.issues) {
+        if (issue.channels.empty() && issue.kind != FolderIssue::Kind::HasSecrets
+            && issue.kind != FolderIssue::Kind::SetAside)
+            sentences << differenceSentence(issue);
+    }
+    return sentences;
+}
+
 QFuture<Result<void>> LocalFolderService::setTrust(FolderTrust trust)
 {
     const bool isTrusted = trust == FolderTrust::Trusted;

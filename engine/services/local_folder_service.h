@@ -51,6 +51,8 @@ public:
     QStringList readDifferences(const std::vector<ChannelId> &ids);
     /// Like differences(), as of the last synchronization.
     QStringList knownDifferences(const std::vector<ChannelId> &ids) const;
+    /// Like knownDifferences(), for those that concern no channel.
+    QStringList differencesOutsideChannels() const;
     /// Returns a counter that increases whenever knownDifferences() may have changed.
     int differencesVersion() const { return m_differencesVersion; }
 

@@ -18,6 +18,7 @@ import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from certificates import tls_plugin
 from driver import TESTS, reserve_port
 from git_folders import GitSandbox
 from harness import check, configure, expect, main
@@ -117,12 +118,12 @@ def malformed_port(s):
     return "66x"
 
 
-@fault(ERROR)
+@fault(SERVER)
 def unknown_connector(s):
     s.spoil(s.connector(), "transportName")
 
 
-@fault(ERROR)
+@fault(SERVER)
 def unknown_data_type(s):
     s.spoil(s.connector(), "transformer/inboundDataType", "transformer/outboundDataType")
 
@@ -132,7 +133,7 @@ def syntax_error(s):
     s.add_code(f"var {s.word} = ;")
 
 
-@fault(ERROR)
+@fault(SERVER)
 def unknown_step(s):
     s.add_step("other.OtherStep", name=s.word)
 
@@ -174,6 +175,7 @@ def any_setting(s):
         for element in s.connector().iter()
         if re.fullmatch(r"true|false|\d+|[A-Z_]+", element.text or "")
         and element.tag not in ("metaDataId", "sequenceNumber", "mode")
+        and not element.tag.endswith("boundDataType")  # See unknown_data_type().
     ]
     s.chance.choice(settings).text = s.chance.choice([s.word, "-7", "99999999999", "1.5"])
 
@@ -283,7 +285,11 @@ def in_folder(w, folder, *arguments, code):
     done = subprocess.run(
         [w.binary, *arguments], cwd=folder, env=environment, capture_output=True, text=True
     )
-    assert done.returncode == code, (done.returncode, done.stdout[-900:], done.stderr[-900:])
+    assert code in (None, done.returncode), (
+        done.returncode,
+        done.stdout[-900:],
+        done.stderr[-900:],
+    )
     return done
 
 
@@ -292,10 +298,20 @@ def line_of(file, number):
     return file.read_bytes().decode().split("\n")[number - 1]
 
 
+def problems(w, folder, *options, code=0):
+    lines = in_folder(w, folder, "validate", *options, code=code).stdout.splitlines()
+    return [json.loads(line) for line in lines]
+
+
+def folder_of(w, *files):
+    return write_mirth_sync(w.folder / "sync", {file.stem: file.read_text() for file in files})
+
+
 def by_channel(output):
     found = collections.defaultdict(list)
     for problem in map(json.loads, output.splitlines()):
-        found[problem["channel"]].append(problem)
+        for name in problem["channels"]:
+            found[name].append(problem)
     return found
 
 
@@ -361,8 +377,8 @@ def everyone_finds_the_same_faults(w):
     def verify(s, outcome):
         is_refused = any(states[each.name] != "STARTED" for each in (s, s.twin) if each)
         assert outcome == UNKNOWN or is_refused == (outcome != WARNING), states[s.name]
-        texts = [problem["text"] for problem in pane[s.name]]
-        expect([problem["text"] for problem in in_workspace[s.name]], texts)
+        texts = {problem["text"] for problem in pane[s.name]}
+        expect({problem["text"] for problem in in_workspace[s.name]}, texts)
         # Problems only warns of a shared port while neither channel runs.
         has_error = any(problem.get("severity", "Error") == "Error" for problem in pane[s.name])
         expect(has_error, is_refused and not s.twin)
@@ -423,15 +439,86 @@ def errors_in_shared_code_and_unreadable_files_are_named_once(w):
     for name in channels:
         file = folder / f"Channels/Default Group/{name}.xml"
         file.write_text(channels[name].replace("<deployScript>return;", "<deployScript>outer();"))
-    found = by_channel(in_folder(w, folder, "validate", code=1).stdout)
-    errors = [
-        (p["file"], p["line"]) for each in found.values() for p in each if p["severity"] == ERROR
-    ]
+    errors = [(p["file"], p["line"]) for p in problems(w, folder, code=1) if p["severity"] == ERROR]
     expect(errors, [("CodeTemplates/Common/Code.xml", 2)])
     for name in channels:
         (folder / f"Channels/Default Group/{name}.xml").write_text("<channel>")
     report = in_folder(w, folder, "validate", code=1).stderr
     assert "a.xml" in report and "b.xml" in report, report
+
+
+@check
+def each_fact_is_reported_once_at_its_place(w):
+    listener = "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": reserve_port()}
+    pruning = "<metadata><pruningSettings><pruneMetaDataDays>7</pruneMetaDataDays></pruningSettings></metadata>"
+    channels = {
+        name: w.channel(name, listener, step="msg = $cfg('site'); jar();")
+        .read_text()
+        .replace("</channel>", f"<exportData>{pruning}</exportData></channel>")
+        for name in "abc"
+    }
+    folder = write_mirth_sync(w.folder / "sync", channels)
+    template = folder / "CodeTemplates/Common/Code.xml"
+    code = (
+        "\nclass Modern {}\nfunction jar() { new com.example.lab.A(); new com.example.lab.B(); }\n"
+    )
+    text = template.read_text().replace("CHANNEL_POSTPROCESSOR", "SOURCE_FILTER_TRANSFORMER")
+    template.write_text(text.replace("<code>", "<code>" + code))
+    found = problems(w, folder, code=1)
+    expect(len(found), 4)
+    for word, channels in ("Modern", 0), ("example", 3), ("site", 3), (str(listener[2]["port"]), 3):
+        [problem] = [p for p in found if word in line_of(folder / p["file"], p["line"])]
+        expect(len(problem["channels"]), channels)
+    w.run("import", "--accept", "all", folder)
+    expect(w.run("validate", code=1).stdout.count("schedule is off"), 1)
+
+
+@check
+def a_plugin_is_one_warning_in_a_folder_and_an_error_in_a_workspace(w):
+    settings = {"sourceConnector/transportName": "Vendor Listener"}
+    file = w.channel("a", settings=settings | {"sourceConnector//inboundDataType": "ASTM"})
+    folder = folder_of(w, file)
+    expect([(p["severity"], p["dependsOnServer"]) for p in problems(w, folder)], [(WARNING, True)])
+    in_folder(w, folder, "test", code=0)
+    w.run("import", file)
+    w.run("validate", code=1)
+
+
+@check
+def variables_of_destinations_and_unused_content_cause_no_warning(w):
+    writer = "Channel Writer", "VmDispatcher", {"channelTemplate": "${message.rawData}"}
+    types = {
+        f"destinationConnectors//transformer/{side}boundDataType": name
+        for side, name in (("in", "HL7V2"), ("out", "JSON"))
+    }
+    file = w.channel("a", destination=writer, step="$('responseStatusCode');", settings=types)
+    texts = " ".join(p["text"] for p in problems(w, folder_of(w, file), code=None))
+    assert "converts" not in texts and "responseStatusCode" not in texts, texts
+
+
+@check
+def what_would_fail_a_start_is_a_warning(w):
+    tls = ET.fromstring(f"<pluginProperties>{tls_plugin('absent', (), 'NONE')}</pluginProperties>")
+    secure = "TCP Listener", "TcpReceiver", {"port": reserve_port(), "pluginProperties": tls}
+    variable = "TCP Listener", "TcpReceiver", {"port": "${port}"}
+    folder = folder_of(w, w.channel("secure", secure), w.channel("variable", variable))
+    for value, words in ("66x", ["absent", "${port}"]), ("6661", ["absent"]):
+        found = problems(w, folder, "--configuration-map", w.file(f"port = {value}"))
+        lines = [line_of(folder / p["file"], p["line"]) for p in found]
+        assert len(lines) == len(words) and all(map(str.__contains__, lines, words)), found
+
+
+@check
+def equal_numbers_of_destinations_come_with_a_free_one(w):
+    root = ET.parse(w.channel("a")).getroot()
+    twin = copy.deepcopy(root.find("destinationConnectors/connector"))
+    twin.find("name").text = "Theirs"
+    root.find("destinationConnectors").append(twin)
+    ET.indent(root)
+    folder = write_mirth_sync(w.folder / "sync", {"a": ET.tostring(root, encoding="unicode")})
+    [problem] = problems(w, folder, code=1)
+    assert '"Theirs"' in problem["text"] and "change it to 2 " in problem["text"], problem
+    assert "<metaDataId>1<" in line_of(folder / problem["file"], problem["line"])
 
 
 if __name__ == "__main__":

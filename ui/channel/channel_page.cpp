@@ -376,7 +376,7 @@ void ChannelPage::showProblems()
 {
     const std::vector<ChannelProblem> &problems = m_problems.problemsOf(m_document->id());
     if (m_summary)
-        m_summary->setProblems(problems);
+        m_summary->setProblems(m_problems.allProblemsOf(m_document->id()));
     if (m_source)
         m_source->setProblems(problems);
     if (m_destinations) {

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/problem_subject.h"
 #include "ui/document/channel_documents.h"
 
 #include <algorithm>
@@ -28,6 +29,18 @@ bool mayBeConflict(const ChannelProblem &problem)
     return problem.kind == ProblemKind::Name || problem.kind == ProblemKind::Dependency
         || problem.kind == ProblemKind::PortClash
         || (problem.kind == ProblemKind::Property && problem.isError());
+}
+
+// A port, a revision or a date cannot define a name that another channel uses.
+size_t hashOfWording(const PropertyTree &tree, size_t seed = 0)
+{
+    bool isNumber = false;
+    tree.text.toLongLong(&isNumber);
+    if (!isNumber)
+        seed = qHashMulti(seed, tree.text);
+    for (const PropertyTree &child : tree.children)
+        seed = hashOfWording(child, seed);
+    return seed;
 }
 
 StepPart stepsPart(ProblemPart part)
@@ -77,8 +90,16 @@ ProblemList::ProblemList(ChannelService &channelService, ConfigurationService &c
 const std::vector<ChannelProblem> &ProblemList::problemsOf(const ChannelId &id) const
 {
     static const std::vector<ChannelProblem> none;
+    if (id == workspaceId)
+        return m_workspace;
     const auto found = m_entries.find(id);
     return found == m_entries.end() ? none : found->second.all;
+}
+
+std::vector<ChannelProblem> ProblemList::allProblemsOf(const ChannelId &id) const
+{
+    const auto found = m_entries.find(id);
+    return found == m_entries.end() ? std::vector<ChannelProblem>() : found->second.problems;
 }
 
 bool ProblemList::isCurrent(const ChannelId &id) const
@@ -102,6 +123,8 @@ std::vector<ChannelId> ProblemList::channels() const
     std::sort(ids.begin(), ids.end(), [this](const ChannelId &a, const ChannelId &b) {
         return channelName(a).compare(channelName(b), Qt::CaseInsensitive) < 0;
     });
+    if (!m_workspace.empty())
+        ids.insert(ids.begin(), workspaceId);
     return ids;
 }
 
@@ -125,7 +148,14 @@ QString ProblemList::countText(const Count &count)
 NavigationTarget ProblemList::targetFor(const ChannelId &id, const ChannelProblem &problem)
 {
     const ProblemLocation &location = problem.location;
+    if (problem.kind == ProblemKind::Pruning)
+        return {PageId::Settings};
     switch (location.part) {
+    case ProblemPart::CodeTemplate:
+        return {PageId::CodeTemplates, {}, ScriptPlace{location.item, location.line}};
+    case ProblemPart::GlobalScripts:
+        return {PageId::GlobalScripts, {}, ScriptPlace{location.item, location.line}};
+    case ProblemPart::LinkedFolder: return {PageId::Files};
     case ProblemPart::Summary:
     case ProblemPart::Storage:
     case ProblemPart::DataTypes:
@@ -153,7 +183,7 @@ void ProblemList::watch(ChannelDocument *document)
         m_edited.insert(id);
         m_editTimer.start();
     });
-    m_edited.insert(id); // Another channel may have started or stopped to set a variable.
+    m_edited.insert(id);
     m_editTimer.start();
     // Closing the document discards its unsaved edits.
     connect(
@@ -166,6 +196,7 @@ void ProblemList::channelListChanged()
     std::map<ChannelId, Entry> old = std::exchange(m_entries, {});
     const size_t before = old.size();
     std::vector<ChannelId> saved;
+    bool isReworded = false;
     for (const ChannelSnapshot &channel : m_channelService.snapshots()) {
         Entry &entry = m_entries[channel.id];
         if (const auto known = old.find(channel.id); known != old.end()) {
@@ -178,8 +209,12 @@ void ProblemList::channelListChanged()
             ++entry.round;
             entry.isCurrent = false;
             saved.push_back(channel.id);
+            const Result<ChannelConfig> stored = m_channelService.channelConfig(channel.id);
+            const size_t wording = stored ? hashOfWording(stored->document) : 0;
+            isReworded |= std::exchange(entry.wording, wording) != wording;
         }
     }
+    publishWorkspace();
     recount();
     for (const auto &[id, gone] : old)
         Q_EMIT changed(id);
@@ -188,12 +223,16 @@ void ProblemList::channelListChanged()
         return checkAll();
     m_entries[saved.front()].isSaveUnchecked = true;
     check(saved.front(), Turn::Next);
+    if (isReworded) // It may have started or stopped to set a variable, or have another name.
+        checkAll();
 }
 
 void ProblemList::checkAll()
 {
     for (const auto &[id, entry] : m_entries)
         check(id, Turn::Last);
+    if (m_scope == Scope::AllChannels)
+        check(workspaceId, Turn::Last);
 }
 
 // Port conflicts depend on which channels are running.
@@ -245,6 +284,17 @@ void ProblemList::checkNext()
     while (!m_isChecking && !m_waiting.empty()) {
         const ChannelId id = m_waiting.front();
         m_waiting.pop_front();
+        if (id == workspaceId) {
+            m_isChecking = true;
+            whenReady(this, m_channelService.checkWorkspace(),
+                      [this](const std::vector<ChannelProblem> &problems) {
+                          m_isChecking = false;
+                          m_checkedWorkspace = problems;
+                          publishWorkspace();
+                          checkNext();
+                      });
+            continue;
+        }
         const auto hasId = [&id](const auto &document) { return document->id() == id; };
         if (m_scope == Scope::OpenChannels && std::ranges::none_of(m_documents.all(), hasId))
             continue;
@@ -286,13 +336,34 @@ void ProblemList::publish(const ChannelId &id, Entry &entry)
 {
     entry.all = entry.problems;
     entry.all.insert(entry.all.end(), entry.unreachable.begin(), entry.unreachable.end());
+    std::erase_if(entry.all, isWorkspaceWarning);
+    publishWorkspace();
     recount(); // Receivers of changed() may read the count.
     Q_EMIT changed(id);
 }
 
+void ProblemList::publishWorkspace()
+{
+    std::vector<ChannelProblem> all = m_checkedWorkspace;
+    for (const auto &[id, entry] : m_entries) {
+        for (const ChannelProblem &problem : entry.problems) {
+            const auto isKnown = [&problem](const ChannelProblem &known) {
+                return isSameFact(known, problem);
+            };
+            if (isWorkspaceWarning(problem) && std::ranges::none_of(all, isKnown))
+                all.push_back(problem);
+        }
+    }
+    if (all == m_workspace)
+        return;
+    m_workspace = std::move(all);
+    recount();
+    Q_EMIT changed(workspaceId);
+}
+
 void ProblemList::recount()
 {
-    Count all;
+    Count all = counted(m_workspace);
     for (const auto &[id, entry] : m_entries) {
         const Count count = counted(entry.all);
         all.errors += count.errors;

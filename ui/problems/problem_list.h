@@ -21,6 +21,9 @@ class ChannelDocuments;
 /// Keeps the validation errors and warnings of all channels up to date, for the Problems panel and
 /// the editors.
 ///
+/// What belongs to no channel is listed once, under workspaceId. That includes the warnings of
+/// channels for which isWorkspaceWarning() holds.
+///
 /// Open channels are validated as edited, 300 ms after a change, and the others as saved.
 /// Validation runs in the background, one channel at a time, and stale results are discarded.
 /// Queries never fail: an unknown channel has no problems and an empty name. UI thread only.
@@ -38,6 +41,9 @@ public:
         bool operator==(const Count &) const = default;
     };
 
+    /// Stands for the workspace in problemsOf(), countOf(), channels() and changed().
+    static inline const ChannelId workspaceId = QStringLiteral("(workspace)");
+
     /// With OpenChannels, a channel is not validated until the user opens it.
     enum class Scope { AllChannels, OpenChannels };
 
@@ -48,6 +54,8 @@ public:
 
     /// Returns the latest result, in the order in which deployment would report the problems.
     const std::vector<ChannelProblem> &problemsOf(const ChannelId &id) const;
+    /// Like problemsOf(), with the warnings that are listed under the workspace.
+    std::vector<ChannelProblem> allProblemsOf(const ChannelId &id) const;
     /// Returns false between a change to the channel and the end of its validation.
     bool isCurrent(const ChannelId &id) const;
     bool isChecking() const { return m_isChecking; }
@@ -56,7 +64,7 @@ public:
     QString blockingReason(const ChannelId &id) const;
     /// Returns the totals of all channels.
     Count count() const { return m_count; }
-    /// Returns the channels that have problems, sorted by name.
+    /// Returns the channels that have problems, sorted by name, after the workspace if it has any.
     std::vector<ChannelId> channels() const;
     QString channelName(const ChannelId &id) const;
 
@@ -84,11 +92,12 @@ private:
         QString name;
         std::vector<ChannelProblem> problems;
         std::vector<ChannelProblem> unreachable;
-        std::vector<ChannelProblem> all; ///< `problems` and `unreachable` combined.
+        std::vector<ChannelProblem> all; ///< What problemsOf() returns.
         int revision = 0; ///< The saved revision.
         bool isSaveUnchecked = false; ///< Whether that revision has yet to be validated.
         bool hadConflict =
             false; ///< Whether a result since then had a conflict with another channel.
+        size_t wording = 0; ///< A hash of the saved text, without numbers.
         int round = 0; ///< Incremented on each change, to detect stale results.
         bool isCurrent = false;
         ChannelState state = ChannelState::Undeployed; ///< Affects port conflicts.
@@ -104,6 +113,7 @@ private:
     void checkNext();
     void take(const ChannelId &id, int round, const std::vector<ChannelProblem> &problems);
     void publish(const ChannelId &id, Entry &entry);
+    void publishWorkspace();
     void recount();
     /// Returns the edited channel if it is open, and otherwise the saved one.
     std::optional<ChannelConfig> config(const ChannelId &id) const;
@@ -112,6 +122,8 @@ private:
     ChannelDocuments &m_documents;
     const Scope m_scope;
     std::map<ChannelId, Entry> m_entries;
+    std::vector<ChannelProblem> m_checkedWorkspace; ///< The result of checkWorkspace().
+    std::vector<ChannelProblem> m_workspace; ///< With the warnings that channels contribute.
     std::deque<ChannelId> m_waiting; ///< Has no duplicates.
     std::set<ChannelId> m_edited; ///< Waiting for m_editTimer.
     QTimer m_editTimer{this};

@@ -74,7 +74,8 @@ std::vector<ProblemModel::Row> ProblemModel::rowsOf(const ChannelId &id) const
 void ProblemModel::refresh(const ChannelId &id)
 {
     const std::vector<Row> now = rowsOf(id);
-    const QString name = m_problems.channelName(id);
+    const QString name = id == ProblemList::workspaceId ? tr("Workspace")
+                                                        : m_problems.channelName(id);
     int row = rowOf(id);
     // A new name may sort differently.
     if (row >= 0 && (now.empty() || m_groups[size_t(row)].name != name)) {
@@ -152,6 +153,8 @@ NavigationTarget ProblemModel::targetAt(const QModelIndex &index) const
 {
     if (!index.isValid())
         return {};
+    if (isChannel(index) && channelAt(index) == ProblemList::workspaceId)
+        return {};
     if (isChannel(index))
         return {PageId::Channel, channelAt(index)};
     const Group &group = m_groups[size_t(rowOfKey(index.internalId()))];
@@ -220,7 +223,9 @@ QVariant ProblemModel::groupData(const Group &group, int column, int role) const
     }
     case BoldRole: return column == ProblemColumn;
     case TextColorTokenRole: return int(column == ProblemColumn ? Token::Text : Token::Text2);
-    case IconRole: return column == ProblemColumn ? u"channel"_s : QString();
+    case IconRole:
+        return column == ProblemColumn && group.id != ProblemList::workspaceId ? u"channel"_s
+                                                                               : QString();
     case ChannelIdRole: return group.id;
     default: return {};
     }
@@ -229,7 +234,8 @@ QVariant ProblemModel::groupData(const Group &group, int column, int role) const
 QVariant ProblemModel::problemData(const Group &group, const Row &row, int column, int role) const
 {
     const ChannelProblem &problem = row.problem;
-    const QString where = problem.where.isEmpty() ? tr("Channel") : problem.where;
+    const QString owner = group.id == ProblemList::workspaceId ? group.name : tr("Channel");
+    const QString where = problem.where.isEmpty() ? owner : problem.where;
     const auto text = [&] {
         if (column == RemedyColumn)
             return row.isSolved ? tr("Solved") : ProblemRemedy::of(problem).label;

@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/problem_subject.h"
 #include "ui/channel/bulk_storage_dialog.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/export_notice.h"
@@ -282,8 +283,10 @@ void ChannelDialogs::checkImport(const Importer::Outcome &outcome, const QString
         whenReady(this, m_channelService.checkChannel(*channel),
                   [this, outcome, lead, next, problems](const std::vector<ChannelProblem> &found) {
                       ProblemModel::Checklist all = problems;
-                      if (!found.empty())
-                          all[outcome.channels[next]] = found;
+                      for (const ChannelProblem &problem : found) {
+                          if (!isWorkspaceWarning(problem))
+                              all[outcome.channels[next]].push_back(problem);
+                      }
                       checkImport(outcome, lead, next + 1, std::move(all));
                   });
         return;

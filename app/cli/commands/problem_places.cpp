@@ -23,11 +23,6 @@ std::optional<FilePlace> ProblemPlaces::placeOf(const ChannelId &channel, Proble
     return m_project ? m_project->placeOf(channel, location) : std::nullopt;
 }
 
-std::optional<FilePlace> ProblemPlaces::placeOfGlobalScript(const QString &name, int line) const
-{
-    return placeOf({}, scriptNamed(name), line);
-}
-
 std::optional<FilePlace> ProblemPlaces::placeOfTemplate(const QString &name, int line) const
 {
     if (!m_project)
@@ -40,16 +35,13 @@ std::optional<FilePlace> ProblemPlaces::placeOfTemplate(const QString &name, int
 std::optional<FilePlace> ProblemPlaces::placeOf(const ChannelId &channel,
                                                 const ChannelProblem &problem) const
 {
-    // A location is always in the channel, even if the error is in code that it shares.
-    static const QRegularExpression inTemplate(uR"(code template '(.*)', line (\d+)$)"_s);
     ProblemLocation location = problem.location;
-    if (const auto match = inTemplate.match(problem.where); problem.isError() && match.hasMatch())
-        return placeOfTemplate(match.captured(1), match.captured(2).toInt());
-    if (location.part == ProblemPart::Scripts && location.item.startsWith(u"Global ")) {
-        return placeOfGlobalScript(location.item.endsWith(u"preprocessor") ? u"Preprocessor"_s
-                                                                           : u"Postprocessor"_s,
-                                   location.line);
-    }
+    if (!m_project || location.part == ProblemPart::LinkedFolder)
+        return std::nullopt;
+    if (location.part == ProblemPart::CodeTemplate)
+        return m_project->placeOfTemplate(location.item, location.line);
+    if (location.part == ProblemPart::GlobalScripts)
+        return placeOf({}, scriptNamed(location.item), location.line);
     // A connector may name the setting only in its text, as in "url: the port is missing".
     static const QRegularExpression keyInText(uR"(^([\w/]+):)"_s);
     if (location.part == ProblemPart::Properties && location.item.isEmpty())

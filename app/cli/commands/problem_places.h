@@ -19,15 +19,13 @@ public:
     {}
 
     std::optional<FilePlace> placeOf(const ChannelId &channel, const ChannelProblem &problem) const;
-    /// `name` is that of a global script, such as "Deploy".
-    std::optional<FilePlace> placeOfGlobalScript(const QString &name, int line) const;
-    /// `name` is "library / template".
-    std::optional<FilePlace> placeOfTemplate(const QString &name, int line) const;
     /// Runs a test again, and returns the first error that a script with a file throws, if any. It
     /// starts with "file:line".
     QString thrownError(PreviewSetup setup, const ChannelTest &test) const;
 
 private:
+    /// `name` is "library / template".
+    std::optional<FilePlace> placeOfTemplate(const QString &name, int line) const;
     std::optional<FilePlace> placeOf(const ChannelId &channel, ProblemLocation location,
                                      int line) const;
     std::optional<FilePlace> placeOf(const ChannelConfig &channel,

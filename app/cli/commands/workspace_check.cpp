@@ -2,45 +2,62 @@
 #include "app/cli/commands/workspace_check.h"
 
 #include "app/cli/commands/terminal.h"
-#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/problem_subject.h"
 
+#include <QJsonArray>
 #include <QJsonObject>
 
 namespace millrace::commands {
 
 namespace {
 
-// A channel reports only the first error in the shared code that it uses, and no channel uses the
-// global deploy and undeploy scripts.
-std::vector<FoundProblem> sharedSyntaxErrors(const ConfigurationService &configuration,
-                                             const ProblemPlaces &places)
+bool needsPlugin(const ChannelProblem &problem)
 {
-    std::vector<FoundProblem> found;
-    const auto add = [&found](const QString &owner, const ScriptProblem &error,
-                              const std::optional<FilePlace> &place) {
-        const QString where = u"%1, line %2"_s.arg(owner).arg(error.line);
-        found.push_back(
-            {{}, {ProblemSeverity::Error, ProblemKind::Script, {}, where, error.text}, place});
-    };
-    for (const CodeTemplate &code : codeTemplatesOf(configuration.codeTemplateLibraries())) {
-        if (const auto error = authoring::checkScript(QString::fromUtf8(code.code))) {
-            add(u"Code template '%1'"_s.arg(code.name), *error,
-                places.placeOfTemplate(code.name, error->line));
-        }
-    }
-    const ChannelScripts scripts = configuration.globalScripts();
-    for (const auto &[name, script] :
-         {std::pair(u"Deploy"_s, scripts.deploy), std::pair(u"Undeploy"_s, scripts.undeploy),
-          std::pair(u"Preprocessor"_s, scripts.preprocessing),
-          std::pair(u"Postprocessor"_s, scripts.postprocessing)}) {
-        if (const auto error = authoring::checkScript(script))
-            add(u"Global "_s + name.toLower(), *error,
-                places.placeOfGlobalScript(name, error->line));
-    }
-    return found;
+    return subjectOf(problem).kind == ProblemSubject::Kind::Plugin;
 }
+
+// Collects the problems of one owner after the other, and merges those that repeat a fact.
+class FactList
+{
+public:
+    FactList(const OpenedWorkspace &workspace, const ProblemPlaces &places)
+        : m_isFolder(workspace.project.has_value()), m_places(places)
+    {}
+
+    // `id` and `name` are empty for the problems of the workspace.
+    void add(const ChannelId &id, const QString &name, ChannelProblem problem)
+    {
+        if (m_isFolder && problem.kind == ProblemKind::Pruning) // A folder has no such settings.
+            return;
+        const bool isLeftToServer = m_isFolder && dependsOnMachine(problem);
+        if (isLeftToServer)
+            problem.severity = ProblemSeverity::Warning;
+        else if (subjectOf(problem).kind == ProblemSubject::Kind::StartingChannel)
+            problem.severity = ProblemSeverity::Error;
+        if (isLeftToServer && needsPlugin(problem))
+            problem.cause = u"plugins of "_s + id;
+
+        auto found = std::ranges::find_if(m_found, [&problem](const FoundProblem &known) {
+            return isSameFact(known.problem, problem);
+        });
+        if (found == m_found.end()) {
+            found = m_found.insert(found,
+                                   FoundProblem{problem.location.isInChannel() ? name : QString(),
+                                                problem, m_places.placeOf(id, problem),
+                                                isLeftToServer});
+        }
+        if (!name.isEmpty() && !found->channels.contains(name))
+            found->channels << name;
+    }
+
+    std::vector<FoundProblem> take() { return std::move(m_found); }
+
+private:
+    const bool m_isFolder;
+    const ProblemPlaces &m_places;
+    std::vector<FoundProblem> m_found;
+};
 
 QString severityName(const ChannelProblem &problem)
 {
@@ -54,7 +71,9 @@ QString FoundProblem::text() const
     QStringList parts{place ? place->toString() : QString(), severityName(problem), channel,
                       problem.sentence()};
     parts.removeAll(QString());
-    const QString note = isLeftToServer ? u" [depends on the server]"_s : QString();
+    QString note = channels.size() > 1 ? u" [%1 channels]"_s.arg(channels.size()) : QString();
+    if (isLeftToServer)
+        note += u" [depends on the server]"_s;
     return escapedForTerminal(QString(parts.join(u": "_s) + note));
 }
 
@@ -62,6 +81,7 @@ QJsonObject FoundProblem::toJson() const
 {
     return {{u"severity"_s, severityName(problem)},
             {u"channel"_s, channel.isEmpty() ? QJsonValue() : QJsonValue(channel)},
+            {u"channels"_s, QJsonArray::fromStringList(channels)},
             {u"file"_s, place ? QJsonValue(place->path) : QJsonValue()},
             {u"line"_s, place ? QJsonValue(place->line) : QJsonValue()},
             {u"where"_s, problem.where},
@@ -73,28 +93,15 @@ std::vector<FoundProblem> checkWorkspace(const OpenedWorkspace &workspace,
                                          const std::vector<ChannelConfig> &channels,
                                          const ProblemPlaces &places)
 {
-    std::vector<FoundProblem> all = sharedSyntaxErrors(workspace.services.configuration, places);
-    std::set<QString> sharedPlaces;
-    for (const FoundProblem &found : all) {
-        if (found.place && found.place->isInScript)
-            sharedPlaces.insert(found.place->toString());
-    }
+    ChannelService &service = workspace.services.channels;
+    FactList facts(workspace, places);
+    for (const ChannelProblem &problem : service.checkWorkspace().result())
+        facts.add({}, {}, problem);
     for (const ChannelConfig &channel : channels) {
-        const std::vector<ChannelProblem> problems =
-            workspace.services.channels.checkChannel(channel).result();
-        for (const ChannelProblem &problem : problems) {
-            FoundProblem found{channel.name, problem, places.placeOf(channel.id, problem),
-                               workspace.project && dependsOnMachine(problem)};
-            if (found.place && sharedPlaces.contains(found.place->toString()))
-                continue;
-            if (found.isLeftToServer)
-                found.problem.severity = ProblemSeverity::Warning;
-            else if (subjectOf(problem).kind == ProblemSubject::Kind::StartingChannel)
-                found.problem.severity = ProblemSeverity::Error;
-            all.push_back(std::move(found));
-        }
+        for (const ChannelProblem &problem : service.checkChannel(channel).result())
+            facts.add(channel.id, channel.name, problem);
     }
-    return all;
+    return facts.take();
 }
 
 } // namespace millrace::commands

@@ -2,6 +2,7 @@
 #include "engine/channel/java/java_needs.h"
 
 #include "engine/channel/java/literal_needs.h"
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/db/jdbc_url.h"
 #include "engine/jvm/java_installation.h"
@@ -157,8 +158,10 @@ QString driverOnJvm(const JavaUse &connection)
 class JavaNeedFinder
 {
 public:
-    JavaNeedFinder(const std::vector<CodeTemplate> &templates, ScriptAccess access)
-        : m_templates(templates), m_access(std::move(access))
+    JavaNeedFinder(const std::vector<CodeTemplate> &templates, ScriptAccess access,
+                   std::shared_ptr<AnalysisCache> analyses = {})
+        : m_templates(templates), m_access(std::move(access)),
+          m_analyses(analyses ? std::move(analyses) : std::make_shared<AnalysisCache>())
     {}
 
     void addScript(const ProblemLocation &location, const QString &where, const QString &text,
@@ -258,25 +261,32 @@ private:
         for (const Code &code : program)
             sources.push_back(&own.emplace_back(code.text, JavaSource::Role::Script));
         std::vector<const CodeTemplate *> templates;
+        std::vector<std::shared_ptr<const JavaSource>> analyzed;
         for (const CodeTemplate &each : m_templates) {
             if (!each.contexts.contains(context))
                 continue;
             templates.push_back(&each);
-            sources.push_back(
-                &m_analyzed.try_emplace(&each, each.code, JavaSource::Role::CodeTemplate)
-                     .first->second);
+            analyzed.push_back(
+                AnalysisCache::get(m_analyses, each.code, [](const QByteArray &text) {
+                    return JavaSource(text, JavaSource::Role::CodeTemplate);
+                }));
+            sources.push_back(analyzed.back().get());
         }
         for (const JavaUse &use : findJavaUses(sources)) {
-            const bool isOwn = use.source < program.size();
-            const Code &code = program[isOwn ? use.source : 0];
+            if (use.source >= program.size()) {
+                const CodeTemplate &shared = *templates[use.source - program.size()];
+                addUse(
+                    use, {{}, ProblemPart::CodeTemplate, shared.id, use.line},
+                    u"Code template \"%1\", line %2"_s.arg(shared.name, QString::number(use.line)));
+                continue;
+            }
+            const Code &code = program[use.source];
             ProblemLocation location = code.location;
-            QString where = isOwn
-                ? code.where
-                : u"Code template \"%1\""_s.arg(templates[use.source - program.size()]->name);
-            if (!isOwn || !code.isGenerated)
+            QString where = code.where;
+            if (!code.isGenerated) {
                 where += u", line %1"_s.arg(use.line);
-            if (isOwn && !code.isGenerated)
                 location.line = use.line;
+            }
             addUse(use, location, where);
         }
     }
@@ -323,7 +333,7 @@ private:
 
     const std::vector<CodeTemplate> &m_templates;
     const ScriptAccess m_access;
-    std::map<const CodeTemplate *, JavaSource> m_analyzed;
+    const std::shared_ptr<AnalysisCache> m_analyses;
     std::set<std::pair<JavaNeed::Kind, QString>> m_names;
     std::vector<JavaNeed> m_needs;
     QStringList m_drivers; // Those of the connections that scripts open.
@@ -345,7 +355,7 @@ bool JavaNeed::isJdbcMethod() const
 
 std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelServices &services)
 {
-    JavaNeedFinder finder(services.codeTemplates, services.scriptLimits.access);
+    JavaNeedFinder finder(services.codeTemplates, services.scriptLimits.access, services.analyses);
     for (const ChannelLevelScript &script : channelScripts(config, services))
         finder.addScript(script.location, script.where, script.text, script.context);
     if (config.attachmentHandler.type == "JavaScript"_L1) {

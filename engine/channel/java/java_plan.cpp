@@ -39,8 +39,10 @@ public:
             return;
         }
         if (!libraries->exists && resource.id != defaultResourceId) {
-            m_report.warning(ProblemKind::Java, resourcesLocation(), where,
-                             u"the folder %1 does not exist."_s.arg(resource.directory));
+            m_report
+                .warning(ProblemKind::Java, resourcesLocation(), where,
+                         u"the folder %1 does not exist."_s.arg(resource.directory))
+                .cause = where;
         }
         if (libraries->files.isEmpty())
             return;
@@ -59,6 +61,9 @@ public:
                 addResource(resource);
         }
     }
+
+    // The warning about that resource then stands for the classes that it may have.
+    void noteMissingResource() { m_lacksResource = true; }
 
     JavaPlan plan(const std::vector<JavaNeed> &all)
     {
@@ -91,11 +96,16 @@ public:
         for (size_t i = 0, count = 0; i < needs.size() && count < maxWarnings; ++i) {
             const JavaNeed &need = needs[i];
             const QString advice = adviceFor(need, obstacle);
-            if (advice.isEmpty())
+            const bool needsJar = !isInstalled(need) && !need.name.startsWith(u"com.mirth.");
+            if (advice.isEmpty() || (needsJar && m_lacksResource))
                 continue;
             ++count;
-            m_report.warning(ProblemKind::Java, need.location, need.where,
-                             u"%1 is not built in%2."_s.arg(subjectOf(need), advice));
+            ChannelProblem &warning = m_report.warning(
+                ProblemKind::Java, need.location, need.where,
+                u"%1 is not built in%2."_s.arg(subjectOf(need), advice));
+            // The classes of one JAR file mostly start alike, as with com.example.lab.
+            if (needsJar)
+                warning.cause = need.name.section(u'.', 0, 2) + advice;
         }
         for (const JavaNeed &fault : ofKind({JavaNeed::Kind::Fault})) {
             // A library can replace the JDK's XSLT processor.
@@ -247,6 +257,7 @@ private:
     std::set<QString> m_resourceIds;
     ClassPath m_classPath;
     QString m_firstResource; // The first that has libraries.
+    bool m_lacksResource = false;
     ProblemReport m_report;
 };
 
@@ -263,9 +274,11 @@ JavaPlan planJava(const ChannelConfig &config, const ChannelServices &services)
     if (!isEmptyScript(services.globalScripts.preprocessing)
         || !isEmptyScript(services.globalScripts.postprocessing))
         planner.addGlobalResources(services.resources);
+    const std::vector<ChannelProblem> missing = checkResourceIds(config, services.resources);
+    if (!missing.empty())
+        planner.noteMissingResource();
     JavaPlan plan = planner.plan(findJavaNeeds(config, services));
-    std::ranges::move(checkResourceIds(config, services.resources),
-                      std::back_inserter(plan.problems));
+    std::ranges::copy(missing, std::back_inserter(plan.problems));
     return plan;
 }
 
@@ -284,9 +297,11 @@ std::vector<ChannelProblem> checkResourceIds(const ChannelConfig &config,
     for (const QString &id : config.resourceIds) {
         const QString name = resourceName(config, id);
         if (id != defaultResourceId && !findResource(resources, id, name)) {
-            report.warning(ProblemKind::Java, resourcesLocation(), u"Resource \"%1\""_s.arg(name),
-                           u"this workspace has no such resource, so its libraries are not loaded. "
-                           "Add one with this name, or remove it from the channel."_s);
+            report
+                .warning(ProblemKind::Java, resourcesLocation(), u"Resource \"%1\""_s.arg(name),
+                         u"this workspace has no such resource, so its libraries are not loaded. "
+                         "Add one with this name, or remove it from the channel."_s)
+                .cause = u"resource "_s + name;
         }
     }
     return report.take();

@@ -74,6 +74,9 @@ struct ConnectorType : ConnectorTypeInfo
     std::function<void(const OutgoingMessage &, Response &)> completeSimulatedResponse = {};
     /// The implementations of `actions`, by ID.
     std::map<QByteArray, ActionHandler> actionHandlers = {};
+    /// Returns a warning for each certificate that the connector could not load if it started now.
+    /// May read files. May be null.
+    std::function<std::vector<SettingProblem>(const ConnectorContext &)> missingCertificates = {};
 
     /// Declares that the settings `keys` are in use only while `condition` holds, where
     /// PropertySpec::shownWhenKey cannot express that. See isInUse().

@@ -3,14 +3,18 @@
 
 #include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
+#include "engine/channel/deferred_connector.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/response_selector.h"
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/channel_dependencies.h"
 #include "engine/model/problem_subject.h"
+#include "engine/script/analysis/script_check.h"
 #include "engine/script/step_generator.h"
 
+#include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
 
@@ -80,17 +84,15 @@ public:
             }
             own.push_back(std::move(use));
         }
-        for (const OtherChannel &otherChannel : m_around.otherChannels) {
-            if (!otherChannel.isRunning && (!otherChannel.config->enabled || !m_config.enabled))
-                continue;
-            for (const ConnectorResource &theirs :
-                 connectorResources(*otherChannel.config, m_connectors)) {
-                for (const ConnectorResource &use : own) {
-                    if (theirs.use.kind == ExternalResource::Kind::Listens
-                        && isSameAddress(use.use, theirs.use))
-                        clash(use, otherChannel);
-                }
+        for (const ConnectorResource &use : own) {
+            // One warning is enough, however many channels have the port.
+            const OtherChannel *worst = nullptr;
+            for (const OtherChannel &other : m_around.otherChannels) {
+                if (listensAt(other, use.use) && (!worst || certainty(other) > certainty(*worst)))
+                    worst = &other;
             }
+            if (worst)
+                clash(use, *worst).cause = u"port %1"_s.arg(use.use.port);
         }
     }
 
@@ -116,25 +118,44 @@ public:
     }
 
 private:
-    // Only a certain conflict is an error, since two channels may use a port at different times.
-    void clash(const ConnectorResource &use, const OtherChannel &otherChannel)
+    enum class Clash { Possible, WhenBothAreDeployed, Now };
+
+    bool listensAt(const OtherChannel &other, const ExternalResource &address) const
     {
-        const QString &name = otherChannel.config->name;
-        if (otherChannel.isRunning && m_config.initialState == InitialState::Started) {
-            m_report.error(ProblemKind::PortClash, use.location(), use.where(),
-                           u"the channel \"%1\" is running and listens on port %2. "
-                           "Choose another port, or stop that channel."_s.arg(name)
-                               .arg(use.use.port));
-        } else {
-            QString text = u"the channel \"%1\" listens on port %2 too, so only one of them can "
-                           "run. Choose another port, or disable one."_s.arg(name)
-                               .arg(use.use.port);
-            if (m_config.initialState == InitialState::Started
-                && otherChannel.config->initialState == InitialState::Started)
-                text += u" %1."_s.arg(
-                    ProblemSubject{ProblemSubject::Kind::StartingChannel, name}.phrase());
-            m_report.warning(ProblemKind::PortClash, use.location(), use.where(), text);
+        const auto isSame = [&address](const ConnectorResource &theirs) {
+            return theirs.use.kind == ExternalResource::Kind::Listens
+                && isSameAddress(address, theirs.use);
+        };
+        return (other.isRunning || (other.config->enabled && m_config.enabled))
+            && std::ranges::any_of(connectorResources(*other.config, m_connectors), isSame);
+    }
+
+    Clash certainty(const OtherChannel &other) const
+    {
+        if (m_config.initialState != InitialState::Started)
+            return Clash::Possible;
+        if (other.isRunning)
+            return Clash::Now;
+        return other.config->initialState == InitialState::Started ? Clash::WhenBothAreDeployed
+                                                                   : Clash::Possible;
+    }
+
+    // Only a certain conflict is an error, since two channels may use a port at different times.
+    ChannelProblem &clash(const ConnectorResource &use, const OtherChannel &other)
+    {
+        const QString &name = other.config->name;
+        const QString port = QString::number(use.use.port);
+        if (certainty(other) == Clash::Now) {
+            return m_report.error(ProblemKind::PortClash, use.location(), use.where(),
+                                  u"the channel \"%1\" is running and listens on port %2. "
+                                  "Choose another port, or stop that channel."_s.arg(name, port));
         }
+        QString text = u"the channel \"%1\" listens on port %2 too, so only one of them can "
+                       "run. Choose another port, or disable one."_s.arg(name, port);
+        if (certainty(other) == Clash::WhenBothAreDeployed)
+            text += u" %1."_s.arg(
+                ProblemSubject{ProblemSubject::Kind::StartingChannel, name}.phrase());
+        return m_report.warning(ProblemKind::PortClash, use.location(), use.where(), text);
     }
 
     const ChannelConfig &m_config;
@@ -231,7 +252,7 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
             readerFolders << target;
         }
         if (wrong)
-            report.warning(ProblemKind::Folder, use.location(), use.where(), *wrong);
+            report.warning(ProblemKind::Folder, use.location(), use.where(), *wrong).cause = *wrong;
     }
 }
 
@@ -255,9 +276,16 @@ bool garblesMessages(const TransformerConfig &transformer)
     return inbound == u"JSON" || outbound == u"JSON" || (!isXml(inbound) && !isXml(outbound));
 }
 
+bool mentionsEncodedContent(const PropertyTree &setting)
+{
+    return setting.text.contains("encodedData") || setting.text.contains("getEncoded")
+        || std::ranges::any_of(setting.children, mentionsEncodedContent);
+}
+
 void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
 {
-    const auto check = [&report](const TransformerConfig &transformer,
+    const auto check = [&report](const ConnectorConfig &connector,
+                                 const TransformerConfig &transformer,
                                  const ProblemLocation &location, const QString &where) {
         if (isStrictOnlyInbound(transformer) && transformer.outboundTemplate.trimmed().isEmpty()) {
             report.warning(ProblemKind::DataType, location, where,
@@ -265,7 +293,9 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
                            "outbound one. The message is written with the strict parser anyway, "
                            "where OIE writes invalid HL7. Turn it on for both."_s);
         }
-        if (!garblesMessages(transformer))
+        const bool isUnused = location.part == ProblemPart::Transformer && !connector.isSource()
+            && !mentionsEncodedContent(connector.properties);
+        if (isUnused || !garblesMessages(transformer))
             return;
         report.warning(ProblemKind::DataType, location, where,
                        u"no step or template converts %1 to %2, so the content will be wrong. "
@@ -274,9 +304,10 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
     };
     for (const ConnectorConfig *connector : runningConnectors(config)) {
         const QString where = describeConnector(*connector);
-        check(connector->transformer, {connector->metaDataId, ProblemPart::Transformer}, where);
+        check(*connector, connector->transformer, {connector->metaDataId, ProblemPart::Transformer},
+              where);
         if (connector->responseTransformer)
-            check(*connector->responseTransformer,
+            check(*connector, *connector->responseTransformer,
                   {connector->metaDataId, ProblemPart::ResponseTransformer},
                   u"Response of "_s + where);
     }
@@ -394,6 +425,48 @@ void checkUnreadScripts(const ChannelConfig &config, const ChannelServices &serv
     }
 }
 
+// If all templates compile together, so do those of any context, and the scripts can be checked
+// without them. That saves compiling them again for each script of each channel.
+bool templatesCompileTogether(const ChannelServices &services)
+{
+    struct Compilation
+    {
+        bool hasSucceeded = false;
+    };
+    std::vector<CodeTemplate> templates;
+    QCryptographicHash digest(QCryptographicHash::Sha256);
+    for (const CodeTemplate &each : services.codeTemplates) {
+        templates.push_back({each.name, each.code, {CodeContext::Deploy}});
+        digest.addData(QByteArray(QByteArray::number(each.code.size()) + ':'));
+        digest.addData(each.code);
+    }
+    const auto compile = [&](const QByteArray &) {
+        const auto pool = ScriptPool::create(u"Code templates"_s, services.scriptLimits, templates);
+        return Compilation{pool->compileScript({}, u"return 1;"_s, CodeContext::Deploy).ok()};
+    };
+    return templates.empty()
+        || AnalysisCache::get(services.analyses, digest.result(), compile)->hasSucceeded;
+}
+
+// These are warnings, because the certificate or the value may be right by the time of the start.
+void checkStarts(const ChannelBuild &build, const ChannelServices &services, ProblemReport &report)
+{
+    ScriptMaps maps;
+    maps.global = &services.globalMap;
+    maps.configuration = services.configurationMap.current();
+    for (const auto &context : build.compiled.connectorContexts) {
+        const ConnectorConfig &connector = context->config();
+        const auto isItsError = [&connector](const ChannelProblem &problem) {
+            return problem.isError() && problem.location.connector == connector.metaDataId
+                && problem.location.part == ProblemPart::Properties;
+        };
+        const ConnectorType *type = services.connectors.find(connector.transportName,
+                                                             connector.mode);
+        if (type && std::ranges::none_of(build.problems, isItsError))
+            reportStartFailures(*type, *context, maps, report);
+    }
+}
+
 } // namespace
 
 ProblemLocation ConnectorResource::location() const
@@ -455,9 +528,11 @@ std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,
         return {};
     ProblemReport report;
     const auto warn = [&report](const QString &key, const QString &text) {
-        report.warning(ProblemKind::Pruning,
-                       {{}, ProblemPart::Summary, u"exportData/metadata/pruningSettings/"_s + key},
-                       {}, text);
+        report
+            .warning(ProblemKind::Pruning,
+                     {{}, ProblemPart::Summary, u"exportData/metadata/pruningSettings/"_s + key},
+                     {}, text)
+            .cause = text;
     };
     if (!pruner.enabled) {
         warn(channel.metadataDays ? u"pruneMetaDataDays"_s : u"pruneContentDays"_s,
@@ -476,8 +551,12 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
                                          const ValidationContext &validation)
 {
     SharedMap map;
-    std::vector<ChannelProblem> problems = buildChannel(config, services, map).problems;
+    const ChannelBuild build = buildChannel(
+        config, services, map,
+        templatesCompileTogether(services) ? TemplateCode::Omitted : TemplateCode::Compiled);
+    std::vector<ChannelProblem> problems = build.problems;
     ProblemReport outside;
+    checkStarts(build, services, outside);
     checkExternalResources(config, services.connectors, validation, outside);
     checkDataTypePairs(config, outside);
     checkContentTypes(config, outside);
@@ -488,6 +567,27 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
           checkUsedNames(config, services, validation)})
         std::move(more.begin(), more.end(), std::back_inserter(problems));
     return problems;
+}
+
+std::vector<ChannelProblem> checkTemplatesAndGlobalScripts(const ChannelServices &services,
+                                                           const ValidationContext &validation)
+{
+    std::vector<ChannelScript> scripts = globalScriptsOf(services.globalScripts);
+    if (!templatesCompileTogether(services))
+        std::ranges::transform(services.codeTemplates, std::back_inserter(scripts),
+                               scriptOfTemplate);
+    ProblemReport report;
+    for (ChannelScript &script : scripts) {
+        if (const std::optional<ScriptProblem> error = checkScript(
+                QString::fromUtf8(*script.text))) {
+            script.location.line = error->line;
+            report.error(ProblemKind::Script, script.location,
+                         u"%1, line %2"_s.arg(script.where, QString::number(error->line)),
+                         error->text);
+        }
+    }
+    report.merge(checkNamesInGlobalScripts(services, validation));
+    return report.take();
 }
 
 } // namespace millrace

@@ -34,6 +34,11 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
                                          const ChannelServices &services,
                                          const ValidationContext &validation);
 
+/// Returns the syntax errors of the code templates and global scripts in `services`, and the
+/// results of checkNamesInGlobalScripts().
+std::vector<ChannelProblem> checkTemplatesAndGlobalScripts(const ChannelServices &services,
+                                                           const ValidationContext &validation);
+
 /// Returns conflicts with other channels over names, dependencies and ports. An error here prevents
 /// deployment.
 std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
@@ -46,6 +51,10 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
 std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config,
                                            const ChannelServices &services,
                                            const ValidationContext &validation);
+
+/// Like checkUsedNames(), for the global scripts in `services`.
+std::vector<ChannelProblem> checkNamesInGlobalScripts(const ChannelServices &services,
+                                                      const ValidationContext &validation);
 
 /// Returns warnings if the channel asks for pruning or archiving that `pruner` turns off.
 std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,

@@ -75,6 +75,42 @@ std::vector<ChannelScript> scriptsOfChannel(const ChannelConfig &config,
     return scripts;
 }
 
+std::optional<ChannelScript> batchScriptOf(const ChannelConfig &config)
+{
+    const PropertyTree &inbound = config.source.transformer.inbound.properties;
+    if (!SourceSettings::from(config.source.properties).processBatch
+        || inbound.value("batchProperties/splitType").trimmed() != "JavaScript")
+        return std::nullopt;
+    return ChannelScript{{sourceMetaDataId,
+                          ProblemPart::DataTypes,
+                          {},
+                          0,
+                          "transformer/inboundProperties/batchProperties/batchScript"},
+                         u"Batch script"_s,
+                         inbound.value("batchProperties/batchScript")};
+}
+
+std::vector<ChannelScript> globalScriptsOf(const ChannelScripts &scripts)
+{
+    std::vector<ChannelScript> all;
+    const auto add = [&all](const QString &item, const QString &where, const QString &text) {
+        if (!text.trimmed().isEmpty()) // OIE replaces a blank one with its default.
+            all.push_back({{{}, ProblemPart::GlobalScripts, item}, where, text.toUtf8()});
+    };
+    add(u"Deploy"_s, u"Global deploy script"_s, scripts.deploy);
+    add(u"Undeploy"_s, u"Global undeploy script"_s, scripts.undeploy);
+    add(u"Preprocessor"_s, u"Global preprocessor"_s, scripts.preprocessing);
+    add(u"Postprocessor"_s, u"Global postprocessor"_s, scripts.postprocessing);
+    return all;
+}
+
+ChannelScript scriptOfTemplate(const CodeTemplate &codeTemplate)
+{
+    return {{{}, ProblemPart::CodeTemplate, codeTemplate.id},
+            u"Code template '%1'"_s.arg(codeTemplate.name),
+            codeTemplate.code};
+}
+
 QStringList scriptFilesOfChannel(const ChannelConfig &config)
 {
     QStringList paths;

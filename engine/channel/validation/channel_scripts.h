@@ -3,6 +3,7 @@
 
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/model/channel_problem.h"
+#include "engine/model/code_template.h"
 #include "engine/script/script_access.h"
 
 namespace millrace {
@@ -22,6 +23,15 @@ struct ChannelScript
 std::vector<ChannelScript> scriptsOfChannel(const ChannelConfig &config,
                                             const ConnectorRegistry &connectors,
                                             const ScriptAccess &access);
+
+/// Returns the script that splits batches, if the channel uses one. Thread-safe.
+std::optional<ChannelScript> batchScriptOf(const ChannelConfig &config);
+
+/// Returns those of the four global scripts that are not blank. Thread-safe.
+std::vector<ChannelScript> globalScriptsOf(const ChannelScripts &scripts);
+
+/// Returns a code template as a script with its place. Thread-safe.
+ChannelScript scriptOfTemplate(const CodeTemplate &codeTemplate);
 
 /// Returns the paths that the External Scripts in use name. Thread-safe.
 QStringList scriptFilesOfChannel(const ChannelConfig &config);

@@ -81,8 +81,10 @@ std::vector<ChannelProblem> checkConnectorPaths(const ChannelConfig &config,
             if (local || !reported.insert(key).second)
                 continue;
             const ConnectorResource setting{{.key = key}, connector, type};
-            report.error(ProblemKind::Folder, setting.location(), setting.where(),
-                         local.error().message + u'.');
+            report
+                .error(ProblemKind::Folder, setting.location(), setting.where(),
+                       local.error().message + u'.')
+                .cause = local.error().message;
         }
     }
     return report.take();

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/channel_builder.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/script/analysis/name_uses.h"
 #include "engine/settings/property_values.h"
@@ -29,7 +30,7 @@ std::set<QString> keysSetFor(const ChannelConfig &channel, const ChannelServices
     NameUses names = namesIn(services.globalScripts.preprocessing.toUtf8());
     names.add(namesIn(services.globalScripts.deploy.toUtf8()));
     for (const CodeTemplate &each : services.codeTemplates)
-        names.add(namesIn(each.code));
+        names.add(*AnalysisCache::get(services.analyses, each.code, namesIn));
     for (const ChannelScript &script :
          scriptsOfChannel(channel, services.connectors, services.scriptLimits.access))
         names.add(namesIn(script.text.value_or(QByteArray())));

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
@@ -64,6 +65,10 @@ CodeContext contextOfScript(const ProblemLocation &location)
                         : CodeContext::DestinationFilterTransformer;
     case ProblemPart::ResponseTransformer: return CodeContext::ResponseTransformer;
     case ProblemPart::Attachments: return CodeContext::Attachment;
+    case ProblemPart::DataTypes: return CodeContext::Batch;
+    case ProblemPart::GlobalScripts:
+        return codeContextFromName(QByteArray("GLOBAL_" + location.item.toUpper().toLatin1()))
+            .value_or(CodeContext::None);
     default:
         return codeContextFromName(QByteArray("CHANNEL_" + location.item.toUpper().toLatin1()))
             .value_or(CodeContext::None);
@@ -85,6 +90,19 @@ const std::set<QString> &engineKeys()
         u"batchSequenceId"_s,  u"batchComplete"_s,    u"destinationSet"_s,  u"reprocessed"_s,
         u"replaced"_s,         u"sourceChannelId"_s,  u"sourceMessageId"_s, u"sourceChannelIds"_s,
         u"sourceMessageIds"_s, u"originalFilename"_s,
+    };
+    return keys;
+}
+
+// Map keys that destinations set.
+const std::set<QString> &destinationKeys()
+{
+    static const std::set<QString> keys{
+        u"responseStatusCode"_s, u"responseStatusLine"_s,  u"responseHeaders"_s,
+        u"allResponses"_s,       u"localAddress"_s,        u"localPort"_s,
+        u"numberOfClients"_s,    u"successfulSends"_s,     u"as4Transfer"_s,
+        u"documentId"_s,         u"outboundStoreNumber"_s, u"s3ETag"_s,
+        u"s3VersionId"_s,        u"s3ExpirationTime"_s,
     };
     return keys;
 }
@@ -176,7 +194,7 @@ public:
     NameChecker(const ChannelConfig &config, const ChannelServices &services,
                 const ValidationContext &validation)
         : m_config(config), m_services(services), m_around(validation), m_known(engineKeys()),
-          m_templates(config.id, services.codeTemplates, validation.libraries)
+          m_templates(config.id, services.codeTemplates, validation.libraries, services.analyses)
     {
         for (const ConnectorConfig &destination : config.destinations) {
             m_destinations.insert(destination.name);
@@ -192,15 +210,16 @@ public:
 
     std::vector<ChannelProblem> check()
     {
-        collectScripts();
-        collectTemplates();
-        for (const Piece &piece : m_pieces) {
-            std::set<QString> reported;
-            for (const NameUse &use : piece.uses) {
-                if (!reported.contains(use.name) && checkUse({piece, use.line}, use, piece))
-                    reported.insert(use.name);
-            }
+        collectSharedCode();
+        for (const ChannelScript &script :
+             scriptsOfChannel(m_config, m_services.connectors, m_services.scriptLimits.access))
+            collectOf(script);
+        if (const std::optional<ChannelScript> batch = batchScriptOf(m_config)) {
+            declare({u"reader"_s}, {CodeContext::Batch});
+            collectOf(*batch);
         }
+        collectTemplates();
+        checkPieces();
         words();
         undeclaredVariables();
         responseVariable();
@@ -208,14 +227,41 @@ public:
         return m_report.take();
     }
 
+    std::vector<ChannelProblem> checkGlobalScripts()
+    {
+        collectSharedCode();
+        for (const ChannelScript &script : globalScriptsOf(m_services.globalScripts))
+            collectOf(script);
+        // Variables and destinations are those of whichever channel runs the script.
+        m_names.mayPutAnything = true;
+        for (Piece &piece : m_pieces)
+            std::erase_if(piece.uses,
+                          [](const NameUse &use) { return use.in == In::Destinations; });
+        checkPieces();
+        undeclaredVariables();
+        return m_report.take();
+    }
+
 private:
+    void checkPieces()
+    {
+        for (const Piece &piece : m_pieces) {
+            std::set<QString> reported;
+            for (const NameUse &use : piece.uses) {
+                if (!reported.contains(use.name) && checkUse({piece, use.line}, use, piece))
+                    reported.insert(use.name);
+            }
+        }
+    }
+
     // Collects the identifiers that a script uses, and those that it declares for `contexts`.
     void collectWords(const QByteArray &text,
-                      const std::set<CodeContext> &contexts = allCodeContexts())
+                      const std::set<CodeContext> &contexts = allCodeContexts(),
+                      const std::shared_ptr<AnalysisCache> &cache = {})
     {
-        const NameUses names = namesIn(text);
-        m_words.insert(names.mentioned.begin(), names.mentioned.end());
-        declare(variablesIn(text).declared, contexts);
+        const auto names = AnalysisCache::get(cache, text, namesIn);
+        m_words.insert(names->mentioned.begin(), names->mentioned.end());
+        declare(AnalysisCache::get(cache, text, variablesIn)->declared, contexts);
         for (const char *importer : {"importPackage", "importClass", "JavaImporter"})
             m_hasImports |= text.contains(importer); // Imports define unknown names.
         m_namesLookupPackage |= text.contains("dynamiclookup");
@@ -229,11 +275,11 @@ private:
         }
     }
 
-    void collectScripts()
+    void collectSharedCode()
     {
         for (const CodeTemplate &codeTemplate : m_services.codeTemplates) {
-            m_names.add(namesIn(codeTemplate.code));
-            collectWords(codeTemplate.code, codeTemplate.contexts);
+            m_names.add(*AnalysisCache::get(m_services.analyses, codeTemplate.code, namesIn));
+            collectWords(codeTemplate.code, codeTemplate.contexts, m_services.analyses);
         }
         for (const QString &global :
              {m_services.globalScripts.preprocessing, m_services.globalScripts.postprocessing,
@@ -241,9 +287,6 @@ private:
             m_names.add(namesIn(global.toUtf8()));
             collectWords(global.toUtf8());
         }
-        for (const ChannelScript &script :
-             scriptsOfChannel(m_config, m_services.connectors, m_services.scriptLimits.access))
-            collectOf(script);
     }
 
     void collectOf(const ChannelScript &script)
@@ -388,7 +431,8 @@ private:
 
     bool isPut(const QString &name) const
     {
-        return m_names.mayPutAnything || m_names.put.contains(name) || m_known.contains(name);
+        return m_names.mayPutAnything || m_names.put.contains(name) || m_known.contains(name)
+            || destinationKeys().contains(name);
     }
 
     // Returns whether the configuration map or another channel may supply the variable.
@@ -413,6 +457,13 @@ private:
     {
         if (m_saidOnce.insert(text).second)
             warn(kind, site, text);
+    }
+
+    // For what the workspace lacks, however many channels need it.
+    void warnOfMissingData(const UseSite &site, const QString &text)
+    {
+        if (m_saidOnce.insert(text).second)
+            m_report.warning(ProblemKind::Variable, site.location, site.where, text).cause = text;
     }
 
     // Returns whether the name is missing.
@@ -440,14 +491,14 @@ private:
                      use.in == In::ChannelIds ? u"with the id"_s : u"named"_s, use.name));
             break;
         case In::ConfigurationMap:
-            warnOnce(ProblemKind::Variable, site,
-                     ProblemSubject{Subject::ConfigurationKey, use.name}.phrase()
-                         + u" Add it, or correct the name."_s);
+            warnOfMissingData(site,
+                              ProblemSubject{Subject::ConfigurationKey, use.name}.phrase()
+                                  + u" Add it, or correct the name."_s);
             break;
         case In::LookupTables:
-            warnOnce(ProblemKind::Variable, site,
-                     u"there is no lookup table \"%1\". Add or import it, or correct the "
-                     "name."_s.arg(use.name));
+            warnOfMissingData(site,
+                              u"there is no lookup table \"%1\". Add or import it, or correct the "
+                              "name."_s.arg(use.name));
             break;
         case In::LookupMethods:
             warn(ProblemKind::Function, site,
@@ -639,6 +690,13 @@ std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config,
                                            const ValidationContext &validation)
 {
     return NameChecker(config, services, validation).check();
+}
+
+std::vector<ChannelProblem> checkNamesInGlobalScripts(const ChannelServices &services,
+                                                      const ValidationContext &validation)
+{
+    const ChannelConfig noChannel{};
+    return NameChecker(noChannel, services, validation).checkGlobalScripts();
 }
 
 } // namespace millrace

@@ -78,10 +78,12 @@ QString beginningSmall(QString text)
 
 } // namespace
 
-void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, ProblemLocation location,
-                        const QString &where, const QString &text)
+ChannelProblem &ProblemReport::add(ProblemSeverity severity, ProblemKind kind,
+                                   ProblemLocation location, const QString &where,
+                                   const QString &text)
 {
     m_problems.push_back({severity, kind, std::move(location), where, text});
+    return m_problems.back();
 }
 
 void ProblemReport::merge(std::vector<ChannelProblem> problems)
@@ -122,9 +124,15 @@ bool ProblemReport::elements(const ProblemLocation &location, const QString &whe
 void ProblemReport::compileError(ProblemKind kind, ProblemLocation location,
                                  const CompileError &failure)
 {
-    const bool isInTemplate = failure.location.kind == SourceLocation::Kind::CodeTemplate;
-    if (!isInTemplate || m_faultyTemplates.insert(failure.location.name).second)
-        error(kind, std::move(location), failure.where, failure.reason);
+    if (const SourceLocation &at = failure.location;
+        at.kind == SourceLocation::Kind::CodeTemplate) {
+        if (!m_faultyTemplates.insert(at.name).second)
+            return;
+        const auto faulty = std::ranges::find(m_templates, at.name, &CodeTemplate::name);
+        if (faulty != m_templates.end())
+            location = {{}, ProblemPart::CodeTemplate, faulty->id, at.line};
+    }
+    error(kind, std::move(location), failure.where, failure.reason);
 }
 
 void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType &type,

@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/model/channel_problem.h"
+#include "engine/model/code_template.h"
 #include "engine/script/analysis/element_check.h"
 
 #include <set>
@@ -15,15 +16,21 @@ namespace millrace {
 class ProblemReport
 {
 public:
-    void error(ProblemKind kind, ProblemLocation location, const QString &where,
-               const QString &text)
+    ProblemReport() = default;
+    /// A compile error in one of `templates` is located there, instead of at the script.
+    explicit ProblemReport(std::vector<CodeTemplate> templates) : m_templates(std::move(templates))
+    {}
+
+    /// These two return the problem, which is valid until the next one is added.
+    ChannelProblem &error(ProblemKind kind, ProblemLocation location, const QString &where,
+                          const QString &text)
     {
-        add(ProblemSeverity::Error, kind, std::move(location), where, text);
+        return add(ProblemSeverity::Error, kind, std::move(location), where, text);
     }
-    void warning(ProblemKind kind, ProblemLocation location, const QString &where,
-                 const QString &text)
+    ChannelProblem &warning(ProblemKind kind, ProblemLocation location, const QString &where,
+                            const QString &text)
     {
-        add(ProblemSeverity::Warning, kind, std::move(location), where, text);
+        return add(ProblemSeverity::Warning, kind, std::move(location), where, text);
     }
 
     /// Adds `problems`, except those whose location already has an error.
@@ -48,9 +55,10 @@ public:
     bool hasError() const { return firstError(m_problems) != nullptr; }
 
 private:
-    void add(ProblemSeverity severity, ProblemKind kind, ProblemLocation location,
-             const QString &where, const QString &text);
+    ChannelProblem &add(ProblemSeverity severity, ProblemKind kind, ProblemLocation location,
+                        const QString &where, const QString &text);
 
+    std::vector<CodeTemplate> m_templates;
     std::vector<ChannelProblem> m_problems;
     std::set<QString> m_faultyTemplates; ///< Code templates already reported.
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/model/code_template.h"
 #include "engine/script/analysis/name_uses.h"
 
@@ -22,8 +23,10 @@ public:
     };
 
     /// `enabled` are the templates of `channel`, and `libraries` are all of the workspace.
+    /// `analyses` may be null.
     TemplateIndex(const ChannelId &channel, const std::vector<CodeTemplate> &enabled,
-                  const std::vector<CodeTemplateLibrary> &libraries);
+                  const std::vector<CodeTemplateLibrary> &libraries,
+                  std::shared_ptr<AnalysisCache> analyses);
 
     /// Returns the definition that a script in `context` sees, or else an enabled one that it does
     /// not see, or else any, or else null. The result lives as long as the index.
@@ -36,8 +39,9 @@ private:
         QString disabledLibrary = {};
         std::optional<std::map<QString, Definition>> definitions = {};
     };
-    static void analyze(Entry &entry);
+    void analyze(Entry &entry) const;
 
+    const std::shared_ptr<AnalysisCache> m_analyses;
     std::vector<Entry> m_entries; ///< The enabled ones come first.
 };
 

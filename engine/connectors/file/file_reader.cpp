@@ -231,17 +231,15 @@ ConnectorType FileReader::descriptor()
         std::vector<SettingProblem> problems = remoteSettingWarnings(properties);
         const SourceSettings source = SourceSettings::from(properties);
         const QByteArray action = properties.value("errorResponseAction").trimmed();
-        if ((action == "MOVE" || action == "DELETE") && source.responseVariable == "None"_L1) {
-            problems.push_back({ProblemSeverity::Warning, "errorResponseAction",
-                                u"this has no effect if the response is None."_s});
-        } else if (action == "DELETE" && source.processBatch) {
+        if (action == "DELETE" && source.processBatch) {
             problems.push_back({ProblemSeverity::Warning, "errorResponseAction",
                                 u"Delete has no effect if Process Batch is on."_s});
         }
         if (properties.trimmed("afterProcessingAction", u"NONE"_s) == "NONE"_L1) {
-            problems.push_back({ProblemSeverity::Warning, "afterProcessingAction",
-                                u"each file stays in place and is sent again at every poll. "
-                                "Choose Move or Delete to send it once."_s});
+            problems.push_back(
+                {ProblemSeverity::Warning, "afterProcessingAction",
+                 u"each file stays in place and is sent again at every poll, "
+                 "unless a script removes it. Choose Move or Delete to send it once."_s});
         }
         return problems;
     };

@@ -119,8 +119,9 @@ QByteArray written(const ChannelProblem &problem)
         "PortClash", "Destination", "TargetChannel", "Response", "Variable", "Word",
         "Function",  "Unreachable", "Setting",       "Pruning",  "Java",     "Portability"};
     static const QByteArrayList parts{
-        "Summary",    "Storage", "DataTypes",   "Attachments",         "Dependencies",
-        "Properties", "Filter",  "Transformer", "ResponseTransformer", "Scripts"};
+        "Summary",      "Storage",       "DataTypes",   "Attachments",         "Dependencies",
+        "Properties",   "Filter",        "Transformer", "ResponseTransformer", "Scripts",
+        "CodeTemplate", "GlobalScripts", "LinkedFolder"};
     const QByteArray connector = problem.location.connector
         ? QByteArray::number(*problem.location.connector)
         : QByteArray("-");
@@ -151,6 +152,9 @@ private Q_SLOTS:
     void warnsAboutWhatOieLacks_data();
     void warnsAboutWhatOieLacks();
     void checksSharedCodeAndExports();
+    void checksCodeThatNoChannelRuns();
+    void checksNamesInABatchScript();
+    void templatesThatClashAreStillFound();
 
 private:
     ChannelConfig channel(const Edit &edit) const
@@ -177,6 +181,13 @@ private:
     {
         QByteArrayList all;
         for (const ChannelProblem &problem : check(config))
+            all << written(problem);
+        return all;
+    }
+    QByteArrayList foundInWorkspace() const
+    {
+        QByteArrayList all;
+        for (const ChannelProblem &problem : m_engine->channels().checkWorkspace().result())
             all << written(problem);
         return all;
     }
@@ -647,7 +658,7 @@ void TestChannelCheck::aDestinationIsNeverLeftOut()
     const std::vector<ChannelProblem> problems = check(config);
     const ChannelProblem *error = firstError(problems);
     QVERIFY(error);
-    QCOMPARE(written(*error).left(34), QByteArray("Error Script 2 ResponseTransformer"));
+    QCOMPARE(written(*error), QByteArray("Error Script - CodeTemplate template:1"));
     QVERIFY(!deploy(config.id).ok());
 }
 
@@ -941,10 +952,10 @@ void TestChannelCheck::checksSharedCodeAndExports()
     };
     const QString inChannel = u"Channel \"%1\": Deploy script, line 2"_s.arg(config.name);
     const QString inTemplate = u"Code template 'Shims / values', line 1"_s;
-    QCOMPARE(found(config),
-             (QByteArrayList{"Warning Portability - Scripts Deploy:2",
-                             "Warning Portability - Dependencies :1",
-                             "Warning Portability - Dependencies :1"}));
+    QCOMPARE(found(config), QByteArrayList{"Warning Portability - Scripts Deploy:2"});
+    QCOMPARE(foundInWorkspace(),
+             (QByteArrayList{"Warning Portability - CodeTemplate t:1",
+                             "Warning Portability - GlobalScripts Undeploy:1"}));
     QCOMPARE(placesIn(m_engine->channels().exportChannel(config.id)),
              (QStringList{inChannel, inTemplate}));
     QCOMPARE(placesIn(configuration.exportCodeTemplateLibrary(u"l"_s)), QStringList(inTemplate));
@@ -956,6 +967,61 @@ void TestChannelCheck::checksSharedCodeAndExports()
                 .ok());
     QCOMPARE(found(config), QByteArrayList());
     QCOMPARE(placesIn(configuration.exportWorkspace()), QStringList());
+}
+
+void TestChannelCheck::checksCodeThatNoChannelRuns()
+{
+    ConfigurationService &configuration = m_engine->configuration();
+    const CodeTemplate broken{u"f"_s, "\nvar = 1;", {CodeContext::Deploy}, u"t"_s};
+    QVERIFY(configuration
+                .saveCodeTemplateLibraries({{u"l"_s, u"Unused"_s, {}, 1, false, {}, {}, {broken}}},
+                                           Unconditional())
+                .result()
+                .ok());
+    ChannelScripts global;
+    global.undeploy = u"var = 2;"_s;
+    QVERIFY(configuration.saveGlobalScripts(global, Unconditional()).result().ok());
+    QCOMPARE(foundInWorkspace(),
+             (QByteArrayList{"Error Script - GlobalScripts Undeploy:1",
+                             "Error Script - CodeTemplate t:2"}));
+
+    QVERIFY(configuration.saveCodeTemplateLibraries({}, Unconditional()).result().ok());
+    global.undeploy = u"$('ofSomeChannel');\nmissing();"_s;
+    QVERIFY(configuration.saveGlobalScripts(global, Unconditional()).result().ok());
+    QCOMPARE(foundInWorkspace(), QByteArrayList{"Warning Function - GlobalScripts Undeploy:2"});
+}
+
+void TestChannelCheck::checksNamesInABatchScript()
+{
+    const ChannelConfig config = channel([](PropertyTree &c) {
+        PropertyTree &source = *c.child("sourceConnector");
+        source.set("properties/sourceConnectorProperties/processBatch", "true");
+        source.set("transformer/inboundProperties/batchProperties/splitType", "JavaScript");
+        source.set("transformer/inboundProperties/batchProperties/batchScript",
+                   "var line = reader.readLine();\nreturn missing(line);");
+    });
+    const QByteArrayList all = found(config);
+    QVERIFY(all.contains("Warning Function 0 DataTypes :2"));
+    QVERIFY(!all.contains("Warning Word 0 DataTypes :1"));
+}
+
+// Validation leaves out templates that are known to compile, and must still agree with deployment.
+void TestChannelCheck::templatesThatClashAreStillFound()
+{
+    const ChannelConfig config = channel(setting("deployScript", "logger.info(1);"));
+    QVERIFY(save(config).ok());
+    for (const CodeContext second : {CodeContext::Undeploy, CodeContext::Deploy}) {
+        const std::vector<CodeTemplate> templates{
+            {u"a"_s, "let twice = 1;", {CodeContext::Deploy}, u"a"_s},
+            {u"b"_s, "let twice = 2;", {second}, u"b"_s}};
+        QVERIFY(m_engine->configuration()
+                    .saveCodeTemplateLibraries({{u"l"_s, u"L"_s, {}, 1, true, {}, {}, templates}},
+                                               Unconditional())
+                    .result()
+                    .ok());
+        const bool hasError = firstError(check(config)) != nullptr;
+        QCOMPARE(hasError, !deploy(config.id).ok());
+    }
 }
 
 MILLRACE_TEST(TestChannelCheck)

@@ -244,7 +244,8 @@ void TestJavaNeeds::namesTheLine()
     QCOMPARE(needs[0].where, u"Deploy, line 2"_s);
     QCOMPARE(needs[0].location.line, 2);
     QCOMPARE(needs[1].where, u"Code template \"Library\", line 3"_s);
-    QCOMPARE(needs[1].location.line, 0);
+    QVERIFY(needs[1].location.part == ProblemPart::CodeTemplate);
+    QCOMPARE(needs[1].location.line, 3);
 }
 
 void TestJavaNeeds::survivesHostileScripts()

@@ -158,7 +158,8 @@ struct Repository : TestWorkspace
     bool matchesClone(const ChannelId &which) const
     {
         TestWorkspace clone;
-        require(clone->folder().load(root));
+        if (!require(clone->folder().load(root)).isEmpty())
+            return false;
         PropertyTree ours = withoutRevisions(channel(which).document);
         return ours == withoutRevisions(clone.channel(which).document);
     }

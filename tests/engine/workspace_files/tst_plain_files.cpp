@@ -443,6 +443,19 @@ private Q_SLOTS:
         };
         require(workspace->deployment().apply(ChannelAction::Deploy, id));
         QVERIFY(isInProblems(id) && !isInProblems(u"two"_s));
+        QVERIFY(workspace->channels().checkWorkspace().result().empty());
+
+        library.enabledChannels.clear();
+        Linked unused;
+        require(unused->configuration().saveCodeTemplateLibraries({library}, Unconditional()));
+        QCOMPARE(unused.sync(), QString());
+        putContent(unused.file(file), "changed();");
+        library.templates.front().code = "edited();";
+        require(unused->configuration().saveCodeTemplateLibraries({library}, Unconditional()));
+        require(unused->folder().synchronize());
+        const std::vector<ChannelProblem> shared = unused->channels().checkWorkspace().result();
+        QCOMPARE(shared.size(), size_t(1));
+        QVERIFY(shared.front().text.contains(file));
     }
 
     void aCloneGetsDocumentTypesAndAs4WithoutSecrets()

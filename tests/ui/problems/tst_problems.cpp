@@ -42,6 +42,8 @@ private Q_SLOTS:
     void cleanup();
     void savedChannelsAreChecked();
     void aSaveChecksOthersOnlyForConflicts();
+    void aSaveUpdatesWarningsAboutItsVariables();
+    void listsSharedProblemsOnce();
     void checksUnsavedEdits();
     void resultsOfAnOlderStateAreDropped();
     void anUnsavedEditIsForgottenWithItsDocument();
@@ -170,6 +172,42 @@ void tst_Problems::aSaveChecksOthersOnlyForConflicts()
     save(u"One"_s, port(7001), one);
     QVERIFY(waitForIdle());
     QCOMPARE(kinds(two), QStringList());
+}
+
+void tst_Problems::aSaveUpdatesWarningsAboutItsVariables()
+{
+    const ChannelId reader = save(u"Reader"_s, deployScript("logger.info($('wardOfTheDay'));"));
+    const ChannelId writer = save(u"Writer"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(kinds(reader), QStringList{warning(ProblemKind::Variable)});
+    save(u"Writer"_s, deployScript("$g('wardOfTheDay', 1);"), writer);
+    QVERIFY(waitForIdle());
+    QCOMPARE(kinds(reader), QStringList());
+    save(u"Writer"_s, {}, writer);
+    QVERIFY(waitForIdle());
+    QCOMPARE(kinds(reader), QStringList{warning(ProblemKind::Variable)});
+}
+
+void tst_Problems::listsSharedProblemsOnce()
+{
+    for (const QString &name : {u"One"_s, u"Two"_s}) {
+        save(name, [](PropertyTree &document) {
+            document.set("exportData/metadata/pruningSettings/pruneMetaDataDays", "7");
+            document.set("exportData/metadata/pruningSettings/archiveEnabled", "false");
+        });
+    }
+    ChannelScripts scripts;
+    scripts.undeploy = u"\nvar = 1;"_s;
+    QVERIFY(await(m_workspace->engine().configuration().saveGlobalScripts(scripts, Unconditional()))
+                .ok());
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_list->channels(), std::vector<ChannelId>{ProblemList::workspaceId});
+    QCOMPARE(kinds(ProblemList::workspaceId),
+             (QStringList{error(ProblemKind::Script), warning(ProblemKind::Pruning)}));
+    QCOMPARE(m_list->count(), (ProblemList::Count{1, 1}));
+    const NavigationTarget target = ProblemList::targetFor(
+        ProblemList::workspaceId, m_list->problemsOf(ProblemList::workspaceId).front());
+    QVERIFY(target == (NavigationTarget{PageId::GlobalScripts, {}, ScriptPlace{u"Undeploy"_s, 2}}));
 }
 
 void tst_Problems::savedChannelsAreChecked()
