@@ -152,7 +152,9 @@ def every_version_2_connector_is_converted(w):
         old_channel(kind, old_connector(kind, protocol=protocol))
         for kind, protocol in sources.items()
     ]
-    channels.append(old_channel("all", old_connector("Channel Reader"), *map(old_connector, kinds)))
+    required = {"JMS Writer": {"host": "orders"}}
+    destinations = [old_connector(kind, **required.get(kind, {})) for kind in kinds]
+    channels.append(old_channel("all", old_connector("Channel Reader"), *destinations))
     report = w.imports(f"<list>{''.join(channels)}</list>")
     assert report.count("migrated from version 2.2.1.5861") == len(channels), report
     assert not any(

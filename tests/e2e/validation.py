@@ -521,5 +521,12 @@ def equal_numbers_of_destinations_come_with_a_free_one(w):
     assert "<metaDataId>1<" in line_of(folder / problem["file"], problem["line"])
 
 
+@check
+def a_jms_sender_needs_a_destination_name(w):
+    sender = "JMS Sender", "JmsDispatcher", {"destinationName": ""}
+    found = problems(w, folder_of(w, w.channel("a", destination=sender)), code=1)
+    expect([p["severity"] for p in found if "empty" in p["text"]], [ERROR])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox, faults=len(FAULTS), seed=1, kilobytes=25))

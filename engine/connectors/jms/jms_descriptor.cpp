@@ -159,8 +159,14 @@ ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> 
     type.iconName = u"stack"_s;
     type.summary = jmsSummary;
     type.externalResources = jmsResources;
-    type.overriddenSettings = [](const PropertyTree &properties) {
-        return blankSettingWarnings(properties, {"destinationName"});
+    type.overriddenSettings = [mode](const PropertyTree &properties) {
+        std::vector<SettingProblem> problems = blankSettingWarnings(properties,
+                                                                    {"destinationName"});
+        if (mode == ConnectorMode::Destination) { // It would fail each message.
+            for (SettingProblem &problem : problems)
+                problem.severity = ProblemSeverity::Error;
+        }
+        return problems;
     };
     type.addAction({.id = "use-embedded-broker",
                     .label = SpecText::tr("Use the Embedded Broker"),
