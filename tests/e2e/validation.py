@@ -528,5 +528,26 @@ def a_jms_sender_needs_a_destination_name(w):
     expect([p["severity"] for p in found if "empty" in p["text"]], [ERROR])
 
 
+@check
+def a_mistyped_jdbc_url_is_an_error_in_a_folder_too(w):
+    urls = {  # Whether no driver can accept it.
+        "jdbc:postgress://db/lab": True,
+        "jdbc:sqlserver://db:port;databaseName=lab": True,
+        "jdbc:jtds:sqlserver:/db/lab": True,
+        "jdbc:oracle:thin:db:1521:lab": True,
+        "jdbc:sqlserver://db;vendorOption=1": False,
+        "jdbc:sqlserver://[::1]:1433": False,
+        "jdbc:h2:mem:lab": False,
+    }
+    settings = {"driver": "org.postgresql.Driver", "query": "delete from a"}
+    files = [
+        w.channel(f"c{n}", None, ("Database Writer", "DatabaseDispatcher", settings | {"url": url}))
+        for n, url in enumerate(urls)
+    ]
+    found = problems(w, folder_of(w, *files), code=1)
+    refused = {p["channel"] for p in found if p["severity"] == ERROR}
+    expect({url: f"c{n}" in refused for n, url in enumerate(urls)}, urls)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox, faults=len(FAULTS), seed=1, kilobytes=25))

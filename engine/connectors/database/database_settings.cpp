@@ -12,6 +12,7 @@
 #include "engine/model/problem_subject.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 
 namespace millrace {
 
@@ -113,6 +114,24 @@ std::vector<SettingProblem> connectionWarnings(const PropertyTree &properties)
     return warnings;
 }
 
+// Returns whether a URL that no built-in driver accepts is wrong for the vendor's driver too.
+bool isMistypedUrl(const QString &url, const QString &driver)
+{
+    static const QRegularExpression vendor(u"^jdbc:((jtds:)?sqlserver|oracle):"_s);
+    static const QRegularExpression vendorForm(
+        uR"(^jdbc:((jtds:)?sqlserver://(\[[^\]]+\]|[^:;/\s]*)(:\d+)?([;/]|$)|oracle:(thin|oci8?):.*@.))"_s);
+    if (url.contains(vendor))
+        return !url.contains(vendorForm);
+    // The scheme starts like that of the selected driver, as in jdbc:postgress, and is no variant
+    // of it, such as jdbc:mysql+srv.
+    const QString scheme = url.section(u':', 1, 1);
+    return std::ranges::any_of(driverChoices(), [&](const DriverChoice &choice) {
+        const QString expected = QString::fromLatin1(choice.urlTemplate).section(u':', 1, 1);
+        return driver == QLatin1String(choice.className) && scheme.startsWith(expected.left(2))
+            && scheme.section(u'+', 0, 0) != expected;
+    });
+}
+
 } // namespace
 
 std::vector<PropertySpec> databaseConnectionSpecs(PropertyUse use)
@@ -212,7 +231,7 @@ Result<void> checkDatabaseSettings(const ConnectorContext &context)
     if (url)
         return {};
     QString message = u"url: %1"_s.arg(url.error().message);
-    if (JdbcUrl::needsJdbcDriver(text)) {
+    if (JdbcUrl::needsJdbcDriver(text) && !isMistypedUrl(text, properties.trimmed("driver"))) {
         message += message.endsWith(u'.') ? u" "_s : u". "_s;
         message += ProblemSubject{ProblemSubject::Kind::JdbcDriver, JdbcUrl::scheme(text)}.phrase();
     }
