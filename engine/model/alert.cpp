@@ -85,6 +85,9 @@ QStringList alertPortabilityWarnings(const Alert &alert)
         warnings << u"Alert \"%1\": OIE ignores its conditions, and fires it only for errors"_s.arg(
             alert.name);
     }
+    if (alert.trigger.types.contains(ErrorEventType::Warning))
+        warnings << u"Alert \"%1\": OIE does not know the type for message warnings"_s.arg(
+            alert.name);
     if (alert.notifiesDesktop)
         warnings << u"Alert \"%1\": OIE shows no desktop notification"_s.arg(alert.name);
     return warnings;

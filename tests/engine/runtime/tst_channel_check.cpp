@@ -2,6 +2,7 @@
 // Tests channel validation, and that only errors prevent deployment.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "engine/model/alert.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
 #include "tests/support/test_main.h"
@@ -154,6 +155,7 @@ private Q_SLOTS:
     void checksSharedCodeAndExports();
     void checksCodeThatNoChannelRuns();
     void checksNamesInABatchScript();
+    void anAlertOnWarningsIsNotPortable();
     void templatesThatClashAreStillFound();
 
 private:
@@ -1022,6 +1024,16 @@ void TestChannelCheck::templatesThatClashAreStillFound()
         const bool hasError = firstError(check(config)) != nullptr;
         QCOMPARE(hasError, !deploy(config.id).ok());
     }
+}
+
+void TestChannelCheck::anAlertOnWarningsIsNotPortable()
+{
+    Alert alert;
+    alert.notifiesDesktop = false;
+    alert.trigger.types = {ErrorEventType::Any};
+    QCOMPARE(alertPortabilityWarnings(alert), QStringList());
+    alert.trigger.types.insert(ErrorEventType::Warning);
+    QVERIFY(alertPortabilityWarnings(alert).join(u' ').contains(u"message warnings"_s));
 }
 
 MILLRACE_TEST(TestChannelCheck)
