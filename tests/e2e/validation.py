@@ -549,5 +549,25 @@ def a_mistyped_jdbc_url_is_an_error_in_a_folder_too(w):
     expect({url: f"c{n}" in refused for n, url in enumerate(urls)}, urls)
 
 
+@check
+def as4_import_names_unknown_certificates_and_channels(w):
+    w.run("import", w.channel("known"))
+    profile = {
+        "policy": "plain",
+        "direction": "INBOUND",
+        "own": {"id": "we"},
+        "partner": {"id": "they"},
+        "service": "files",
+        "action": "put",
+    }
+    profiles = [
+        profile | {"name": "good", "channel": "known"},
+        profile | {"name": "bad", "channel": "gone", "action": "get", "ownCertificates": ["lost"]},
+    ]
+    text = json.dumps({"policies": [{"name": "plain"}], "profiles": profiles})
+    said = w.run("as4", "import", w.file(text)).stderr
+    expect(re.findall(r'"(\w+)" names the \w+ "(\w+)"', said), [("bad", "lost"), ("bad", "gone")])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox, faults=len(FAULTS), seed=1, kilobytes=25))

@@ -109,8 +109,11 @@ struct ActionTable
         Need need = needs == ActionNeeds::RunningEngine ? Need::RunningEngine : Need::Write;
         if (needs == ActionNeeds::ReadAccess || needs == ActionNeeds::OutputFile)
             need = Need::Inspect;
-        ASSIGN_OR_RETURN(const EngineServices services,
-                         engine.open(need, rpc::Subscription::Status));
+        // What is read from a file may refer to the rest of the configuration.
+        const rpc::Subscription subscription = needs == ActionNeeds::Input
+            ? rpc::Subscription::Everything
+            : rpc::Subscription::Status;
+        ASSIGN_OR_RETURN(const EngineServices services, engine.open(need, subscription));
         const ActionAnswer answer = retryOnConflict([&] {
             Call call(services, ActionArguments(arguments, input));
             return (*action)->run(call);

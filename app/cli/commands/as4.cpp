@@ -2,6 +2,7 @@
 // The actions of `millrace as4`.
 #include "app/cli/commands/action_table.h"
 #include "app/cli/commands/commands.h"
+#include "app/cli/commands/console.h"
 #include "app/cli/message_json.h"
 #include "engine/api/as4_service.h"
 #include "engine/settings/as4_configuration.h"
@@ -92,8 +93,10 @@ class As4Call : public ActionArguments
 {
 public:
     As4Call(const EngineServices &services, const ActionArguments &arguments)
-        : ActionArguments(arguments), m_service(services.as4)
+        : ActionArguments(arguments), m_services(services), m_service(services.as4)
     {}
+
+    const EngineServices &services() const { return m_services; }
 
     template<typename Method, typename... Arguments>
     auto resultOf(Method method, const Arguments &...arguments)
@@ -119,8 +122,40 @@ public:
     }
 
 private:
+    const EngineServices &m_services;
     As4Service &m_service;
 };
+
+// These are warnings, because the certificate or the channel may be imported next.
+void warnOfUnknownReferences(const as4::Profile &profile, const EngineServices &services)
+{
+    const auto warn = [&profile](const QString &kind, const QString &name) {
+        printError(u"warning: the profile \"%1\" names the %2 \"%3\", which the workspace does not "
+                   "have. Import it, or correct the name."_s.arg(profile.name, kind, name),
+                   LogLevel::Warning);
+    };
+    QStringList aliases = profile.ownCertificates + profile.partnerCertificates;
+    aliases << profile.tlsTrustedCertificate << profile.tlsClientCertificate;
+    aliases.removeDuplicates();
+    aliases.removeAll(QString());
+    for (const CertificateInfo &certificate : services.configuration.certificates())
+        aliases.removeAll(certificate.alias);
+    for (const QString &alias : std::as_const(aliases))
+        warn(u"certificate"_s, alias);
+
+    const QString prefix = u"channel://"_s;
+    QStringList channels{profile.channel};
+    if (profile.notificationTarget.startsWith(prefix))
+        channels << profile.notificationTarget.mid(prefix.size());
+    channels.removeDuplicates();
+    channels.removeAll(QString());
+    for (const ChannelSnapshot &channel : services.channels.snapshots()) {
+        channels.removeAll(channel.id);
+        channels.removeAll(channel.name);
+    }
+    for (const QString &channel : std::as_const(channels))
+        warn(u"channel"_s, channel);
+}
 
 ActionAnswer importAs4Configuration(As4Call &c)
 {
@@ -128,6 +163,10 @@ ActionAnswer importAs4Configuration(As4Call &c)
     const as4::Configuration read = c.valueOf(as4::configurationFromJson(c.input, before));
     const ActionAnswer saved = c.call(&As4Service::save, read.policies, read.profiles,
                                       Unconditional());
+    if (saved) {
+        for (const as4::Profile &profile : read.profiles)
+            warnOfUnknownReferences(profile, c.services());
+    }
     return saved && read.settings != before
         ? c.call(&As4Service::saveSettings, read.settings, before)
         : saved;
