@@ -101,7 +101,7 @@ struct OptionBuilder
     OptionBuilder folder() const
     {
         return option("--folder", "DIR",
-                      "Use these plain files; by default, those at or above here")
+                      "Use these plain or exported files; by default, those here")
             .exclusive("--folder", "--data-dir");
     }
     OptionBuilder configurationMap() const

@@ -44,8 +44,9 @@ public:
     /// they return. Fails with NotFound like resolve(), or with Invalid for any other issue.
     virtual QFuture<Result<void>> setAside(const QString &item) = 0;
     /// Stores what tests need of `folder` without review, and neither links nor changes it. This is
-    /// meant for a temporary workspace. Fails with Invalid at the first item that cannot be used.
-    virtual QFuture<Result<void>> load(const QString &folder) = 0;
+    /// meant for a temporary workspace. Returns the reason for each item that cannot be used, which
+    /// starts with the path of a file. Fails if the folder as a whole cannot be read.
+    virtual QFuture<Result<QStringList>> load(const QString &folder) = 0;
 
 Q_SIGNALS:
     void statusChanged();

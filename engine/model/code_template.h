@@ -83,6 +83,9 @@ struct CodeTemplateLibrary
     bool operator==(const CodeTemplateLibrary &) const = default;
 };
 
+/// The ID of the library that collects the templates that are imported without one.
+inline constexpr char looseTemplatesLibraryId[] = "imported-code-templates";
+
 /// Returns the executable templates of the libraries enabled for `channel`, each renamed to
 /// "library / template".
 std::vector<CodeTemplate> codeTemplatesOf(const ChannelId &channel,

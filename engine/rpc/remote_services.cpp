@@ -527,7 +527,10 @@ public:
         return call(__func__, item, version, side, undelivered);
     }
     QFuture<Result<void>> setAside(const QString &item) override { return call(__func__, item); }
-    QFuture<Result<void>> load(const QString &folder) override { return call(__func__, folder); }
+    QFuture<Result<QStringList>> load(const QString &folder) override
+    {
+        return call(__func__, folder);
+    }
 };
 
 class RemoteMonitorService final : public MonitorService, private Proxy

@@ -342,12 +342,13 @@ QFuture<Result<void>> LocalFolderService::resolve(const QString &item, const QBy
     return m_runner.change(folderChangeKey, {name, {{u"item"_s, item}}}, work);
 }
 
-QFuture<Result<void>> LocalFolderService::load(const QString &folder)
+QFuture<Result<QStringList>> LocalFolderService::load(const QString &folder)
 {
-    const auto work = [this, folder]() -> Result<void> {
+    const auto work = [this, folder]() -> Result<QStringList> {
         ASSIGN_OR_RETURN(const ProjectFolder project, ProjectFolder::read(folder));
-        if (!project.errors().empty())
-            return project.errors().front();
+        QStringList reasons;
+        for (const Error &error : project.errors())
+            reasons << error.message;
         RETURN_IF_ERROR(m_items.importSettings(project.settings(), FolderItems::Consent::Given));
         for (FoundItem found : project.items()) {
             if (found.key.kind == FolderItemKind::As4) // A profile could start to pull messages.
@@ -362,10 +363,9 @@ QFuture<Result<void>> LocalFolderService::load(const QString &folder)
                                 FolderTrust::Untrusted, *current)
                 : current.error();
             if (!stored)
-                return Error{stored.error().code,
-                             u"%1: %2"_s.arg(found.mainPath(), stored.error().message)};
+                reasons << u"%1: %2"_s.arg(found.mainPath(), stored.error().message);
         }
-        return {};
+        return reasons;
     };
     return m_runner.change(folderChangeKey, {u"Load folder"_s, {{u"path"_s, folder}}}, work);
 }

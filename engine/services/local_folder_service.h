@@ -42,7 +42,7 @@ public:
     QFuture<Result<void>> resolve(const QString &item, const QByteArray &version, FolderSide side,
                                   UndeliveredMessages undelivered) override;
     QFuture<Result<void>> setAside(const QString &item) override;
-    QFuture<Result<void>> load(const QString &folder) override;
+    QFuture<Result<QStringList>> load(const QString &folder) override;
 
     bool isLinked() const override { return !status().folder.isEmpty(); }
     QStringList readForScript(const ChannelId &id) override;

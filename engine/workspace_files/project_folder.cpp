@@ -2,8 +2,10 @@
 #include "engine/workspace_files/project_folder.h"
 
 #include "engine/authoring/document_fields.h"
+#include "engine/authoring/export_file.h"
 #include "engine/base/literals.h"
 #include "engine/channel_tests/test_files.h"
+#include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/millrace_settings.h"
@@ -14,6 +16,7 @@
 #include "engine/workspace_files/lookup_items.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 namespace millrace {
 
@@ -106,6 +109,39 @@ void appendList(PropertyTree &parent, const QByteArray &name, std::vector<Proper
     std::ranges::move(elements, std::back_inserter(parent.child(name)->children));
 }
 
+// Judges by the start of the file, because a repository may also have large messages in XML.
+bool looksLikeExport(const QString &path)
+{
+    constexpr qint64 headBytes = 4096;
+    static const QRegularExpression start(
+        uR"(^[^<]*(?:<\?.*?\?>\s*|<!--.*?-->\s*)*+<(?:(?:list(?:\s[^>]*)?>\s*<)?)"
+        uR"((?:channel|channelGroup|codeTemplate|codeTemplateLibrary|alertModel|serverConfiguration)[\s>])"
+        uR"(|map>\s*<entry>\s*<string>(?:(?:Und|D)eploy<|P(?:re|ost)processor<|[^<]*</string>\s*<com\.mirth\.)))"_s,
+        QRegularExpression::DotMatchesEverythingOption);
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly)
+        && QString::fromLatin1(file.read(headBytes)).contains(start);
+}
+
+// Returns the sorted paths of the exported files in `folder`, and in `depth` levels below it.
+QStringList exportsIn(const QDir &folder, int depth)
+{
+    QStringList paths;
+    for (const QString &name :
+         folder.entryList({u"*.xml"_s}, QDir::Files | QDir::NoSymLinks, QDir::Name)) {
+        if (looksLikeExport(folder.filePath(name)))
+            paths << folder.filePath(name);
+    }
+    if (depth == 0)
+        return paths;
+    for (const QString &name :
+         folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks, QDir::Name)) {
+        if (!ProjectFolder::isProject(folder.filePath(name)))
+            paths += exportsIn(QDir(folder.filePath(name)), depth - 1);
+    }
+    return paths;
+}
+
 } // namespace
 
 bool ProjectFolder::isProject(const QString &folder)
@@ -155,6 +191,78 @@ Result<ProjectFolder> ProjectFolder::read(const QString &root)
     return project;
 }
 
+bool ProjectFolder::hasExports(const QString &folder)
+{
+    return !exportsIn(QDir(folder), 2).isEmpty();
+}
+
+Result<ProjectFolder> ProjectFolder::readExports(const QString &path)
+{
+    constexpr int maxDepth = 32;
+    const QFileInfo top(path);
+    if (!top.exists())
+        return Error{ErrorCode::NotFound, u"%1: there is no such file or folder"_s.arg(path)};
+    const QStringList files = top.isDir() ? exportsIn(QDir(top.absoluteFilePath()), maxDepth)
+                                          : QStringList(path);
+    if (files.isEmpty()) {
+        return Error{ErrorCode::NotFound,
+                     u"%1 has neither files that OIE has exported, nor the layout of Millrace or "
+                     "mirthSync"_s.arg(path)};
+    }
+    ProjectFolder project;
+    project.m_root = path;
+    for (const QString &file : files)
+        project.addExport(file,
+                          top.isDir() ? QDir(top.absoluteFilePath()).relativeFilePath(file) : file);
+    std::ranges::stable_partition(project.m_exports, &ExportedFile::hasChannels);
+    // Any file can have code templates, and a later one replaces those of an earlier one.
+    for (const ExportedFile &file : project.m_exports) {
+        project.m_items.push_back({.key = {FolderItemKind::CodeTemplates},
+                                   .files = {{file.path, file.xml}},
+                                   .mainFile = file.path,
+                                   .path = file.path});
+    }
+    return project;
+}
+
+void ProjectFolder::addExport(const QString &file, const QString &shownPath)
+{
+    const Result<QByteArray> xml = authoring::readExportFile(file);
+    const Result<ImportFile> content = xml ? readChannels(*xml) : xml.error();
+    if (!content) {
+        m_errors.push_back(
+            {content.error().code, u"%1: %2"_s.arg(shownPath, content.error().message)});
+        return;
+    }
+    if (content->skipped > 0) {
+        m_errors.push_back(
+            {ErrorCode::Invalid,
+             u"%1: only a part can be read. %2"_s.arg(shownPath, content->warnings.join(u"; "_s))});
+    }
+    m_exports.push_back({shownPath, *xml, !content->channels.empty()});
+    FoundItem found{
+        .key = {}, .files = {{shownPath, *xml}}, .mainFile = shownPath, .path = shownPath};
+    for (const ChannelConfig &channel : content->channels) {
+        found.key.id = channel.id;
+        found.item = FolderItem{channel.document};
+        if (const auto other = std::ranges::find(m_items, found.key, &FoundItem::key);
+            other != m_items.end()) {
+            if (other->item->document != channel.document) {
+                m_omissions
+                    << u"%1: the channel \"%2\" is left out, because %3 has another version "
+                       "of it"_s.arg(other->path, other->item->name(), shownPath);
+            }
+            m_items.erase(other);
+        }
+        m_items.push_back(found);
+    }
+    if (content->globalScripts) {
+        found.key = {FolderItemKind::GlobalScripts};
+        found.item = FolderItem();
+        m_items.push_back(found);
+    }
+}
+
 const FoundItem *ProjectFolder::item(const FolderKey &key) const
 {
     const auto found = std::ranges::find(m_items, key, &FoundItem::key);
@@ -163,6 +271,8 @@ const FoundItem *ProjectFolder::item(const FolderKey &key) const
 
 ChannelId ProjectFolder::channelAt(const QString &path) const
 {
+    if (!m_exports.empty())
+        return {};
     const QString relative =
         QDir(QDir(m_root).canonicalPath()).relativeFilePath(QDir(path).canonicalPath()) + u'/';
     for (const FoundItem &found : m_items) {
@@ -212,12 +322,21 @@ std::optional<FilePlace> ProjectFolder::placeOf(const ChannelId &channel,
 
 std::optional<FilePlace> ProjectFolder::placeOfTemplate(const QString &id, int line) const
 {
-    const FoundItem *found = item({FolderItemKind::CodeTemplates});
-    for (const QString &xmlPath : found ? xmlFilesOf(*found) : QStringList()) {
-        const Result<PropertyTree> root = readXmlWithLines(found->files.value(xmlPath));
-        if (const PropertyTree *code = root ? findDefinition(*root, "codeTemplate", id) : nullptr) {
-            const PropertyTree *script = code->find("properties/code");
-            return placeOfElement(*found, xmlPath, script ? *script : *code, script ? line : 0);
+    for (auto each = m_items.rbegin(); each != m_items.rend(); ++each) {
+        const FoundItem &found = *each;
+        if (found.key.kind != FolderItemKind::CodeTemplates)
+            continue;
+        for (const QString &xmlPath : xmlFilesOf(found)) {
+            const QByteArray xml = found.files.value(xmlPath);
+            if (!xml.contains("<codeTemplate"))
+                continue;
+            const Result<PropertyTree> root = readXmlWithLines(xml);
+            if (const PropertyTree *code = root ? findDefinition(*root, "codeTemplate", id)
+                                                : nullptr) {
+                const PropertyTree *script = code->find("properties/code");
+                script = script ? script : code->child("code"); // Before version 3.3.
+                return placeOfElement(found, xmlPath, script ? *script : *code, script ? line : 0);
+            }
         }
     }
     return std::nullopt;
@@ -260,6 +379,11 @@ QByteArray ProjectFolder::toServerConfiguration() const
 
 Result<QString> ProjectFolder::saveTest(const ChannelId &channel, const ChannelTest &test)
 {
+    if (!m_exports.empty()) {
+        return Error{ErrorCode::Invalid,
+                     u"exported files have no place for tests. Import them, and link the workspace "
+                     "to a folder with \"millrace folder --link DIR\""_s};
+    }
     const auto found = std::ranges::find(m_items, FolderKey{FolderItemKind::Channel, channel},
                                          &FoundItem::key);
     if (found == m_items.end())

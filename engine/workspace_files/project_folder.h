@@ -18,9 +18,20 @@ struct FilePlace
     QString toString() const { return path + u':' + QString::number(line); }
 };
 
+/// A file that OIE's Administrator has exported.
+struct ExportedFile
+{
+    QString path; ///< Like that of a FilePlace.
+    QByteArray xml; ///< Ready to be imported.
+    bool hasChannels = false;
+};
+
 /// The channels, code and tests in a folder of plain files, in any FolderLayout, as they were when
 /// it was read. This is how code that does not synchronize a folder uses one. To run its channels,
 /// pass root() to FolderService::load().
+///
+/// It can also stand for exported files, which have no layout and are never written. To run their
+/// channels, import exports().
 ///
 /// Methods block. The const ones are thread-safe.
 class ProjectFolder
@@ -36,8 +47,18 @@ public:
     /// or with Io. Items that cannot be used are in errors() instead.
     static Result<ProjectFolder> read(const QString &root);
 
+    /// Returns whether there is an exported file in `folder`, or at most two levels below it.
+    static bool hasExports(const QString &folder);
+    /// Reads the exported file `path`, or all in and below the folder `path`, except in hidden
+    /// folders and projects. Fails with NotFound if there is none. Unreadable ones are in errors().
+    static Result<ProjectFolder> readExports(const QString &path);
+
+    /// Returns the readable files of readExports(). Those with channels come first, so that a
+    /// library's own file replaces the copies in them.
+    const std::vector<ExportedFile> &exports() const { return m_exports; }
     const QString &root() const { return m_root; }
-    /// Returns the items that can be used, channels first.
+    /// Returns the items that can be used, channels first. For exported files, they only give
+    /// places.
     const std::vector<FoundItem> &items() const { return m_items; }
     /// Returns the reason for each of the others. It starts with the path of a file.
     const std::vector<Error> &errors() const { return m_errors; }
@@ -61,11 +82,14 @@ public:
     /// Returns what OIE knows of the project, as a `<serverConfiguration>` file to import.
     QByteArray toServerConfiguration() const;
     /// Writes a test of a channel like TestService::saveTest(), and returns its folder relative to
-    /// the top. Fails like that method, or with Io.
+    /// the top. Fails like that method, with Io, or with Invalid for exported files.
     Result<QString> saveTest(const ChannelId &channel, const ChannelTest &test);
 
 private:
+    void addExport(const QString &file, const QString &shownPath);
+
     QString m_root;
+    std::vector<ExportedFile> m_exports;
     std::vector<FoundItem> m_items;
     std::vector<Error> m_errors;
     QStringList m_omissions;

@@ -79,7 +79,7 @@ CodeTemplateLibrary libraryFor(const CodeTemplate &code,
                                const std::vector<CodeTemplateLibrary> &known)
 {
     CodeTemplateLibrary fallback;
-    fallback.id = u"imported-code-templates"_s;
+    fallback.id = QLatin1String(looseTemplatesLibraryId);
     fallback.name = u"Imported code templates"_s;
     for (const CodeTemplateLibrary &library : known) {
         if (std::ranges::count(library.templates, code.id, &CodeTemplate::id) > 0)

@@ -194,7 +194,8 @@ def a_folder_is_imported_again_after_a_pull(w):
     expect(w.result("lab"), "5 ug North")
     (w.repo / MIRTH_SYNC_STEP).unlink()
     assert MIRTH_SYNC_STEP in w.run("import", "--replace", w.repo, code=1).stderr
-    assert "not a folder of mirthSync" in w.run("import", w.folder, code=1).stderr
+    (empty := w.folder / "empty").mkdir()
+    assert "nor the layout of Millrace or mirthSync" in w.run("import", empty, code=1).stderr
 
 
 @check

@@ -22,6 +22,7 @@ from certificates import tls_plugin
 from driver import TESTS, reserve_port
 from git_folders import GitSandbox
 from harness import check, configure, expect, main
+from import_sandbox import libraries
 from session import PROTOCOL
 
 # The outcomes of a fault. With SERVER, this machine refuses the channel, but another one may not.
@@ -357,10 +358,10 @@ def generate(w):
 def everyone_finds_the_same_faults(w):
     samples = list(generate(w))
     channels = {each.name: each.xml() for s, _, _ in samples for each in (s, s.twin) if each}
-    libraries = "".join(library_xml(name, template_xml(name)) for name in LIBRARIES)
+    shared = "".join(library_xml(name, template_xml(name)) for name in LIBRARIES)
     w.imports(
         f'<serverConfiguration version="4.5.2"><channels>{"".join(channels.values())}</channels>'
-        f"<codeTemplateLibraries>{libraries}</codeTemplateLibraries></serverConfiguration>",
+        f"<codeTemplateLibraries>{shared}</codeTemplateLibraries></serverConfiguration>",
         *("--accept", "all"),
     )
     w.run("folder", "--link", w.repo)
@@ -443,7 +444,7 @@ def errors_in_shared_code_and_unreadable_files_are_named_once(w):
     expect(errors, [("CodeTemplates/Common/Code.xml", 2)])
     for name in channels:
         (folder / f"Channels/Default Group/{name}.xml").write_text("<channel>")
-    report = in_folder(w, folder, "validate", code=1).stderr
+    report = in_folder(w, folder, "validate", code=1).stdout
     assert "a.xml" in report and "b.xml" in report, report
 
 
@@ -567,6 +568,64 @@ def as4_import_names_unknown_certificates_and_channels(w):
     text = json.dumps({"policies": [{"name": "plain"}], "profiles": profiles})
     said = w.run("as4", "import", w.file(text)).stderr
     expect(re.findall(r'"(\w+)" names the \w+ "(\w+)"', said), [("bad", "lost"), ("bad", "gone")])
+
+
+@check
+def a_file_that_cannot_be_used_does_not_end_validation(w):
+    channels = {name: w.channel(name).read_text() for name in ("a", "b")}
+    channels["b"] = channels["b"].replace("<name>b<", "<name>a<")
+    channels["c"], channels["d"] = "<channel>", w.channel("d", step="missing();").read_text()
+    for name, other in "ef", "fe":
+        needs = f"<exportData><dependencyIds><string>{other}</string></dependencyIds></exportData>"
+        channels[name] = w.channel(name).read_text().replace("</channel>", needs + "</channel>")
+    found = problems(w, write_mirth_sync(w.folder / "sync", channels), code=1)
+    errors = [p["text"] for p in found if p["severity"] == ERROR]
+    expect(sorted(re.search(r"(\w)\.xml", text)[1] for text in errors), ["b", "c", "f"])
+    assert any("missing()" in p["text"] for p in found), found
+
+
+@check
+def exported_files_need_no_workspace(w):
+    code = "function shout(text) { return text + '!'; }\nclass Modern {}"
+    everywhere = "<includeNewChannels>true</includeNewChannels>"
+    library = libraries("site", code, "SOURCE_FILTER_TRANSFORMER", extra=everywhere)
+    files = {
+        "a library.xml": library.replace("codeTemplateLibraries>", "list>"),
+        "channels/ADT.xml": w.channel("ADT", step="msg = shout(msg);").read_text(),
+        "channels/message.xml": "<list><patient/></list>",
+    }
+    folder = w.folder / "exports"
+    (folder / "channels").mkdir(parents=True)
+    for path, text in files.items():
+        (folder / path).write_text(text)
+    for where, options in (folder, ()), (w.marks, ("--folder", folder)):
+        expect(
+            [(p["file"], p["line"]) for p in problems(w, where, *options)], [("a library.xml", 2)]
+        )
+        in_folder(w, where, "test", *options, code=0)
+        preview = "preview", *options, "--channel", "ADT", w.file("hello")
+        assert "hello!" in in_folder(w, where, *preview, code=0).stdout
+    for option in "--channel-file", "--folder":
+        [alone] = problems(w, folder, option, "channels/ADT.xml")
+        assert "shout" in line_of(folder / alone["file"], alone["line"]), alone
+        in_folder(w, folder, "test", option, "channels/ADT.xml", code=0)
+    record = "test", "--record", "t", "--input", w.file("hello")
+    assert "no place for tests" in in_folder(w, folder, *record, code=1).stderr
+    expect(sum(path.is_file() for path in folder.rglob("*")), len(files))
+    assert not (w.folder / "none").exists()
+    w.run("import", folder)
+    assert "shout" not in w.run("validate").stdout
+
+
+@check
+def a_missing_workspace_is_named_and_not_created(w):
+    above = folder_of(w, w.channel("a")).rename(w.marks / "clone").parent
+    assert "--folder clone" in in_folder(w, above, "channels", code=1).stderr
+    for command in ["validate"], ["events"], ["prune"], ["folder"], ["oie", "status", "a"]:
+        said = in_folder(w, above, *command, code=1).stderr
+        assert str(w.folder / "none") in said and "millrace import" in said, said
+    in_folder(w, above, "import", w.file("not XML"), code=1)
+    assert not (w.folder / "none").exists()
 
 
 if __name__ == "__main__":

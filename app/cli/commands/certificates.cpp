@@ -60,7 +60,7 @@ Result<ExitCode> importCertificate(const CommandLine &line, EngineAccess &engine
         passwords = QString::fromUtf8(*content).remove(u'\r').split(u'\n');
     }
     ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::Write, rpc::Subscription::Status));
+                     engine.open(Need::Create, rpc::Subscription::Status));
     return exitCodeOf(awaitResult(services.configuration.importCertificate(
         {.alias = line.value(u"--alias"_s),
          .files = files,
@@ -74,7 +74,7 @@ Result<ExitCode> createCertificate(const CommandLine &line, EngineAccess &engine
         ? line.values(u"--host"_s)
         : QStringList{u"localhost"_s, u"127.0.0.1"_s, u"::1"_s};
     ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::Write, rpc::Subscription::Status));
+                     engine.open(Need::Create, rpc::Subscription::Status));
     return exitCodeOf(
         awaitResult(services.configuration.createCertificate(line.value(u"--alias"_s), hosts)));
 }

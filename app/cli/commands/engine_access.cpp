@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/path_map.h"
 
+#include <QDir>
 #include <QFileInfo>
 
 namespace millrace::commands {
@@ -49,7 +50,17 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
             return attached.error();
     }
     EngineOptions options = workspaceOptions(m_line);
-    if (need == Need::Read || need == Need::Inspect)
+    const bool isReading = need == Need::Read || need == Need::Inspect;
+    const QDir folder(options.dataDir);
+    const bool mayCreate = need == Need::Create
+        || (!isReading && folder.exists() && folder.isEmpty());
+    if (!mayCreate && options.database.isEmpty() && !hasWorkspace(options.dataDir)) {
+        return Error{
+            ErrorCode::NotFound,
+            u"there is no workspace in %1. Name another with --data-dir DIR, or create this "
+            "one with \"millrace import FILE...\""_s.arg(options.dataDir)};
+    }
+    if (isReading)
         options.access = EngineOptions::Access::ReadOnly;
     options.lifetime = need == Need::Publish ? EngineOptions::Lifetime::OneCommand
                                              : EngineOptions::Lifetime::Maintenance;
@@ -81,6 +92,15 @@ void EngineAccess::flushEvents() const
 {
     if (m_local)
         m_local->flushEvents();
+}
+
+bool hasWorkspace(const QString &dataDir)
+{
+    const QFileInfo folder(dataDir);
+    if (folder.exists() && !(folder.isDir() && folder.isReadable()))
+        return true; // Opening it tells what is wrong.
+    const QStringList signs{u"database"_s, u"millrace.db*"_s};
+    return !QDir(dataDir).entryList(signs, QDir::Files | QDir::System).isEmpty();
 }
 
 EngineOptions workspaceOptions(const CommandLine &line)

@@ -19,6 +19,7 @@ enum class Need {
     Read, ///< Reads the workspace directly, so that long jobs do not burden a running engine.
     Inspect, ///< Uses the running engine, or else reads the workspace.
     Write, ///< Uses the running engine, or else locks the workspace and sends nothing.
+    Create, ///< Like Write, but creates the workspace if there is none.
     Publish, ///< Like Write, but the publisher sends.
     RunningEngine,
 };
@@ -31,8 +32,9 @@ public:
     /// `line` must outlive this object.
     explicit EngineAccess(const CommandLine &line) : m_line(line) {}
 
-    /// Returns services that are valid until the next call. Fails like Engine::open(), or if a
-    /// required engine cannot be reached.
+    /// Returns services that are valid until the next call. Fails like Engine::open(), with
+    /// NotFound if there is no workspace, or if a required engine cannot be reached. An empty
+    /// folder counts as a workspace for a command that writes.
     Result<EngineServices> open(Need need,
                                 rpc::Subscription subscription = rpc::Subscription::Everything);
     /// Like open(), for an empty workspace that is deleted afterwards.
@@ -60,6 +62,8 @@ private:
     bool m_isEngineMissing = false;
 };
 
+/// Returns whether the folder `dataDir` has a workspace, or may have one that cannot be read.
+bool hasWorkspace(const QString &dataDir);
 /// Returns the options that locate the workspace, its database and its key.
 EngineOptions workspaceOptions(const CommandLine &line);
 /// Returns the ID of the channel called `name`. Fails with NotFound.

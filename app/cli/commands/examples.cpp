@@ -110,7 +110,7 @@ Result<ExitCode> createChannel(const CommandLine &line, EngineAccess &engine)
     Result<PropertyTree> channel = channelFromTemplate(line, folder);
     if (!channel)
         return misused(channel.error());
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Create));
     const QString name = channel->string("name");
     if (!services.channels.channelIdByName(name).isEmpty())
         return Error{ErrorCode::Invalid, u"there is already a channel named \"%1\""_s.arg(name)};

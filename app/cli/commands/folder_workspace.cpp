@@ -61,6 +61,96 @@ Result<void> loadConfigurationMap(const QString &path, const EngineServices &ser
     return {};
 }
 
+bool namesWorkspace(const CommandLine &line)
+{
+    return line.has(u"--data-dir"_s) || line.has(u"--ssh"_s) || line.has(u"--ignore-files"_s);
+}
+
+// A channel file should not depend on a workspace that the user did not name, unless its saved
+// tests are wanted.
+bool usesOnlyChannelFile(const CommandLine &line)
+{
+    return line.has(u"--channel-file"_s) && !namesWorkspace(line)
+        && (line.command != u"test" || !hasWorkspace(line.dataDir));
+}
+
+Error nothingToOpen(const CommandLine &line)
+{
+    QString example = u"PATH"_s;
+    for (const QString &name : QDir().entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
+        if (ProjectFolder::isProject(QDir().absoluteFilePath(name))) {
+            example = name;
+            break;
+        }
+    }
+    return {
+        ErrorCode::NotFound,
+        u"there is no workspace in %1, and no channel file in %2. Name files with --folder %3 or a "
+        "workspace with --data-dir DIR, or create one with \"millrace import FILE...\""_s.arg(
+            line.dataDir, QDir::currentPath(), example)};
+}
+
+// An old file has templates without a library, and only the server knows which channels use them.
+Result<void> enableLooseTemplates(ConfigurationService &configuration)
+{
+    std::vector<CodeTemplateLibrary> libraries = configuration.codeTemplateLibraries();
+    const auto loose = std::ranges::find(libraries, QString::fromLatin1(looseTemplatesLibraryId),
+                                         &CodeTemplateLibrary::id);
+    if (loose == libraries.end())
+        return {};
+    loose->includeNewChannels = true;
+    RETURN_IF_ERROR(configuration.saveCodeTemplateLibraries(libraries, Unconditional()).result());
+    return {};
+}
+
+// Does for exported files what FolderService::load() does for a layout.
+Result<QStringList> loadExports(const ProjectFolder &project, const EngineServices &services)
+{
+    const ImportParts accepted{ImportPart::CodeTemplates, ImportPart::GlobalScripts,
+                               ImportPart::ConfigurationMap, ImportPart::LookupTables,
+                               ImportPart::Resources};
+    QStringList reasons;
+    for (const Error &error : project.errors())
+        reasons << error.message;
+    for (const ExportedFile &file : project.exports()) {
+        const Result<ImportOutcome> outcome =
+            services.channels.importUntrusted(file.xml, accepted).result();
+        const QStringList refusals = outcome ? outcome->warnings.filter(u"Left out: "_s)
+                                             : QStringList(outcome.error().message);
+        for (const QString &refusal : refusals)
+            reasons << u"%1: %2"_s.arg(file.path, refusal);
+    }
+    RETURN_IF_ERROR(enableLooseTemplates(services.configuration));
+    return reasons;
+}
+
+// `root` is empty if there is nothing to load.
+Result<OpenedWorkspace> openFiles(const QString &root, const CommandLine &line,
+                                  EngineAccess &engine)
+{
+    const bool isProject = !root.isEmpty() && ProjectFolder::isProject(root);
+    ProjectFolder project;
+    if (!root.isEmpty()) {
+        ASSIGN_OR_RETURN(project,
+                         isProject ? ProjectFolder::read(root) : ProjectFolder::readExports(root));
+    }
+    for (const QString &omission : project.omissions())
+        printError(u"warning: "_s + omission, LogLevel::Warning);
+    ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
+    ASSIGN_OR_RETURN(const QStringList leftOut,
+                     isProject ? services.folder.load(root).result()
+                               : loadExports(project, services));
+    // The files were read twice, and an editor or git may have changed them in between.
+    for (const ChannelSnapshot &channel : services.channels.snapshots()) {
+        if (!project.item({.id = channel.id}))
+            return Error{ErrorCode::Busy, root + u": the files changed while they were read"_s};
+    }
+    if (line.has(u"--configuration-map"_s))
+        RETURN_IF_ERROR(loadConfigurationMap(line.value(u"--configuration-map"_s), services));
+    const ChannelId channel = project.channelAt(line.value(u"--folder"_s, QDir::currentPath()));
+    return OpenedWorkspace{services, channel, std::move(project), false, leftOut};
+}
+
 } // namespace
 
 Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services)
@@ -92,51 +182,58 @@ QString projectFolderFor(const CommandLine &line)
     if (line.has(u"--folder"_s)) {
         const QString start = QDir(line.value(u"--folder"_s)).absolutePath();
         const QString found = ProjectFolder::find(start);
-        return found.isEmpty() ? start : found; // Reading it then says what is wrong.
+        return found.isEmpty() ? start : found; // It may be exported files.
     }
-    const bool wantsWorkspace = line.has(u"--data-dir"_s) || line.has(u"--ssh"_s)
-        || line.has(u"--ignore-files"_s);
-    return wantsWorkspace ? QString() : ProjectFolder::find(QDir::currentPath());
+    if (namesWorkspace(line))
+        return {};
+    const QString here = QDir::currentPath();
+    if (const QString found = ProjectFolder::find(here); !found.isEmpty())
+        return found;
+    const bool usesExports = !line.has(u"--channel-file"_s) && !hasWorkspace(line.dataDir)
+        && ProjectFolder::hasExports(here);
+    return usesExports ? here : QString();
+}
+
+Result<OpenedWorkspace> openWhatIsUsable(const CommandLine &line, EngineAccess &engine,
+                                         LinkedFolder linked)
+{
+    if (const QString root = projectFolderFor(line); !root.isEmpty()) {
+        if (line.has(u"--data-dir"_s) || line.has(u"--key-file"_s))
+            return Error{ErrorCode::Invalid,
+                         u"a folder of files takes no --data-dir or --key-file"_s};
+        if (line.has(u"--ssh"_s))
+            return Error{ErrorCode::Invalid, u"a folder of files takes no --ssh"_s};
+        return openFiles(root, line, engine);
+    }
+    if (usesOnlyChannelFile(line)) {
+        // A pipe can be read only once, and the command has yet to do that.
+        const QString path = line.value(u"--channel-file"_s);
+        Result<OpenedWorkspace> opened = openFiles(QFileInfo(path).isFile() ? path : QString(),
+                                                   line, engine);
+        if (opened)
+            opened->isChannelFile = true;
+        return opened;
+    }
+    if (!namesWorkspace(line) && !hasWorkspace(line.dataDir))
+        return nothingToOpen(line);
+    if (line.has(u"--configuration-map"_s)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"--configuration-map is for a folder of files; a workspace has its own map"_s};
+    }
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     linked == LinkedFolder::Check ? openCheckedWorkspace(line, engine)
+                                                   : engine.open(Need::Read));
+    return OpenedWorkspace{services};
 }
 
 Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine,
                                               LinkedFolder linked)
 {
-    const QString root = projectFolderFor(line);
-    if (root.isEmpty()) {
-        if (line.has(u"--configuration-map"_s)) {
-            return Error{
-                ErrorCode::Invalid,
-                u"--configuration-map is for a folder of files; a workspace has its own map"_s};
-        }
-        ASSIGN_OR_RETURN(const EngineServices services,
-                         linked == LinkedFolder::Check ? openCheckedWorkspace(line, engine)
-                                                       : engine.open(Need::Read));
-        return OpenedWorkspace{services};
-    }
-    if (line.has(u"--data-dir"_s) || line.has(u"--key-file"_s))
-        return Error{ErrorCode::Invalid, u"a folder of files takes no --data-dir or --key-file"_s};
-    if (line.has(u"--ssh"_s))
-        return Error{ErrorCode::Invalid, u"a folder of files takes no --ssh"_s};
-    ASSIGN_OR_RETURN(ProjectFolder project, ProjectFolder::read(root));
-    QStringList unreadable;
-    for (const Error &error : project.errors())
-        unreadable << error.message;
-    if (!unreadable.isEmpty())
-        return Error{project.errors().front().code, unreadable.join(u"\n  "_s)};
-    for (const QString &omission : project.omissions())
-        printError(u"warning: "_s + omission, LogLevel::Warning);
-    ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
-    RETURN_IF_ERROR(services.folder.load(root).result());
-    // The files were read twice, and an editor or git may have changed them in between.
-    for (const ChannelSnapshot &channel : services.channels.snapshots()) {
-        if (!project.item({.id = channel.id}))
-            return Error{ErrorCode::Busy, root + u": the files changed while they were read"_s};
-    }
-    if (line.has(u"--configuration-map"_s))
-        RETURN_IF_ERROR(loadConfigurationMap(line.value(u"--configuration-map"_s), services));
-    const ChannelId channel = project.channelAt(line.value(u"--folder"_s, QDir::currentPath()));
-    return OpenedWorkspace{services, channel, std::move(project)};
+    Result<OpenedWorkspace> opened = openWhatIsUsable(line, engine, linked);
+    if (opened && !opened->leftOut.isEmpty())
+        return Error{ErrorCode::Invalid, opened->leftOut.join(u"\n  "_s)};
+    return opened;
 }
 
 } // namespace millrace::commands

@@ -272,7 +272,8 @@ Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
     }
     if (line.has(u"--discard-undelivered"_s) && !line.has(u"--take"_s))
         return misused({ErrorCode::Invalid, u"--discard-undelivered goes with --take"_s});
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(line.has(u"--link"_s) ? Need::Create : Need::Write));
     RETURN_IF_ERROR(changeFolder(line, services.folder));
     const FolderStatus state = services.folder.status();
     const QJsonObject status = folderStatusJson(state);

@@ -10,6 +10,7 @@
 #include "engine/base/literals.h"
 #include "engine/workspace_files/project_folder.h"
 
+#include <QDir>
 #include <QFileInfo>
 
 namespace millrace::commands {
@@ -28,14 +29,25 @@ Error inFile(const QString &name, const Error &error)
     return {error.code, u"%1: %2"_s.arg(name, error.message)};
 }
 
-Result<File> readImportedFolder(const QString &name)
+Result<std::vector<File>> readImportedFolder(const QString &name)
 {
-    ASSIGN_OR_RETURN(const ProjectFolder project, ProjectFolder::read(name));
+    const bool isProject = ProjectFolder::isProject(name);
+    ASSIGN_OR_RETURN(const ProjectFolder project,
+                     isProject ? ProjectFolder::read(name) : ProjectFolder::readExports(name));
     if (!project.errors().empty()) {
         QStringList reasons{u"nothing was imported"_s};
         for (const Error &error : project.errors())
             reasons << error.message;
         return inFile(name, {ErrorCode::Invalid, reasons.join(u"\n  "_s)});
+    }
+    if (!isProject) {
+        std::vector<File> files;
+        for (const ExportedFile &exported : project.exports()) {
+            ASSIGN_OR_RETURN(const auto content, authoring::prepareImport({}, exported.xml));
+            files.push_back({QDir(name).filePath(exported.path), content});
+        }
+        files.front().notes = project.omissions();
+        return files;
     }
     File file{name, {}};
     file.notes = project.omissions();
@@ -48,13 +60,11 @@ Result<File> readImportedFolder(const QString &name)
         file.notes << u"tests, document types and AS4 profiles are not imported; use \"millrace "
                       "folder --link\" for them"_s;
     }
-    return file;
+    return std::vector{file};
 }
 
 Result<File> readImportedFile(const QString &name)
 {
-    if (QFileInfo(name).isDir())
-        return readImportedFolder(name);
     ASSIGN_OR_RETURN(const QByteArray xml, readExportInput(name));
     const auto prepared = authoring::prepareImport(name, xml);
     return prepared ? Result<File>(File{name, *prepared}) : inFile(name, prepared.error());
@@ -214,7 +224,20 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
     }
     std::vector<File> files;
     for (const QString &name : line.files) {
-        ASSIGN_OR_RETURN(files.emplace_back(), readImportedFile(name));
+        if (QFileInfo(name).isDir()) {
+            ASSIGN_OR_RETURN(const std::vector<File> inFolder, readImportedFolder(name));
+            files.insert(files.end(), inFolder.begin(), inFolder.end());
+        } else {
+            ASSIGN_OR_RETURN(files.emplace_back(), readImportedFile(name));
+        }
+    }
+    // A library that is meant for all channels is enabled only for those that are there already.
+    std::ranges::stable_partition(files,
+                                  [](const File &file) { return !file.content.channels.empty(); });
+    // A mistaken argument must not leave a new workspace behind.
+    if (!line.has(u"--ssh"_s) && !QFileInfo::exists(line.dataDir)) {
+        if (const auto root = authoring::readElement(files.front().content.xml); !root)
+            return inFile(files.front().name, root.error());
     }
     if (line.has(u"--into"_s)) {
         const Result<File> channel = channelWithParts(line, engine, files, *place);
@@ -222,7 +245,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
             return failed(channel.error());
         files = {*channel};
     }
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Create));
     if (const auto resolved = resolveConflicts(line, files, services.channels); !resolved)
         return failed(resolved.error());
     std::vector<ChannelId> imported;
@@ -251,7 +274,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
 void addImportCommands(CommandList &list)
 {
     list.add(Topic::Channel, "import", importFiles,
-             "Import OIE files, or a folder of mirthSync or Millrace",
+             "Import OIE files, or a folder of them, of mirthSync or of Millrace",
              {" FILE|DIR...", 1, fileList.max})
         .flag("--replace", "Replace channels that have the same ID or name, or existing parts")
         .flag("--copy", "Import channels that have a known ID or name as copies")

@@ -125,7 +125,7 @@ Result<ExitCode> addResource(const CommandLine &line, EngineAccess &engine)
     const auto path = enginePath(line, directory);
     if (!path)
         return misused(path.error());
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Create));
     return exitCodeOf(retryOnConflict([&]() -> Result<void> {
         const std::vector<LibraryResource> original = services.configuration.resources();
         const auto known = findItemBy(original, &LibraryResource::name, line.value(u"--name"_s));

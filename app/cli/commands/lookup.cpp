@@ -185,9 +185,11 @@ Result<ExitCode> workWithLookupTables(const CommandLine &line, EngineAccess &eng
     if (action->run == importLookupTable) {
         ASSIGN_OR_RETURN(imported, readImportedLookup(line));
     }
-    ASSIGN_OR_RETURN(
-        const EngineServices services,
-        engine.open(action->success ? Need::Write : Need::Read, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(!action->success                      ? Need::Read
+                                     : line.files.front() == u"import" ? Need::Create
+                                                                       : Need::Write,
+                                 rpc::Subscription::Status));
     const auto attempt = [&]() -> Result<void> {
         ASSIGN_OR_RETURN(const LookupTables stored,
                          awaitResult(services.configuration.lookupTables()));

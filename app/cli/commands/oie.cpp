@@ -369,7 +369,7 @@ constexpr char oieProfileOptions[] = "--url --user --password-file --fingerprint
 // Even reading from a server can change the workspace, because a refused login is stored.
 constexpr OieAction oieActions[] = {
     {"servers", "List the servers", "--json", Need::Read, listOieServers},
-    {"add SERVER", "Add a server, which is read-only at first", oieProfileOptions, Need::Write,
+    {"add SERVER", "Add a server, which is read-only at first", oieProfileOptions, Need::Create,
      addOieServer},
     {"set SERVER", "Change its profile", oieProfileOptions, Need::Write, changeOieServer},
     {"remove SERVER", "Forget it", "", Need::Write, removeOieServer},

@@ -132,16 +132,6 @@ void printPreviewText(const QString &title, const Message &message)
     }
 }
 
-// A channel file needs no workspace, and should not depend on one that the user did not name.
-Result<OpenedWorkspace> openForPreview(const CommandLine &line, EngineAccess &engine)
-{
-    if (!line.has(u"--channel-file"_s) || line.has(u"--data-dir"_s) || line.has(u"--ssh"_s)
-        || line.has(u"--configuration-map"_s) || !projectFolderFor(line).isEmpty())
-        return openWorkspaceOrFolder(line, engine);
-    ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
-    return OpenedWorkspace{services};
-}
-
 Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
 {
     Result<PreviewRequest> request = readPreviewOptions(line);
@@ -149,7 +139,7 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
         printError(request.error().message);
         return request.error().code == ErrorCode::Invalid ? ExitCode::Usage : ExitCode::Failed;
     }
-    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openForPreview(line, engine));
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
     if (!namesPreviewedChannel(line) && workspace.currentChannel.isEmpty())
         return misused(noChannelToPreview());
     RETURN_IF_ERROR(completeRequest(line, workspace, *request));

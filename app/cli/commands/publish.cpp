@@ -211,7 +211,7 @@ Result<ExitCode> editPublisherItems(const CommandLine &line, EngineAccess &engin
     if (!applied)
         return misused(applied.error());
     ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::Write, rpc::Subscription::Status));
+                     engine.open(Need::Create, rpc::Subscription::Status));
     return exitCodeOf(retryOnConflict([&]() -> Result<void> {
         ASSIGN_OR_RETURN(const auto items, awaitResult((services.publisher.*list)()));
         const std::optional<Item> original = findItemBy(items, &Item::name, added.name);

@@ -43,6 +43,12 @@ Result<std::vector<ChannelConfig>> channelsToTest(const CommandLine &line,
     return channels;
 }
 
+// The lines of a channel file are not those of the folder's version of the channel.
+bool hasPlacesInFiles(const CommandLine &line, const OpenedWorkspace &workspace)
+{
+    return !line.has(u"--channel-file"_s) || workspace.isChannelFile;
+}
+
 void addAndPrint(ChannelOutcomes &outcomes, const QString &name, const TestOutcome &outcome,
                  const QStringList &notes = {})
 {
@@ -171,9 +177,9 @@ Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEff
         if (!outcomes.tests.empty())
             all.push_back(std::move(outcomes));
     };
-    const ProblemPlaces places = line.has(u"--channel-file"_s) // Its lines are not the folder's.
-        ? ProblemPlaces(workspace.services, nullptr)
-        : ProblemPlaces(workspace);
+    const ProblemPlaces places = hasPlacesInFiles(line, workspace)
+        ? ProblemPlaces(workspace)
+        : ProblemPlaces(workspace.services, nullptr);
     const std::vector<FoundProblem> problems = checkWorkspace(workspace, channels, places);
     add(printProblems(u"Code templates and global scripts"_s, {}, problems));
     std::vector<TestUpdate> updates;
@@ -315,9 +321,14 @@ Result<ExitCode> runTests(const CommandLine &line, EngineAccess &engine)
 
 Result<ExitCode> checkChannels(const CommandLine &line, EngineAccess &engine)
 {
-    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
-    ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
-    if (channels.empty()) // A build must not pass because it looked in the wrong place.
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWhatIsUsable(line, engine));
+    const Result<std::vector<ChannelConfig>> selected = channelsToTest(line, workspace);
+    if (!selected && workspace.leftOut.isEmpty())
+        return selected.error();
+    // The channel that was asked for may be among those that are left out.
+    const std::vector<ChannelConfig> channels = selected ? *selected : std::vector<ChannelConfig>();
+    // A build must not pass because it looked in the wrong place.
+    if (channels.empty() && workspace.leftOut.isEmpty())
         return Error{ErrorCode::NotFound, u"there are no channels to check"_s};
     // A workspace has just been found equal to its linked folder, so the lines of those files fit.
     std::optional<ProjectFolder> files = workspace.project;
@@ -325,7 +336,7 @@ Result<ExitCode> checkChannels(const CommandLine &line, EngineAccess &engine)
         !files && !linked.isEmpty() && !line.has(u"--ignore-files"_s) && !line.has(u"--ssh"_s)) {
         ASSIGN_OR_RETURN(files, ProjectFolder::read(linked));
     }
-    const bool hasPlaces = files && !line.has(u"--channel-file"_s);
+    const bool hasPlaces = files && hasPlacesInFiles(line, workspace);
     const std::vector<FoundProblem> problems = checkWorkspace(
         workspace, channels, {workspace.services, hasPlaces ? &*files : nullptr});
     qsizetype errors = 0;

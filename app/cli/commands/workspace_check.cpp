@@ -95,6 +95,14 @@ std::vector<FoundProblem> checkWorkspace(const OpenedWorkspace &workspace,
 {
     ChannelService &service = workspace.services.channels;
     FactList facts(workspace, places);
+    for (const QString &reason : workspace.leftOut)
+        facts.add({}, {},
+                  {ProblemSeverity::Error,
+                   ProblemKind::Setting,
+                   {{}, ProblemPart::LinkedFolder},
+                   {},
+                   reason,
+                   reason});
     for (const ChannelProblem &problem : service.checkWorkspace().result())
         facts.add({}, {}, problem);
     for (const ChannelConfig &channel : channels) {

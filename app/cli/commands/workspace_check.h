@@ -23,7 +23,7 @@ struct FoundProblem
 };
 
 /// Blocks, and returns what Problems shows for the workspace and for `channels`, with each fact
-/// once. Cannot fail.
+/// once, after an error for each item that is left out. Cannot fail.
 ///
 /// Two severities differ from those in Problems. For a folder of files, whatever dependsOnMachine()
 /// is only a warning, a channel has at most one about plugins, and the Data Pruner is ignored. A

@@ -453,7 +453,7 @@ private Q_SLOTS:
         for (const QString &name : {stepFile.section(u'/', -1), u"DeployScript.js"_s})
             putContent(repo.file(groupFolder + u"Uno/"_s + name), "renamed();");
         QVERIFY(repo.sync().value(0).endsWith(u"the <id> is also used in "_s + channelFile));
-        QVERIFY(!TestWorkspace()->folder().load(repo.root).result());
+        QCOMPARE(require(TestWorkspace()->folder().load(repo.root)).size(), 1);
         QVERIFY(QFile::remove(repo.file(channelFile)));
         QCOMPARE(repo.sync(), QStringList(u'-' + channelFile));
         QCOMPARE(repo.channel(id).name, u"Uno"_s);

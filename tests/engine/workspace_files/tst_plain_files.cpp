@@ -354,7 +354,7 @@ private Q_SLOTS:
         QVERIFY(!after[mainFile].contains("sequenceNumber"));
 
         TestWorkspace clone;
-        require(clone->folder().load(workspace.root));
+        QCOMPARE(require(clone->folder().load(workspace.root)), QStringList());
         QVERIFY(withoutSecrets(withoutRevisions(workspace.channel(id).document))
                 == withoutRevisions(clone.channel(id).document));
     }
@@ -530,7 +530,7 @@ private Q_SLOTS:
         QCOMPARE(workspace.sync(), QString());
 
         TestWorkspace clone;
-        require(clone->folder().load(workspace.root));
+        QCOMPARE(require(clone->folder().load(workspace.root)), QStringList());
         const auto libraries = clone->configuration().codeTemplateLibraries();
         QCOMPARE(libraries.at(0).templates.at(0).code, "changed();");
         QVERIFY(libraries[0].isEnabledFor(id) && libraries.at(1).id == u"0");
