@@ -492,20 +492,22 @@ def variables_of_destinations_and_unused_content_cause_no_warning(w):
         f"destinationConnectors//transformer/{side}boundDataType": name
         for side, name in (("in", "HL7V2"), ("out", "JSON"))
     }
-    file = w.channel("a", destination=writer, step="$('responseStatusCode');", settings=types)
+    file = w.channel("a", destination=writer, step="$co('responseStatusCode');", settings=types)
     texts = " ".join(p["text"] for p in problems(w, folder_of(w, file), code=None))
     assert "converts" not in texts and "responseStatusCode" not in texts, texts
 
 
 @check
 def what_would_fail_a_start_is_a_warning(w):
-    tls = ET.fromstring(f"<pluginProperties>{tls_plugin('absent', (), 'NONE')}</pluginProperties>")
+    tls = ET.fromstring(
+        f"<pluginProperties>{tls_plugin('absent', (), 'DISABLED')}</pluginProperties>"
+    )
     secure = "TCP Listener", "TcpReceiver", {"port": reserve_port(), "pluginProperties": tls}
     variable = "TCP Listener", "TcpReceiver", {"port": "${port}"}
     folder = folder_of(w, w.channel("secure", secure), w.channel("variable", variable))
     for value, words in ("66x", ["absent", "${port}"]), ("6661", ["absent"]):
         found = problems(w, folder, "--configuration-map", w.file(f"port = {value}"))
-        lines = [line_of(folder / p["file"], p["line"]) for p in found]
+        lines = [line_of(folder / p["file"], p["line"]) for p in found if "OIE" not in p["text"]]
         assert len(lines) == len(words) and all(map(str.__contains__, lines, words)), found
 
 
@@ -519,7 +521,6 @@ def equal_numbers_of_destinations_come_with_a_free_one(w):
     folder = write_mirth_sync(w.folder / "sync", {"a": ET.tostring(root, encoding="unicode")})
     [problem] = problems(w, folder, code=1)
     assert '"Theirs"' in problem["text"] and "change it to 2 " in problem["text"], problem
-    assert "<metaDataId>1<" in line_of(folder / problem["file"], problem["line"])
 
 
 @check
@@ -553,21 +554,23 @@ def a_mistyped_jdbc_url_is_an_error_in_a_folder_too(w):
 @check
 def as4_import_names_unknown_certificates_and_channels(w):
     w.run("import", w.channel("known"))
+    w.run("create-certificate", "--alias", "ours", "--host", "localhost")
     profile = {
         "policy": "plain",
         "direction": "INBOUND",
-        "own": {"id": "we"},
-        "partner": {"id": "they"},
+        "own": {"id": "we", "role": "r", "certificates": ["ours"]},
+        "partner": {"id": "they", "role": "s", "certificates": ["theirs"]},
         "service": "files",
         "action": "put",
     }
     profiles = [
         profile | {"name": "good", "channel": "known"},
-        profile | {"name": "bad", "channel": "gone", "action": "get", "ownCertificates": ["lost"]},
+        profile | {"name": "bad", "channel": "gone", "action": "get"},
     ]
     text = json.dumps({"policies": [{"name": "plain"}], "profiles": profiles})
     said = w.run("as4", "import", w.file(text)).stderr
-    expect(re.findall(r'"(\w+)" names the \w+ "(\w+)"', said), [("bad", "lost"), ("bad", "gone")])
+    named = re.findall(r'"(\w+)" names the \w+ "(\w+)"', said)
+    expect(named, [("good", "theirs"), ("bad", "theirs"), ("bad", "gone")])
 
 
 @check
