@@ -109,5 +109,13 @@ def the_broker_example_comes_to_an_end(box):
     expect(database.execute("SELECT count(*), min(published) FROM admission").fetchone(), (300, 1))
 
 
+@check
+def a_mistyped_folder_does_not_become_a_workspace(box):
+    folder = box.folder / "mistyped"
+    done = as_new_user(box, box.binary, "pruner-settings", "--enable", "--data-dir", folder)
+    expect((done.returncode, folder.exists()), (1, False))
+    assert "no workspace" in done.stderr, done.stderr
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
