@@ -22,6 +22,7 @@ millrace_add_module(millrace_ui_viewer AUTOMOC
         content_search.cpp
         content_text.cpp
         content_tree.cpp
+        content_views.cpp
         display_text.cpp
         field_differences.cpp
         field_map.cpp
@@ -33,6 +34,7 @@ millrace_add_module(millrace_ui_viewer AUTOMOC
         message_path.cpp
         name_value_tree.cpp
         named_fields.cpp
+        notice_page.cpp
         pane_find_bar.cpp
         pane_grid.cpp
         pane_panels.cpp

@@ -1,30 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/viewer/content_search.h"
-#include "ui/viewer/content_text.h"
-#include "ui/viewer/readable_tables.h"
+#include "ui/viewer/content_views.h"
 #include "ui/viewer/sent_properties.h"
-#include "ui/viewer/stage_content.h"
 
 #include <QFrame>
 
 #include <memory>
 
-class QBoxLayout;
 class QLabel;
-class QStackedWidget;
-class QTreeView;
 
 namespace millrace::ui {
 
-class ContentTreeModel;
-class HexView;
-class LinkButton;
 class MessageBar;
 class ContentHeader;
 class PatientMask;
-class ReadableView;
 class SentSettings;
 struct Conversions;
 
@@ -41,7 +31,7 @@ class ContentPane : public QFrame
 
 public:
     /// How the content is presented.
-    enum class View { Text, Tree, Hex, Table };
+    using View = ContentViews::View;
     /// Whether this is the pane that commands apply to.
     enum class Active { No, Yes };
     /// Whether the pane is the only one of its group that is visible.
@@ -70,30 +60,36 @@ public:
     /// Clears the content and shows `text` instead.
     void setNotice(const QString &text);
 
-    void setIndent(Indent indent);
+    void setIndent(Indent indent) { m_views->setIndent(indent); }
     void setLineEnds(ContentText::LineEnds lineEnds);
     /// Chooses the view for this and later contents, where they can be shown in it.
-    void setView(View view);
-    View view() const { return m_view; }
+    void setView(View view) { m_views->setView(view); }
+    View view() const { return m_views->view(); }
 
     /// Highlights an HL7 field in the text and in the tree, if visible. nullopt clears the
     /// highlight.
-    void markField(const std::optional<FieldPath> &path, ContentText::FieldMark mark);
+    void markField(const std::optional<FieldPath> &path, ContentText::FieldMark mark)
+    {
+        m_views->markField(path, mark);
+    }
     /// Highlights the hits of `search`. Null clears them.
-    void setSearch(std::shared_ptr<const ContentSearch> search);
+    void setSearch(std::shared_ptr<const ContentSearch> search)
+    {
+        m_views->setSearch(std::move(search));
+    }
     /// Selects a hit, leaving the hex view if necessary. `number` must be an index of
     /// text()->hits().
-    void showHit(size_t number);
+    void showHit(size_t number) { m_views->showHit(number); }
     /// Returns the number of hits beyond the displayed part. It is 0 while masking is on.
-    size_t hitsInRemainder() const { return m_hitsInRemainder; }
+    size_t hitsInRemainder() const { return m_views->hitsInRemainder(); }
     /// Returns whether content is being prepared in the background. contentArrived() follows.
-    bool isReading() const { return m_isReading; }
-    ContentText *text() const { return m_text; }
+    bool isReading() const { return m_isParsing || m_views->isReading(); }
+    ContentText *text() const { return m_views->text(); }
     /// Returns the text shown instead of content, or an empty string if content is shown.
     QString notice() const;
     /// Returns the unmasked bytes on display: the payload of Sent, the message of a response, or
     /// else the stage's content.
-    const QByteArray &bytes() const { return m_bytes; }
+    const QByteArray &bytes() const { return m_views->bytes(); }
     void focusContent();
     /// Saves the content to `fileName`, or asks for a file name if that is empty. The table of a
     /// DICOM message saves the binary file, or emits imageRequested() if that lacks its pixels.
@@ -121,68 +117,26 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void buildNotice();
     void buildBody();
     void showContent(const StageContent &stage, std::optional<SentProperties> sent);
+    void showSource();
     void showResponse(const Response &response);
-    bool canShow(View view) const;
-    View usualView() const;
-    void updateView();
-    void clearTables();
-    void fillTables();
     void showSent(SentProperties sent, QStringList details);
     void clearDetails();
-    void showRuleLinks(const std::vector<SourceLocation> &rules);
+    void updateHeader();
     QString hidden(const QString &text) const;
-    void showBytes(const QByteArray &bytes, const QString &dataType);
-    void showEmpty();
-    void showNoticePage(const QString &text);
-    void showText();
-    void updateTruncationNotice();
-    void findHits();
-    void fillTree();
-    void fillHex();
-    void showInTree(int position);
     void showContextMenu(const QPoint &globalPosition);
-    void offerFold(int fold);
-    void setPage(QWidget *page);
 
     StageKey m_stage;
     Active m_active = Active::No;
-    QByteArray m_bytes;
-    QByteArray m_sentXml; ///< The complete Sent content.
-    Content m_payload; ///< The payload within m_sentXml, followed by any SQL values.
+    ContentViews::Source m_source; ///< The stage's complete content.
+    std::optional<Content> m_payload; ///< That of Sent content, followed by any SQL values.
     QHash<ChannelId, QString> m_channelNames;
-    TextFormat m_format;
-    Indent m_indent = Indent::On;
     std::shared_ptr<const PatientMask> m_mask;
     const Conversions *m_conversions = nullptr;
-    std::optional<DataTypeConfig> m_messageType;
     bool m_isSerialized = false;
-    bool m_showAll = false;
-    bool m_unfolds = false; ///< Whether embedded Base64 is expanded.
-    bool m_isText = true;
-    bool m_isReading = false;
-    bool m_treeIsFilled = false;
-    bool m_hexIsFilled = false;
-    bool m_tablesAreFilled = false;
-    bool m_isDicom = false;
-    bool m_hasPixelAttachments = false;
-    bool m_hasObservations = false;
-    std::optional<authoring::HttpHead> m_httpHead;
-    std::optional<FhirCheck> m_fhir;
-    View m_view = View::Text;
-    std::optional<View> m_chosenView; ///< Unset while the user wants usualView().
-    // These identify stale background results for the stage, bytes, text and hits.
-    int m_contentGeneration = 0;
-    int m_generation = 0;
-    int m_textGeneration = 0;
-    int m_hitsGeneration = 0;
-    int m_tablesGeneration = 0;
-    FoldedContent m_folded; ///< The whole content.
-    qsizetype m_shown = 0; ///< The number of bytes of m_folded on display.
-    std::shared_ptr<const ContentSearch> m_search;
-    size_t m_hitsInRemainder = 0;
+    bool m_isParsing = false; ///< Whether Sent content is being read in the background.
+    int m_contentGeneration = 0; ///< Identifies stale results of that.
 
     ContentHeader *m_header;
     QAction *m_showsSettings = nullptr;
@@ -190,17 +144,7 @@ private:
     SentSettings *m_settings = nullptr;
     QLabel *m_responseError = nullptr;
     MessageBar *m_bar = nullptr;
-    QStackedWidget *m_pages = nullptr;
-    QWidget *m_noticePage = nullptr;
-    QLabel *m_notice = nullptr;
-    QBoxLayout *m_links = nullptr;
-    LinkButton *m_storageLink = nullptr;
-    QList<LinkButton *> m_ruleLinks;
-    ContentText *m_text = nullptr;
-    QTreeView *m_tree = nullptr;
-    ContentTreeModel *m_treeModel = nullptr;
-    HexView *m_hex = nullptr;
-    ReadableView *m_tables = nullptr;
+    ContentViews *m_views = nullptr;
 };
 
 } // namespace millrace::ui
