@@ -9436,28 +9436,12 @@
         <translation>Binär</translation>
     </message>
     <message>
-        <source>First %1 of %2 shown</source>
-        <translation>Erste %1 von %2 angezeigt</translation>
-    </message>
-    <message>
-        <source>Show all</source>
-        <translation>Alles anzeigen</translation>
-    </message>
-    <message>
-        <source>Save as…</source>
-        <translation>Speichern unter…</translation>
-    </message>
-    <message>
         <source>Select all</source>
         <translation>Alles auswählen</translation>
     </message>
     <message>
         <source>Save content as</source>
         <translation>Inhalt speichern unter</translation>
-    </message>
-    <message>
-        <source>Change storage settings</source>
-        <translation>Ändern, was gespeichert wird</translation>
     </message>
     <message>
         <source>The sent content is empty.</source>
@@ -9468,39 +9452,12 @@
         <translation>Der Inhalt ist leer.</translation>
     </message>
     <message>
-        <source>%1, 1 more hit not shown</source>
-        <translation>%1, 1 Treffer im Rest</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n more hits not shown</source>
-        <translation>
-            <numerusform>%1, %n Treffer im Rest</numerusform>
-            <numerusform>%1, %n Treffer im Rest</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>All settings</source>
         <translation>Alle Einstellungen</translation>
     </message>
     <message>
         <source>Full XML</source>
         <translation>Ganzes XML</translation>
-    </message>
-    <message>
-        <source>Open rule %1</source>
-        <translation>Regel %1 öffnen</translation>
-    </message>
-    <message>
-        <source>This content can&apos;t be masked. Turn off Mask to view it.</source>
-        <translation>Darin lässt sich nichts maskieren, daher wird es nicht gezeigt: Maskieren ausschalten, um es zu sehen.</translation>
-    </message>
-    <message>
-        <source>The image is an attachment.</source>
-        <translation>Das Bild ist ein Anhang.</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>Anzeigen</translation>
     </message>
     <message>
         <source>same as Encoded</source>
@@ -9539,6 +9496,44 @@
     <message>
         <source>Value</source>
         <translation>Wert</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ContentViews</name>
+    <message>
+        <source>First %1 of %2 shown</source>
+        <translation>Erste %1 von %2 angezeigt</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Alles anzeigen</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>Speichern unter…</translation>
+    </message>
+    <message>
+        <source>%1, 1 more hit not shown</source>
+        <translation>%1, 1 Treffer im Rest</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n more hits not shown</source>
+        <translation>
+            <numerusform>%1, %n Treffer im Rest</numerusform>
+            <numerusform>%1, %n Treffer im Rest</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This content can&apos;t be masked. Turn off Mask to view it.</source>
+        <translation>Darin lässt sich nichts maskieren, daher wird es nicht gezeigt: Maskieren ausschalten, um es zu sehen.</translation>
+    </message>
+    <message>
+        <source>The image is an attachment.</source>
+        <translation>Das Bild ist ein Anhang.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
     </message>
 </context>
 <context>
@@ -12718,6 +12713,21 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
 </context>
 <context>
+    <name>millrace::ui::ListArea</name>
+    <message>
+        <source>Legend</source>
+        <translation>Legende</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>Filter leeren</translation>
+    </message>
+    <message>
+        <source>Search all channels</source>
+        <translation>Alle Kanäle durchsuchen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ListenerPane</name>
     <message>
         <source>Test listener on port %1</source>
@@ -14084,10 +14094,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::MessageBrowser</name>
     <message>
-        <source>Legend</source>
-        <translation>Legende</translation>
-    </message>
-    <message>
         <source>Messages could not be read.</source>
         <translation>Nachrichten ließen sich nicht lesen.</translation>
     </message>
@@ -14112,26 +14118,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Den Kanal gibt es nicht mehr.</translation>
     </message>
     <message>
-        <source>Reading…</source>
-        <translation>Wird gelesen…</translation>
-    </message>
-    <message>
-        <source>%1 found, %2 % read</source>
-        <translation>%1 gefunden, %2 % gelesen</translation>
-    </message>
-    <message>
-        <source>%1 found, stopped at %2 %</source>
-        <translation>%1 gefunden, bei %2 % abgebrochen</translation>
-    </message>
-    <message>
-        <source>More than %1 found</source>
-        <translation>Mehr als %1 gefunden</translation>
-    </message>
-    <message>
-        <source>%1 found</source>
-        <translation>%1 gefunden</translation>
-    </message>
-    <message>
         <source>No messages match: all are hidden by %1.</source>
         <translation>Keine Nachricht passt: Alle sind durch %1 ausgeblendet.</translation>
     </message>
@@ -14144,20 +14130,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Noch keine Nachrichten. Sie erscheinen hier, sobald der Kanal eine empfängt.</translation>
     </message>
     <message>
-        <source>Clear the filter</source>
-        <translation>Filter leeren</translation>
-    </message>
-    <message>
         <source>No message is selected.</source>
         <translation>Keine Nachricht ist ausgewählt.</translation>
     </message>
     <message>
         <source>Nothing to show yet.</source>
         <translation>Noch nichts anzuzeigen.</translation>
-    </message>
-    <message>
-        <source>Message %1 could not be read: %2</source>
-        <translation>Nachricht %1 ließ sich nicht lesen: %2</translation>
     </message>
     <message>
         <source>More message actions</source>
@@ -14228,10 +14206,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Feldstatistik</translation>
     </message>
     <message>
-        <source>Search all channels</source>
-        <translation>Alle Kanäle durchsuchen</translation>
-    </message>
-    <message>
         <source>None of these messages has an error.</source>
         <translation>Keine dieser Nachrichten hat einen Fehler.</translation>
     </message>
@@ -14242,34 +14216,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Message %1 is no longer in the list.</source>
         <translation>Nachricht %1 ist nicht mehr in der Liste.</translation>
-    </message>
-    <message>
-        <source>damaged content</source>
-        <translation>beschädigte Inhalte</translation>
-    </message>
-    <message>
-        <source>content that is not stored</source>
-        <translation>nicht gespeicherte Inhalte</translation>
-    </message>
-    <message>
-        <source>attachments</source>
-        <translation>Anhänge</translation>
-    </message>
-    <message>
-        <source>Base64 content</source>
-        <translation>Base64-Inhalte</translation>
-    </message>
-    <message>
-        <source>%1 (such as message %2)</source>
-        <translation>%1 (etwa Nachricht %2)</translation>
-    </message>
-    <message>
-        <source>Not searched: %1 in %2.</source>
-        <translation>Nicht durchsucht: %1 in %2.</translation>
-    </message>
-    <message>
-        <source>%1, some content not searched</source>
-        <translation>%1, nicht alles durchsucht</translation>
     </message>
 </context>
 <context>
@@ -14508,6 +14454,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Resent from %1</source>
         <translation>Erneut gesendet aus %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::MessageLoader</name>
+    <message>
+        <source>Message %1 could not be read: %2</source>
+        <translation>Nachricht %1 ließ sich nicht lesen: %2</translation>
     </message>
 </context>
 <context>
@@ -14754,6 +14707,17 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>More</source>
         <translation>Mehr</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::NoticePage</name>
+    <message>
+        <source>Change storage settings</source>
+        <translation>Ändern, was gespeichert wird</translation>
+    </message>
+    <message>
+        <source>Open rule %1</source>
+        <translation>Regel %1 öffnen</translation>
     </message>
 </context>
 <context>
@@ -17971,6 +17935,57 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Tag %1</source>
         <translation>Tag %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SearchStatus</name>
+    <message>
+        <source>Reading…</source>
+        <translation>Wird gelesen…</translation>
+    </message>
+    <message>
+        <source>%1 found, %2 % read</source>
+        <translation>%1 gefunden, %2 % gelesen</translation>
+    </message>
+    <message>
+        <source>%1 found, stopped at %2 %</source>
+        <translation>%1 gefunden, bei %2 % abgebrochen</translation>
+    </message>
+    <message>
+        <source>More than %1 found</source>
+        <translation>Mehr als %1 gefunden</translation>
+    </message>
+    <message>
+        <source>%1 found</source>
+        <translation>%1 gefunden</translation>
+    </message>
+    <message>
+        <source>damaged content</source>
+        <translation>beschädigte Inhalte</translation>
+    </message>
+    <message>
+        <source>content that is not stored</source>
+        <translation>nicht gespeicherte Inhalte</translation>
+    </message>
+    <message>
+        <source>attachments</source>
+        <translation>Anhänge</translation>
+    </message>
+    <message>
+        <source>Base64 content</source>
+        <translation>Base64-Inhalte</translation>
+    </message>
+    <message>
+        <source>%1 (such as message %2)</source>
+        <translation>%1 (etwa Nachricht %2)</translation>
+    </message>
+    <message>
+        <source>Not searched: %1 in %2.</source>
+        <translation>Nicht durchsucht: %1 in %2.</translation>
+    </message>
+    <message>
+        <source>%1, some content not searched</source>
+        <translation>%1, nicht alles durchsucht</translation>
     </message>
 </context>
 <context>

@@ -94,7 +94,7 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::ContentPane</name>
+    <name>millrace::ui::ContentViews</name>
     <message numerus="yes">
         <source>%1, %n more hits not shown</source>
         <translation>

@@ -540,6 +540,7 @@ void MessagePanes::setActive(int number)
     m_details->setConnector(pane(number)->stage().connector);
     updateMaximized();
     updateTree();
+    Q_EMIT statusTextChanged();
 }
 
 // Builds the active pane's tree, but only while it is visible.
@@ -601,34 +602,47 @@ void MessagePanes::updateLinks()
         m_panes[i]->markField(linked ? m_field : std::nullopt,
                               own ? ContentText::FieldMark::Own : ContentText::FieldMark::Linked);
     }
-    const ContentText *text = pane(m_active)->text();
-    const FieldRange *place = m_field ? text->fields().find(*m_field) : nullptr;
-    QString name;
-    QString label;
-    if (place) {
-        const QString value = text->content().text.mid(place->start,
-                                                       std::min(place->end - place->start, 200));
-        name = place->name();
-        label = text->elementAt(*place).description();
-        label += (label.isEmpty() ? QString() : u" · "_s)
-            + (place->end - place->start == 1 ? tr("“%1”, 1 character").arg(value)
-                                              : tr("“%1”, %2 characters")
-                                                    .arg(value.left(60).remove(QLatin1Char('\n')))
-                                                    .arg(place->end - place->start));
-    } else if (m_field) {
-        name = FieldRange{*m_field, 0, 0, 0, 0, true, m_field->subcomponent > 1}.name();
-        label = tr("not in this pane");
-    }
-    const QTextCursor cursor = text->textCursor();
-    m_fieldName = name;
-    QStringList parts{name, label};
-    if (pane(m_active)->notice().isEmpty() && m_message && (place || cursor.position() > 0))
-        parts += tr("Line %1, column %2")
-                     .arg(cursor.blockNumber() + 1)
-                     .arg(cursor.positionInBlock() + 1);
-    parts.removeAll(QString());
-    m_statusText = parts.join(u" · "_s);
     Q_EMIT statusTextChanged();
+}
+
+QString MessagePanes::fieldText() const
+{
+    if (!m_field || pane(m_active)->text()->content().text.isEmpty())
+        return {};
+    const FieldRange *place = pane(m_active)->text()->fields().find(*m_field);
+    return place ? place->name()
+                 : FieldRange{*m_field, 0, 0, 0, 0, true, m_field->subcomponent > 1}.name();
+}
+
+QString MessagePanes::statusText() const
+{
+    const ContentText *text = pane(m_active)->text();
+    if (text->content().text.isEmpty())
+        return {};
+    const FieldRange *place = m_field ? text->fields().find(*m_field) : nullptr;
+    int position = text->textCursor().position();
+    QStringList parts{fieldText()};
+    if (place) {
+        const int size = place->end - place->start;
+        QString value = text->content().text.mid(place->start, std::min(size, 60));
+        parts += text->elementAt(*place).description();
+        parts += size == 1
+            ? tr("“%1”, 1 character").arg(value)
+            : tr("“%1”, %2 characters").arg(value.remove(QLatin1Char('\n')), QString::number(size));
+        // The field stays selected from one message to the next, but the caret does not.
+        if (position < place->outerStart || position > place->outerEnd)
+            position = place->start;
+    } else if (m_field) {
+        parts += tr("not in this pane");
+    }
+    if (place || position > 0) {
+        const QTextBlock line = text->document()->findBlock(position);
+        parts += tr("Line %1, column %2")
+                     .arg(line.blockNumber() + 1)
+                     .arg(position - line.position() + 1);
+    }
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
 }
 
 // Compares each pane with pane 1, except for the response, which is another message.

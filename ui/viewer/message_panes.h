@@ -82,9 +82,9 @@ public:
     /// returns to the details that were shown before.
     void revealErrors();
     /// Returns the name of the HL7 field at the active pane's caret, such as "PID-5.1".
-    QString fieldText() const { return m_fieldName; }
-    /// Describes the caret position and the field there.
-    QString statusText() const { return m_statusText; }
+    QString fieldText() const;
+    /// Describes the caret position and the field there. Empty if that pane has no text.
+    QString statusText() const;
 
     /// Returns the destination and toggles for restoreState().
     QByteArray saveState() const;
@@ -151,8 +151,6 @@ private:
     bool m_opensAtFirstChange = true; ///< Until the user scrolls or moves a caret.
     Conversions m_conversions;
     std::optional<FieldPath> m_field; ///< The field at the active pane's caret.
-    QString m_fieldName;
-    QString m_statusText;
     /// The page of the details that revealErrors() has left, while messages have errors.
     std::optional<int> m_pageBeforeErrors;
 

@@ -18,9 +18,12 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         error_groups_view.cpp
         fields_view.cpp
         job_panel.cpp
+        list_area.cpp
         message_actions.cpp
         message_browser.cpp
         message_list_model.cpp
+        message_loader.cpp
+        message_reports.cpp
         message_table_model.cpp
         message_table_view.cpp
         messages_page.cpp
@@ -28,6 +31,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         reprocess_plan_text.cpp
         search_results_model.cpp
         search_scope_button.cpp
+        search_status.cpp
         stage_comparison.cpp
         status_legend.cpp
 )

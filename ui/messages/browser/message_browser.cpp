@@ -8,10 +8,14 @@
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/error_groups_view.h"
 #include "ui/messages/browser/fields_view.h"
+#include "ui/messages/browser/list_area.h"
 #include "ui/messages/browser/message_actions.h"
+#include "ui/messages/browser/message_loader.h"
+#include "ui/messages/browser/message_reports.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/search_results_model.h"
+#include "ui/messages/browser/search_status.h"
 #include "ui/messages/browser/status_legend.h"
 #include "ui/messages/filter/filter_line.h"
 #include "ui/messages/filter/search_bar.h"
@@ -20,7 +24,6 @@
 #include "ui/viewer/changes_page.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
-#include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -31,7 +34,6 @@
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QItemSelectionModel>
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
@@ -49,43 +51,10 @@ namespace millrace::ui {
 namespace {
 
 constexpr int refreshPauseMillis = 250;
-constexpr int slowSearchMillis = 300;
 
 QString idTerm(MessageId id)
 {
     return u"id:%1"_s.arg(id);
-}
-
-QString gapLabel(SearchGap::Kind kind)
-{
-    switch (kind) {
-    case SearchGap::Kind::Damaged: return MessageBrowser::tr("damaged content");
-    case SearchGap::Kind::NotStored: return MessageBrowser::tr("content that is not stored");
-    case SearchGap::Kind::Attachment: return MessageBrowser::tr("attachments");
-    case SearchGap::Kind::Base64: return MessageBrowser::tr("Base64 content");
-    }
-    Q_UNREACHABLE();
-}
-
-// Returns one line for each kind, such as "Not searched: attachments in Lab, as in message 7."
-QStringList gapLines(const std::vector<SearchGap> &gaps, const QHash<ChannelId, QString> &names)
-{
-    constexpr qsizetype maxNames = 3;
-    std::map<SearchGap::Kind, QStringList> places;
-    for (const SearchGap &gap : gaps) {
-        const QString name = names.value(gap.channelId);
-        places[gap.kind] += gap.example > 0
-            ? MessageBrowser::tr("%1 (such as message %2)").arg(name, grouped(gap.example))
-            : name;
-    }
-    QStringList lines;
-    for (auto &[kind, where] : places) {
-        if (where.size() > maxNames)
-            where = where.first(maxNames) << u"…"_s;
-        lines +=
-            MessageBrowser::tr("Not searched: %1 in %2.").arg(gapLabel(kind), where.join(u", "_s));
-    }
-    return lines;
 }
 
 } // namespace
@@ -112,7 +81,22 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_panes->setConversions({authoring::serialize, authoring::deserialize, &m_conversions});
     m_panes->setChannelLookup(
         [&channelService](const ChannelId &id) { return channelService.channelConfig(id); });
-    m_splitter->addWidget(buildTable());
+    m_loader = new MessageLoader(messageService, *m_panes, this);
+    m_newBar = new MessageBar;
+    m_newBar->setDismissable(false);
+    m_failedBar = new MessageBar;
+    if (m_hasSeveralChannels) {
+        m_model = new SearchResultsModel(messageService, this);
+    } else {
+        m_model = new MessageTableModel(
+            [this](const MessageQuery &query) { return m_messageService.findMessages(query); },
+            m_channel.metaDataColumns, this);
+    }
+    m_list = new ListArea(*m_model);
+    m_table = m_list->table();
+    m_errorGroups = m_list->errorGroups();
+    m_status = new SearchStatus(messageService, *m_model, *m_searchBar, this);
+    m_splitter->addWidget(m_list);
     m_splitter->addWidget(buildViewer());
     layout->addWidget(m_searchBar);
     layout->addWidget(m_actions->bar());
@@ -130,7 +114,17 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     connectTable();
     connectSearchBar();
     connectActions();
+    connectState();
+    followChanges();
+    loadChannel();
+    restoreLayout();
+    m_panes->clear({});
+    runFilter();
+}
 
+// Refreshes the list when its messages or channels change.
+void MessageBrowser::followChanges()
+{
     m_refreshPause->setSingleShot(true);
     m_refreshPause->setInterval(m_hasSeveralChannels ? 4 * refreshPauseMillis : refreshPauseMillis);
     connect(m_refreshPause, &QTimer::timeout, this, [this] {
@@ -167,16 +161,13 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
             });
     connect(&m_channelService, &ChannelService::channelListChanged, this,
             &MessageBrowser::loadChannel);
-    loadChannel();
-    restoreLayout();
-    m_panes->clear({});
-    runFilter();
 }
 
 MessageBrowser::~MessageBrowser()
 {
-    m_report.cancel();
-    m_findingGaps.cancel();
+    // These emit signals while they are destroyed, when this is only a QWidget.
+    for (const QObject *part : std::initializer_list<QObject *>{m_body, m_viewer, m_list, m_panes})
+        part->disconnect(this);
     saveLayout();
 }
 
@@ -257,8 +248,6 @@ void MessageBrowser::buildReports()
         addAction(action);
     }
 
-    m_errorGroups = new ErrorGroupsView;
-    m_tableStack->addWidget(m_errorGroups);
     connect(m_errorGroups, &ErrorGroupsView::currentGroupChanged, this,
             &MessageBrowser::showCurrentGroup);
     connect(m_errorGroups, &ErrorGroupsView::messagesRequested, this, [this] { listGroup({}); });
@@ -270,6 +259,11 @@ void MessageBrowser::buildReports()
     });
     m_fields = new FieldsView;
     m_body->addWidget(m_fields);
+    m_reports = new MessageReports(m_messageService, *m_errorGroups, *m_fields, this);
+    connect(m_reports, &MessageReports::canceled, this, [this] { setView(View::List); });
+    connect(m_reports, &MessageReports::failed, this, [this](const QString &message) {
+        m_failedBar->show(MessageBar::Kind::Error, tr("Messages could not be read."), message);
+    });
     connect(m_fields, &FieldsView::requestChanged, this, &MessageBrowser::loadReport);
     connect(m_fields, &FieldsView::filterRequested, this, [this](const QString &terms) {
         setView(View::List);
@@ -292,60 +286,26 @@ void MessageBrowser::showView()
     m_body->setCurrentWidget(view() == View::Fields ? static_cast<QWidget *>(m_fields)
                                                     : m_splitter);
     m_errorGroups->setGroups({}, {});
-    loadReport();
-    if (view() != View::List)
-        return;
-    if (const MessageId id = m_table->currentMessage()) {
+    if (const MessageId id = view() == View::List ? m_table->currentMessage() : 0) {
         enterChannel(m_table->currentChannel());
         loadMessage(id);
+    } else if (view() != View::Fields) {
+        m_loader->clear({}); // The message was selected in another view.
     }
+    loadReport();
     rowsArrived();
-}
-
-template<typename T>
-void MessageBrowser::awaitReport(const QFuture<Result<T>> &report,
-                                 std::function<void(const T &)> show)
-{
-    m_report = QFuture<void>(report);
-    m_awaitingReport = std::make_unique<QObject>();
-    m_searchBar->showProgress(tr("Reading…"), -1);
-    const auto end = [this] {
-        m_awaitingReport.release()->deleteLater();
-        updateSearchState();
-        updateEmptyState();
-    };
-    const auto take = [this, show, end](const Result<T> &result) {
-        if (result)
-            show(*result);
-        else
-            m_failedBar->show(MessageBar::Kind::Error, tr("Messages could not be read."),
-                              result.error().message);
-        end();
-    };
-    whenReady(m_awaitingReport.get(), report, take, [this, end] {
-        end();
-        setView(View::List);
-    });
 }
 
 void MessageBrowser::loadReport()
 {
-    m_awaitingReport.reset();
-    m_report.cancel();
-    if (view() == View::Errors) {
-        awaitReport<std::vector<ErrorGroup>>(
-            m_messageService.errorGroups(m_queries), [this](const auto &groups) {
-                m_errorGroups->setGroups(
-                    groups, m_hasSeveralChannels ? m_channelNames : QHash<ChannelId, QString>());
-            });
-    } else if (view() == View::Fields) {
-        m_fields->clear();
-        awaitReport<FieldStatistics>(
-            m_messageService.fieldStatistics(m_fields->request(m_queries)),
-            [this](const auto &statistics) { m_fields->setStatistics(statistics); });
-    }
-    updateSearchState();
-    updateEmptyState();
+    if (view() == View::Errors)
+        m_reports->loadErrors(m_queries,
+                              m_hasSeveralChannels ? m_channelNames : QHash<ChannelId, QString>());
+    else if (view() == View::Fields)
+        m_reports->loadFields(m_queries);
+    else
+        m_reports->abandon();
+    updateState();
 }
 
 // The panes show the newest message of the selected group.
@@ -356,9 +316,8 @@ void MessageBrowser::showCurrentGroup()
         loadMessage(group->newestId);
         if (const std::optional<MessageQuery> query = sameCauseQuery())
             m_actions->panel()->setSameCause(*query);
-    } else {
-        m_shown = m_wanted = 0;
-        m_panes->clear({});
+    } else if (view() == View::Errors) {
+        m_loader->clear({});
     }
     updateActions();
 }
@@ -406,12 +365,12 @@ void MessageBrowser::enterChannel(const ChannelId &id)
     if (config == m_searched.end())
         return;
     if (m_channelId != id) // IDs of the other channel mean nothing here.
-        m_shown = m_shownBefore = m_wanted = m_toFollow = m_toKeep = 0;
+        m_shownBefore = m_toFollow = m_toKeep = 0;
     m_channelId = id;
     m_channel = *config;
     m_table->setChannel(m_channel);
     m_actions->setChannel(id);
-    m_legend->setChannel(m_channel);
+    m_list->legend()->setChannel(m_channel);
     m_panes->setChannel(m_channel);
 }
 
@@ -430,16 +389,9 @@ QModelIndex MessageBrowser::rowOf(MessageId id) const
 
 void MessageBrowser::connectSearchBar()
 {
-    m_slowSearch = new QTimer(this);
-    m_slowSearch->setSingleShot(true);
-    m_slowSearch->setInterval(slowSearchMillis);
-    connect(m_slowSearch, &QTimer::timeout, this, [this] {
-        m_showsProgress = true;
-        updateSearchState();
-    });
     connect(m_searchBar, &SearchBar::cancelled, this, [this] {
         m_model->cancel();
-        m_report.cancel();
+        m_reports->cancel();
     });
     connect(m_searchBar, &SearchBar::liveChanged, this, [this](bool isLive) {
         m_model->setLive(isLive ? MessageListModel::Live::On : MessageListModel::Live::Off);
@@ -504,7 +456,7 @@ void MessageBrowser::connectActions()
             return;
         ValueMap sourceMap = source->sourceMap;
         removeRunRecords(sourceMap);
-        Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap, m_shown);
+        Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap, shownMessage());
     });
     const auto openScript = [this](MetaDataId connector, const SourceLocation &location) {
         Q_EMIT scriptRequested(m_channelId, connector, location);
@@ -532,7 +484,7 @@ void MessageBrowser::connectActions()
     maskTexts();
     onMaskChanged(this, [this, maskTexts] {
         maskTexts();
-        updateEmptyState();
+        updateState();
         if (isMaskOn())
             m_actions->panel()->dismiss(); // It quotes the filter.
     });
@@ -556,12 +508,6 @@ void MessageBrowser::connectActions()
     connect(m_actions, &MessageActions::done, this, &MessageBrowser::jobEnded);
     connect(m_actions->panel(), &JobPanel::dismissed, m_table,
             [this] { m_table->setFocus(Qt::OtherFocusReason); });
-    const auto update = [this] { updateActions(); };
-    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, update);
-    connect(m_model, &MessageListModel::pageLoaded, this, update);
-    connect(m_panes, &MessagePanes::messageChanged, this, update);
-    connect(m_model, &QAbstractItemModel::modelReset, this, update);
-    updateActions();
 }
 
 void MessageBrowser::addViewCommands()
@@ -578,6 +524,7 @@ void MessageBrowser::addViewCommands()
             const bool losesFocus = isOn && hidden->isAncestorOf(QApplication::focusWidget());
             hidden->setHidden(isOn);
             updateSplit();
+            Q_EMIT statusTextChanged();
             if (losesFocus && hidden == m_viewer)
                 m_table->setFocus();
             else if (losesFocus)
@@ -597,23 +544,12 @@ void MessageBrowser::addViewCommands()
 
     QMenu *columns = m_panes->tools()->viewMenu()->addMenu(tr("Table columns"));
     columns->setObjectName(u"columnMenu"_s);
-    connect(columns, &QMenu::aboutToShow, this, [this, columns] { fillColumnMenu(columns); });
+    connect(columns, &QMenu::aboutToShow, this,
+            [this, columns] { m_list->fillColumnMenu(columns); });
     QHeaderView *header = m_table->header();
     header->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header, &QWidget::customContextMenuRequested, columns,
             [header, columns](const QPoint &at) { columns->popup(header->mapToGlobal(at)); });
-}
-
-void MessageBrowser::fillColumnMenu(QMenu *menu)
-{
-    menu->clear();
-    m_table->addColumnActions(menu);
-    QAction *legend = menu->addAction(tr("Legend"), this, [this](bool isShown) {
-        m_legend->setVisible(isShown);
-        updateSplit();
-    });
-    legend->setCheckable(true);
-    legend->setChecked(!m_legend->isHidden());
 }
 
 void MessageBrowser::resizeEvent(QResizeEvent *event)
@@ -628,14 +564,9 @@ void MessageBrowser::updateSplit()
     // The splitter's own height is not final while the browser is being resized.
     const int room = height() - m_searchBar->sizeHint().height();
     const int limit = m_tableHeight > 0 ? m_tableHeight : (room - scaled(150, this)) * 42 / 100;
-    const int mostRows = std::max(m_tableHeight > 0 ? 1 : 3, limit / m_table->heightForRows(0) - 1);
-    const bool isList = m_tableStack->currentWidget() == m_table;
-    if (isList && m_model->isLoading() && m_model->rowCount() == 0 && isVisible())
+    if (m_list->awaitsRows() && isVisible())
         return; // The panes would jump twice.
-    int table = m_table->heightForRows(isList ? m_table->rowsUpTo(mostRows) : mostRows);
-    if (m_tableStack->currentWidget() == m_emptyPage)
-        table = std::max(table, m_emptyPage->sizeHint().height());
-    table += m_legend->isHidden() ? 0 : m_legend->sizeHint().height();
+    const int table = m_list->heightWithin(limit, m_tableHeight > 0 ? 1 : 3);
     // The splitter gives the difference to its own height to the viewer, which stretches.
     m_splitter->setSizes({table, room - m_splitter->handleWidth() - table});
 }
@@ -653,26 +584,100 @@ void MessageBrowser::compare()
         return;
     }
     const Message &message = *m_panes->message();
-    const int below = rowOf(m_shown).row() + 1;
+    const int below = rowOf(shownMessage()).row() + 1;
     if (message.originalId && !message.importId)
-        Q_EMIT comparisonRequested(m_channelId, *message.originalId, m_channelId, m_shown);
+        Q_EMIT comparisonRequested(m_channelId, *message.originalId, m_channelId, shownMessage());
     else if (below < m_model->rowCount())
         Q_EMIT comparisonRequested(m_model->channelAt(below), m_model->idAt(below), m_channelId,
-                                   m_shown);
+                                   shownMessage());
     else if (below > 1)
-        Q_EMIT comparisonRequested(m_channelId, m_shown, m_model->channelAt(below - 2),
+        Q_EMIT comparisonRequested(m_channelId, shownMessage(), m_model->channelAt(below - 2),
                                    m_model->idAt(below - 2));
     else
-        Q_EMIT comparisonRequested(m_channelId, m_shown, m_channelId, m_shown);
+        Q_EMIT comparisonRequested(m_channelId, shownMessage(), m_channelId, shownMessage());
+}
+
+// No event sets a label or an action. They only say that these have to be derived again.
+void MessageBrowser::connectState()
+{
+    connect(m_model, &MessageListModel::loadFailed, this, &MessageBrowser::updateState);
+    connect(m_reports, &MessageReports::ended, this, &MessageBrowser::updateState);
+    connect(m_status, &SearchStatus::gapsFound, this, &MessageBrowser::updateState);
+    connect(m_loader, &MessageLoader::loaded, this, [this] {
+        updateState();
+        Q_EMIT shownChanged();
+    });
+    // These also come in the middle of a change, when an empty list does not mean "no matches".
+    const auto update = [this] { updateActions(); };
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, update);
+    connect(m_panes, &MessagePanes::messageChanged, this, update);
+    connect(m_model, &QAbstractItemModel::modelReset, this, update);
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, update);
+    connect(m_model, &QAbstractItemModel::rowsRemoved, this, update);
+    connect(m_panes, &MessagePanes::statusTextChanged, this, &MessageBrowser::statusTextChanged);
+    for (QStackedWidget *stack : {m_body, m_viewer})
+        connect(stack, &QStackedWidget::currentChanged, this, &MessageBrowser::statusTextChanged);
+    updateActions();
+}
+
+// Derives all that the browser says from the view, the filter, the matches and the selection.
+void MessageBrowser::updateState()
+{
+    using Mode = SearchStatus::Mode;
+    m_status->setMode(m_reports->isLoading()       ? Mode::Reporting
+                          : m_ranLine.isEmpty()    ? Mode::Silent
+                          : view() == View::Fields ? Mode::GapsOnly
+                                                   : Mode::Count);
+    const bool isEmpty = view() == View::Errors
+        ? m_errorGroups->topLevelItemCount() == 0 && !m_reports->isLoading()
+        : m_model->rowCount() == 0 && !m_model->isLoading();
+    if (isEmpty)
+        showEmpty();
+    else if (view() == View::Errors)
+        m_list->showErrorGroups();
+    else
+        m_list->showTable();
+    updateSplit();
+    updateActions();
+}
+
+void MessageBrowser::showEmpty()
+{
+    using Links = ListArea::Links;
+    if (view() == View::Errors) {
+        m_list->showNotice(tr("None of these messages has an error."), Links::None);
+    } else if (!m_ranLine.isEmpty()) {
+        // The line may hold another filter by now, which has not been run.
+        const QString filter = m_filterLine->text().trimmed() == m_ranLine
+            ? m_filterLine->displayText().trimmed()
+            : isMaskOn() ? masked(m_ranLine)
+                         : m_ranLine;
+        const QString text = tr("No messages match: all are hidden by %1.").arg(filter);
+        m_list->showNotice((QStringList{text} + m_status->gaps()).join(u'\n'),
+                           m_hasSeveralChannels ? Links::ClearFilter : Links::WiderSearch);
+    } else if (!m_hasSeveralChannels && m_channel.storageMode == StorageMode::Disabled) {
+        m_list->showNotice(tr("No messages: message storage is DISABLED for this channel. New "
+                              "messages are counted, but not stored."),
+                           Links::None);
+    } else {
+        m_list->showNotice(
+            tr("No messages yet. They appear here as soon as the channel receives one."),
+            Links::None);
+    }
+    if (m_loader->isPendingOrFailed())
+        return;
+    m_loader->clear(m_ranLine.isEmpty() && view() != View::Errors ? tr("Nothing to show yet.")
+                                                                  : tr("No message is selected."));
+    if (m_hasSeveralChannels) // The titles would name the connectors of the last match.
+        m_panes->setChannel({});
 }
 
 void MessageBrowser::updateActions()
 {
-    m_compare->setEnabled(m_panes->message() != nullptr);
-    m_actions->action(MessageActions::Command::Trace)->setEnabled(m_panes->message() != nullptr);
-    const ConnectorMessage *source = m_panes->message()
-        ? findConnector(*m_panes->message(), sourceMetaDataId)
-        : nullptr;
+    const Message *message = view() == View::Fields ? nullptr : m_panes->message();
+    m_compare->setEnabled(message != nullptr);
+    m_actions->action(MessageActions::Command::Trace)->setEnabled(message != nullptr);
+    const ConnectorMessage *source = message ? findConnector(*message, sourceMetaDataId) : nullptr;
     m_actions->update(source && source->raw ? MessageActions::Message::Shown
                                             : MessageActions::Message::None);
 }
@@ -710,71 +715,12 @@ JobScope MessageBrowser::jobScope()
     return scope;
 }
 
-QWidget *MessageBrowser::buildTable()
-{
-    auto *box = new QWidget;
-    auto *layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    m_newBar = new MessageBar;
-    m_newBar->setDismissable(false);
-    m_failedBar = new MessageBar;
-    if (m_hasSeveralChannels) {
-        m_model = new SearchResultsModel(m_messageService, this);
-    } else {
-        m_model = new MessageTableModel(
-            [this](const MessageQuery &query) { return m_messageService.findMessages(query); },
-            m_channel.metaDataColumns, this);
-    }
-    m_table = new MessageTableView;
-    m_table->setModel(m_model);
-    m_emptyPage = new QWidget;
-    m_emptyPage->setBackgroundRole(QPalette::Base);
-    m_emptyPage->setAutoFillBackground(true);
-    auto *empty = new QVBoxLayout(m_emptyPage);
-    empty->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
-                              scaled(16, this));
-    m_emptyText = new QLabel;
-    m_emptyText->setObjectName(u"emptyText"_s);
-    m_emptyText->setWordWrap(true);
-    m_emptyText->setTextFormat(Qt::PlainText);
-    m_emptyText->setContentsMargins(scaled(4, this), 0, 0, 0); // Aligns with the link.
-    m_emptyAction = new LinkButton({});
-    m_emptyAction->setObjectName(u"emptyAction"_s);
-    empty->addWidget(m_emptyText);
-    empty->addWidget(m_emptyAction, 0, Qt::AlignLeft);
-    m_widerSearch = new LinkButton(tr("Search all channels"));
-    m_widerSearch->setObjectName(u"widerSearch"_s);
-    connect(m_widerSearch, &QAbstractButton::clicked, this,
-            [this] { Q_EMIT widerSearchRequested(m_ranLine); });
-    empty->addWidget(m_widerSearch, 0, Qt::AlignLeft);
-    empty->addStretch();
-    m_tableStack = new QStackedWidget;
-    m_tableStack->addWidget(m_table);
-    m_tableStack->addWidget(m_emptyPage);
-    m_legend = new StatusLegend;
-    m_tableStack->setMinimumHeight(m_table->heightForRows(1)); // Its hidden pages ask for more.
-    layout->addWidget(m_tableStack, 1);
-    layout->addWidget(m_legend);
-    connect(m_emptyAction, &QAbstractButton::clicked, this, [this] { m_filterLine->clear(); });
-    m_legend->hide();
-    connect(m_legend, &StatusLegend::hideRequested, this, [this] {
-        m_legend->hide();
-        updateSplit();
-    });
-    return box;
-}
-
 void MessageBrowser::connectTable()
 {
     connect(m_model, &MessageListModel::pageLoaded, this, &MessageBrowser::rowsArrived);
-    connect(m_model, &MessageListModel::pageLoaded, this, &MessageBrowser::findSearchGaps);
-    connect(m_model, &MessageListModel::loadingChanged, this, &MessageBrowser::updateSearchState);
-    connect(m_model, &MessageListModel::searchProgressed, this, &MessageBrowser::updateSearchState);
     connect(m_model, &MessageListModel::loadFailed, this, [this](const QString &message) {
         m_failedBar->show(MessageBar::Kind::Error, tr("Messages could not be read."), message,
                           {{tr("Try again"), [this] { runFilter(); }}});
-        updateEmptyState();
     });
     connect(m_model, &MessageListModel::waitingCountChanged, this, [this] {
         const int count = m_model->waitingCount();
@@ -786,29 +732,25 @@ void MessageBrowser::connectTable()
                                       : tr("%1 new messages").arg(grouped(count)),
                            {}, {{tr("Show"), [this] { m_model->showWaiting(); }}});
     });
-    connect(m_table, &QTreeView::expanded, this, &MessageBrowser::updateSplit);
-    connect(m_table, &QTreeView::collapsed, this, &MessageBrowser::updateSplit);
-    connect(m_tableStack, &QStackedWidget::currentChanged, this, &MessageBrowser::updateSplit);
-    const auto countRows = [this] {
-        updateSearchState();
-        updateSplit();
-    };
-    connect(m_model, &QAbstractItemModel::rowsInserted, this, countRows);
-    connect(m_model, &QAbstractItemModel::rowsRemoved, this, countRows);
+    connect(m_list, &ListArea::heightChanged, this, &MessageBrowser::updateSplit);
+    connect(m_list, &ListArea::clearFilterRequested, this, [this] { m_filterLine->clear(); });
+    connect(m_list, &ListArea::widerSearchRequested, this,
+            [this] { Q_EMIT widerSearchRequested(m_ranLine); });
     connect(m_model, &QAbstractItemModel::rowsAboutToBeRemoved, this,
             [this](const QModelIndex &parent, int first, int last) {
-                const int row = parent.isValid() || !m_wanted ? -1 : rowOf(m_wanted).row();
+                const MessageId id = m_loader->wanted();
+                const int row = parent.isValid() || !id ? -1 : rowOf(id).row();
                 if (view() == View::List && first <= row && row <= last)
                     dropShown();
             });
     // The displayed message may have changed, for example from queued to sent.
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             [this](const QModelIndex &first, const QModelIndex &last) {
-                const QModelIndex shown = rowOf(m_shown);
+                const QModelIndex shown = rowOf(shownMessage());
                 const bool isWithin = shown.isValid() && !first.parent().isValid()
                     && first.row() <= shown.row() && shown.row() <= last.row();
-                if (isWithin && !m_shownIsFinal)
-                    loadAgain();
+                if (isWithin && m_loader->canChange())
+                    m_loader->reload();
             });
     connect(m_table, &MessageTableView::currentMessageChanged, this, [this](MessageId id) {
         m_toFollow = m_toKeep = 0;
@@ -851,7 +793,7 @@ void MessageBrowser::loadChannel()
         restoreColumns();
         runFilter();
     }
-    loadAgain();
+    m_loader->reload();
 }
 
 void MessageBrowser::runFilter()
@@ -868,18 +810,15 @@ void MessageBrowser::runFilter()
         m_failedBar->show(MessageBar::Kind::Error, queries.error().message);
     m_selectFirst = true;
     m_toKeep = 0;
-    m_wanted = 0; // A message that is still loading may not match the new filter.
-    m_shownBefore = std::exchange(m_shown, 0);
-    m_shownFailed = false;
-    m_panes->clear({});
+    m_shownBefore = shownMessage();
+    m_loader->clear({}); // A message that is still loading may not match the new filter.
     m_ranLine = m_filterLine->text().trimmed();
-    m_findingGaps.cancel();
-    m_awaitingGaps.reset();
-    m_gaps.clear();
+    m_status->start(m_queries);
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
     m_model->setQueries(m_queries);
     if (view() != View::List)
         showView();
+    updateState();
     m_panes->setSearch(
         {filter.conditions.contents,
          m_hasSeveralChannels ? std::vector<MetaDataId>() : filter.conditions.connectors});
@@ -914,7 +853,7 @@ void MessageBrowser::jobEnded()
         m_toKeep = view() == View::List ? m_table->currentMessage() : 0;
         m_model->setQueries(m_queries);
     }
-    loadAgain();
+    m_loader->reload();
     if (view() == View::Errors)
         loadReport();
 }
@@ -922,22 +861,18 @@ void MessageBrowser::jobEnded()
 // No other message is selected instead, because the user might take it for the same patient's.
 void MessageBrowser::dropShown()
 {
-    const MessageId id = std::exchange(m_wanted, 0);
-    m_shown = 0;
-    m_panes->clear(tr("Message %1 is no longer in the list.").arg(grouped(id)));
+    m_loader->clear(tr("Message %1 is no longer in the list.").arg(grouped(m_loader->wanted())));
     Q_EMIT shownChanged();
 }
 
 void MessageBrowser::rowsArrived()
 {
-    updateEmptyState();
-    updateSplit();
+    updateState();
     if (view() != View::List)
         return;
     if (!m_model->isLoading() && std::exchange(m_repairsMatches, false)
         && m_model->rowCount() > 0) {
         m_selectFirst = false; // Without a selection, the job applies to all matches.
-        updateActions();
         m_actions->action(MessageActions::Command::Repair)->trigger();
     }
     if (rowOf(m_toFollow).isValid())
@@ -962,110 +897,22 @@ void MessageBrowser::rowsArrived()
     } else if (m_toKeep && !m_model->isLoading()) {
         if (const QModelIndex row = rowOf(std::exchange(m_toKeep, 0)); row.isValid())
             m_table->setCurrentIndex(row);
-        else if (m_shown)
+        else if (shownMessage())
             dropShown();
     } else if (m_selectFirst && m_model->rowCount() > 0) {
         // Until several channels have been searched, a newer match can still come.
         if (m_hasSeveralChannels && m_model->isLoading()) {
-            if (!m_showsProgress) // A quick search must not flash another patient's message.
+            if (!m_status->isSlow()) // A quick search must not flash another patient's message.
                 return;
             m_table->setCurrentIndex(m_model->index(0, 0));
             m_selectFirst = true; // Only the user's choice ends this.
             return;
         }
         m_selectFirst = false;
-        const QModelIndex shown = rowOf(m_shown ? m_shown : m_shownBefore);
+        const QModelIndex shown = rowOf(shownMessage() ? shownMessage() : m_shownBefore);
         m_table->setCurrentIndex(shown.isValid() && !m_hasSeveralChannels ? shown
                                                                           : m_model->index(0, 0));
         m_selectedFirst = m_table->selectionByChannel();
-    }
-}
-
-void MessageBrowser::updateSearchState()
-{
-    if (m_awaitingReport)
-        return;
-    const QString found = grouped(m_model->rowCount());
-    if (m_model->isLoading()) {
-        if (!m_showsProgress) {
-            if (!m_slowSearch->isActive())
-                m_slowSearch->start();
-            return;
-        }
-        const bool isSearch = std::ranges::any_of(m_queries, &MessageQuery::isSearch);
-        const int percent = m_model->searchedPercent();
-        m_searchBar->showProgress(isSearch ? tr("%1 found, %2 % read").arg(found).arg(percent)
-                                           : tr("Reading…"),
-                                  isSearch ? percent : -1);
-        return;
-    }
-    m_slowSearch->stop();
-    m_showsProgress = false;
-    QString result = m_model->hasOlder() ? tr("More than %1 found").arg(found)
-                                         : tr("%1 found").arg(found);
-    if (m_model->searchedPercent() < 100 && !m_model->hasOlder())
-        result = tr("%1 found, stopped at %2 %").arg(found).arg(m_model->searchedPercent());
-    else if (!m_gaps.isEmpty())
-        result = tr("%1, some content not searched").arg(result);
-    const bool hasOwnCounts = view() == View::Fields && m_gaps.isEmpty();
-    m_searchBar->showResult(m_ranLine.isEmpty() || hasOwnCounts ? QString() : result, m_gaps);
-}
-
-// Only a search that has reached the oldest message can be taken for complete, or has met all
-// damage.
-void MessageBrowser::findSearchGaps()
-{
-    if (m_awaitingGaps || m_model->isLoading() || m_model->hasOlder() || m_queries.empty()
-        || m_queries.front().contents.empty())
-        return;
-    m_awaitingGaps = std::make_unique<QObject>();
-    const auto finding = m_messageService.searchGaps(m_queries);
-    m_findingGaps = QFuture<void>(finding);
-    whenReady(m_awaitingGaps.get(), finding, [this](const Result<std::vector<SearchGap>> &gaps) {
-        m_gaps = gaps ? gapLines(*gaps, m_channelNames) : QStringList(gaps.error().message);
-        if (m_gaps.isEmpty())
-            return;
-        updateSearchState();
-        updateEmptyState();
-        updateSplit();
-    });
-}
-
-void MessageBrowser::updateEmptyState()
-{
-    if (view() == View::Errors) {
-        const bool hasNone = m_errorGroups->topLevelItemCount() == 0 && !m_awaitingReport;
-        m_tableStack->setCurrentWidget(hasNone ? m_emptyPage : m_errorGroups);
-        m_emptyText->setText(tr("None of these messages has an error."));
-        m_emptyAction->hide();
-        m_widerSearch->hide();
-        return;
-    }
-    const bool isEmpty = m_model->rowCount() == 0 && !m_model->isLoading();
-    m_tableStack->setCurrentWidget(isEmpty ? m_emptyPage : static_cast<QWidget *>(m_table));
-    if (!isEmpty)
-        return;
-    const bool isFiltered = !m_filterLine->text().trimmed().isEmpty();
-    const bool keepsNothing = !m_hasSeveralChannels
-        && m_channel.storageMode == StorageMode::Disabled;
-    if (isFiltered)
-        m_emptyText->setText((QStringList{tr("No messages match: all are hidden by %1.")
-                                              .arg(m_filterLine->displayText().trimmed())}
-                              + m_gaps)
-                                 .join(u'\n'));
-    else if (keepsNothing)
-        m_emptyText->setText(tr("No messages: message storage is DISABLED for this channel. New "
-                                "messages are counted, but not stored."));
-    else
-        m_emptyText->setText(
-            tr("No messages yet. They appear here as soon as the channel receives one."));
-    m_emptyAction->setText(tr("Clear the filter"));
-    m_emptyAction->setVisible(isFiltered);
-    m_widerSearch->setVisible(isFiltered && !m_hasSeveralChannels);
-    if (!m_shownFailed) {
-        m_shown = 0;
-        m_panes->clear(isFiltered ? tr("No message is selected.") : tr("Nothing to show yet."));
-        updateActions();
     }
 }
 
@@ -1117,58 +964,17 @@ QString MessageBrowser::filterText() const
 
 void MessageBrowser::loadMessage(MessageId id)
 {
-    // Load one message at a time, so that moving quickly through the rows skips those in between.
-    m_wanted = id;
-    if (id != m_shown)
-        m_panes->expectMessage();
-    if (m_isLoadingMessage)
-        return;
-    m_isLoadingMessage = true;
-    whenReady(
-        this, m_messageService.loadMessage(m_channelId, id),
-        [this, id, channel = m_channelId](const Result<Message> &message) {
-            m_isLoadingMessage = false;
-            if (m_wanted != id || m_channelId != channel) {
-                if (m_wanted)
-                    loadMessage(m_wanted);
-            } else if (message) {
-                messageArrived(id, *message);
-            } else {
-                messageFailed(id, message.error());
-            }
-        },
-        [this] { m_isLoadingMessage = false; });
+    m_loader->load(m_channelId, id);
 }
 
-// Reloads the displayed message without superseding a pending load.
-void MessageBrowser::loadAgain()
+MessageId MessageBrowser::shownMessage() const
 {
-    if (m_shown && !m_isLoadingMessage)
-        loadMessage(m_shown);
+    return m_loader->shown();
 }
 
-void MessageBrowser::messageArrived(MessageId id, const Message &message)
+QString MessageBrowser::statusText() const
 {
-    const bool isAnother = std::exchange(m_shown, id) != id;
-    m_shownFailed = false;
-    m_shownIsFinal = message.processed;
-    for (const ConnectorMessage &connector : message.connectorMessages)
-        m_shownIsFinal = m_shownIsFinal
-            && (isCompleted(connector.status) || connector.status == MessageStatus::Error);
-    m_panes->setMessage(message);
-    if (isAnother)
-        m_panes->revealErrors();
-    updateActions();
-    Q_EMIT shownChanged();
-}
-
-void MessageBrowser::messageFailed(MessageId id, const Error &error)
-{
-    m_shown = id;
-    m_shownFailed = true;
-    m_shownIsFinal = true;
-    m_panes->clear(tr("Message %1 could not be read: %2").arg(grouped(id), error.message));
-    updateActions();
+    return m_panes->isVisibleTo(this) ? m_panes->statusText() : QString();
 }
 
 QString MessageBrowser::settingsKey(const char *name) const

@@ -16,8 +16,6 @@
 #include <QThreadPool>
 #include <QWidget>
 
-class QLabel;
-class QMenu;
 class QSplitter;
 class QStackedWidget;
 class QTabBar;
@@ -29,19 +27,22 @@ class ErrorGroupsView;
 class FieldsView;
 class FilterLine;
 struct JobScope;
-class LinkButton;
+class ListArea;
 class MessageActions;
 class MessageBar;
 class MessageListModel;
+class MessageLoader;
 class MessagePanes;
+class MessageReports;
 class MessageTableView;
 class SearchBar;
-class StatusLegend;
+class SearchStatus;
 
 /// The Message Browser: a filter, a live table of messages, and the stages of the selected message
 /// side by side. The table can give way to the errors by cause, or the page to field statistics.
 ///
-/// Messages load asynchronously, and superseded replies are ignored. A failed query or a deleted
+/// This class decides what is searched and selected. ListArea, SearchStatus, MessageReports and
+/// MessageLoader show the results, and updateState() derives the rest. A failed query or a deleted
 /// channel is reported in a message bar; a message that cannot be loaded is reported in the panes.
 /// Its QWidget::actions() are the commands of its page. The services must outlive the browser. UI
 /// thread only.
@@ -86,13 +87,17 @@ public:
     MessageTableView *table() const { return m_table; }
     MessagePanes *panes() const { return m_panes; }
     /// Returns the ID of the message in the panes, or 0 if there is none.
-    MessageId shownMessage() const { return m_shown; }
+    MessageId shownMessage() const;
+    /// Describes the field at the caret. Empty while the panes are not to be seen.
+    QString statusText() const;
 
     MessageActions *messageActions() const { return m_actions; }
 
 Q_SIGNALS:
     /// shownMessage() changed.
     void shownChanged();
+    /// statusText() may have changed.
+    void statusTextChanged();
     /// The user wants to edit `content`, that of message `original`, and send it as a new message.
     void resendRequested(const QString &channelId, const QByteArray &content,
                          const millrace::ValueMap &sourceMap, millrace::MessageId original);
@@ -113,21 +118,21 @@ protected:
 
 private:
     void addViewCommands();
-    void fillColumnMenu(QMenu *menu);
     void updateSplit();
     void compare();
     void connectSearchBar();
     void connectActions();
+    void connectState();
+    void followChanges();
+    void updateState();
+    void showEmpty();
     void updateActions();
     JobScope jobScope();
-    QWidget *buildTable();
     QWidget *buildViewer();
     void connectTable();
     void buildReports();
     void showView();
     void loadReport();
-    template<typename T>
-    void awaitReport(const QFuture<Result<T>> &report, std::function<void(const T &)> show);
     void showCurrentGroup();
     void listGroup(const QString &moreTerms);
     std::optional<MessageQuery> sameCauseQuery() const;
@@ -140,13 +145,7 @@ private:
     void jobEnded();
     void dropShown();
     void rowsArrived();
-    void updateEmptyState();
-    void updateSearchState();
-    void findSearchGaps();
     void loadMessage(MessageId id);
-    void loadAgain();
-    void messageArrived(MessageId id, const Message &message);
-    void messageFailed(MessageId id, const Error &error);
     void restoreLayout();
     void restoreColumns();
     void saveLayout() const;
@@ -162,42 +161,26 @@ private:
     QSet<ChannelId> m_changed; ///< Since the last refresh.
     ChannelId m_channelId;
     ChannelConfig m_channel;
-    MessageId m_shown = 0;
     MessageId m_shownBefore = 0; ///< Selected again if the new search finds it.
-    MessageId m_wanted = 0; ///< The latest request; other replies are ignored.
     MessageId m_toSelect = 0; ///< Selected when its row arrives.
     MessageId m_toFollow = 0; ///< Likewise, but without changing the filter to get that row.
     MessageId m_toKeep = 0; ///< Selected again after a job, or else removed from the panes.
     int m_tableHeight = 0; ///< The most that the user wants it to take, or 0.
-    bool m_isLoadingMessage = false;
-    bool m_shownIsFinal = false; ///< The displayed message will not change again.
     bool m_selectFirst = false; ///< Select the first result of the filter just run.
     /// The selection that this has led to, until the user makes one.
     std::map<ChannelId, std::vector<MessageId>> m_selectedFirst;
-    bool m_shownFailed = false; ///< The panes show a load error.
     bool m_refreshWaits = false;
-
-    bool m_showsProgress = false;
-    /// Finds what the search could not look into. Null until the search is complete.
-    std::unique_ptr<QObject> m_awaitingGaps;
-    QFuture<void> m_findingGaps;
-    QStringList m_gaps; ///< One line for each kind of such content.
     QString m_ranLine; ///< The filter that the table shows.
 
     QAction *m_compare = nullptr;
     SearchBar *m_searchBar;
     FilterLine *m_filterLine;
     MessageActions *m_actions;
-    QTimer *m_slowSearch = nullptr; ///< Delays the progress display.
     MessageBar *m_newBar = nullptr;
     MessageBar *m_failedBar = nullptr;
-    QStackedWidget *m_tableStack = nullptr;
-    QWidget *m_emptyPage = nullptr;
-    QLabel *m_emptyText = nullptr;
-    LinkButton *m_emptyAction = nullptr;
+    ListArea *m_list = nullptr;
     MessageListModel *m_model = nullptr;
     MessageTableView *m_table = nullptr;
-    StatusLegend *m_legend = nullptr;
     MessagePanes *m_panes = nullptr;
     QStackedWidget *m_viewer = nullptr; ///< Holds m_panes and the panel of a job.
     QSplitter *m_splitter = nullptr;
@@ -206,9 +189,9 @@ private:
     ErrorGroupsView *m_errorGroups = nullptr;
     FieldsView *m_fields = nullptr;
     bool m_repairsMatches = false; ///< repairMatches() is waiting for the first rows.
-    LinkButton *m_widerSearch = nullptr;
-    QFuture<void> m_report; ///< The job that fills m_errorGroups or m_fields.
-    std::unique_ptr<QObject> m_awaitingReport; ///< Null if there is none.
+    MessageLoader *m_loader = nullptr;
+    SearchStatus *m_status = nullptr;
+    MessageReports *m_reports = nullptr;
     QTimer *m_refreshPause; ///< Limits refreshes to four per second.
     /// Declared last so that it is destroyed first, which waits for running conversions.
     QThreadPool m_conversions;

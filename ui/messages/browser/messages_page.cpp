@@ -94,7 +94,7 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
             });
     connect(m_browser, &MessageBrowser::widerSearchRequested, this,
             [this](const QString &filter) { Q_EMIT navigationRequested(targetForSearch(filter)); });
-    connect(m_browser->panes(), &MessagePanes::statusTextChanged, this, &Page::statusTextChanged);
+    connect(m_browser, &MessageBrowser::statusTextChanged, this, &Page::statusTextChanged);
     addActions(m_browser->actions());
     if (!channel.isEmpty()) {
         connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
@@ -185,7 +185,7 @@ QString MessagesPage::iconName() const
 
 QString MessagesPage::statusText() const
 {
-    return m_browser->panes()->statusText();
+    return m_browser->statusText();
 }
 
 void MessagesPage::listChanged()

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messages/browser/search_status.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
+#include "ui/messages/browser/message_list_model.h"
+#include "ui/messages/filter/search_bar.h"
+#include "ui/widgets/text.h"
+
+#include <map>
+
+namespace millrace::ui {
+
+namespace {
+
+constexpr int slowSearchMillis = 300;
+
+QString gapLabel(SearchGap::Kind kind)
+{
+    switch (kind) {
+    case SearchGap::Kind::Damaged: return SearchStatus::tr("damaged content");
+    case SearchGap::Kind::NotStored: return SearchStatus::tr("content that is not stored");
+    case SearchGap::Kind::Attachment: return SearchStatus::tr("attachments");
+    case SearchGap::Kind::Base64: return SearchStatus::tr("Base64 content");
+    }
+    Q_UNREACHABLE();
+}
+
+// Returns one line for each kind, such as "Not searched: attachments in Lab, as in message 7."
+QStringList gapLines(const std::vector<SearchGap> &gaps, const QHash<ChannelId, QString> &names)
+{
+    constexpr qsizetype maxNames = 3;
+    std::map<SearchGap::Kind, QStringList> places;
+    for (const SearchGap &gap : gaps) {
+        const QString name = names.value(gap.channelId);
+        places[gap.kind] += gap.example > 0
+            ? SearchStatus::tr("%1 (such as message %2)").arg(name, grouped(gap.example))
+            : name;
+    }
+    QStringList lines;
+    for (auto &[kind, where] : places) {
+        if (where.size() > maxNames)
+            where = where.first(maxNames) << u"…"_s;
+        lines +=
+            SearchStatus::tr("Not searched: %1 in %2.").arg(gapLabel(kind), where.join(u", "_s));
+    }
+    return lines;
+}
+
+} // namespace
+
+SearchStatus::SearchStatus(MessageService &service, MessageListModel &model, SearchBar &bar,
+                           QObject *parent)
+    : QObject(parent), m_service(service), m_model(model), m_bar(bar), m_patience(this)
+{
+    m_patience.setSingleShot(true);
+    m_patience.setInterval(slowSearchMillis);
+    connect(&m_patience, &QTimer::timeout, this, [this] {
+        m_isSlow = true;
+        update();
+    });
+    connect(&model, &MessageListModel::pageLoaded, this, &SearchStatus::findGaps);
+    connect(&model, &MessageListModel::loadingChanged, this, &SearchStatus::update);
+    connect(&model, &MessageListModel::searchProgressed, this, &SearchStatus::update);
+    connect(&model, &QAbstractItemModel::rowsInserted, this, &SearchStatus::update);
+    connect(&model, &QAbstractItemModel::rowsRemoved, this, &SearchStatus::update);
+}
+
+SearchStatus::~SearchStatus()
+{
+    m_findingGaps.cancel();
+}
+
+void SearchStatus::start(const std::vector<MessageQuery> &queries)
+{
+    m_queries = queries;
+    m_findingGaps.cancel();
+    m_awaitingGaps.reset();
+    m_gaps.clear();
+}
+
+void SearchStatus::setMode(Mode mode)
+{
+    m_mode = mode;
+    update();
+}
+
+void SearchStatus::update()
+{
+    if (m_mode == Mode::Reporting)
+        return m_bar.showProgress(tr("Reading…"), -1);
+    const QString found = grouped(m_model.rowCount());
+    if (m_model.isLoading()) {
+        if (!m_isSlow) {
+            if (!m_patience.isActive())
+                m_patience.start();
+            return;
+        }
+        const bool isSearch = std::ranges::any_of(m_queries, &MessageQuery::isSearch);
+        const int percent = m_model.searchedPercent();
+        m_bar.showProgress(isSearch ? tr("%1 found, %2 % read").arg(found).arg(percent)
+                                    : tr("Reading…"),
+                           isSearch ? percent : -1);
+        return;
+    }
+    m_patience.stop();
+    m_isSlow = false;
+    QString result = m_model.hasOlder() ? tr("More than %1 found").arg(found)
+                                        : tr("%1 found").arg(found);
+    if (m_model.searchedPercent() < 100 && !m_model.hasOlder())
+        result = tr("%1 found, stopped at %2 %").arg(found).arg(m_model.searchedPercent());
+    else if (!m_gaps.isEmpty())
+        result = tr("%1, some content not searched").arg(result);
+    const bool isSilent = m_mode == Mode::Silent || (m_mode == Mode::GapsOnly && m_gaps.isEmpty());
+    m_bar.showResult(isSilent ? QString() : result, m_gaps);
+}
+
+// Only a search that has reached the oldest message can be taken for complete, or has met all
+// damage.
+void SearchStatus::findGaps()
+{
+    if (m_awaitingGaps || m_model.isLoading() || m_model.hasOlder() || m_queries.empty()
+        || m_queries.front().contents.empty())
+        return;
+    m_awaitingGaps = std::make_unique<QObject>();
+    const auto finding = m_service.searchGaps(m_queries);
+    m_findingGaps = QFuture<void>(finding);
+    whenReady(m_awaitingGaps.get(), finding, [this](const Result<std::vector<SearchGap>> &gaps) {
+        m_gaps = gaps ? gapLines(*gaps, m_model.channelNames()) : QStringList(gaps.error().message);
+        if (m_gaps.isEmpty())
+            return;
+        update();
+        Q_EMIT gapsFound();
+    });
+}
+
+} // namespace millrace::ui
+
+#include "moc_search_status.cpp"
