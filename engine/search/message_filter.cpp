@@ -560,6 +560,12 @@ QString comparisonProblem(const QString &typed)
     return {};
 }
 
+// In "Doe, Jane" the comma only separates the words.
+QString searchedText(const FilterTerm &term)
+{
+    return !term.isQuoted && term.value.endsWith(u',') ? term.value.chopped(1) : term.value;
+}
+
 } // namespace
 
 QString MessageFilter::problem() const
@@ -583,7 +589,6 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
 {
     MessageFilter filter;
     Reader reader(channel, now, filter.conditions);
-    bool continues = false; // Consecutive plain words form one phrase.
     const std::vector<FilterTerm> terms = splitFilter(line);
     for (size_t at = 0; at < terms.size(); ++at) {
         const FilterTerm &term = terms[at];
@@ -592,16 +597,13 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
             problem = comparisonProblem(line.mid(term.start, term.length));
         if (!term.key.isEmpty()) {
             problem = reader.read(term);
-        } else if (continues && problem.isEmpty() && !term.isNegated && !term.isQuoted) {
-            filter.conditions.contents.back().text += QLatin1Char(' ') + term.value;
-        } else if (problem.isEmpty() && !term.value.isEmpty()) {
+        } else if (const QString text = searchedText(term); problem.isEmpty() && !text.isEmpty()) {
             filter.conditions.contents.push_back(
-                {term.value,
+                {text,
                  ContentCondition::Kind::Text,
                  {},
                  term.isNegated ? Wanted::Absent : Wanted::Present});
         }
-        continues = problem.isEmpty() && term.key.isEmpty() && !term.isNegated && !term.isQuoted;
         if (term.keyLength)
             filter.words.push_back({term.start, term.keyLength, FilterWord::Kind::Key, problem});
         if (term.length > term.keyLength) {

@@ -13,6 +13,7 @@
 /// - `id:120`, `id:100..200`, `id>=100`: likewise `original`, `import` and `attempts`.
 /// - `has:error`, `has:failure`, `has:waiting`, `has:warning`, `has:attachment`, `processed:no`.
 /// - `raw:smith`, `sent:"a b"`: text in that content. `text:` and free text search all content.
+/// - `jane doe`: both words, in any order. `"jane doe"`: this phrase.
 /// - `raw~"OBX\|5"`: a PCRE pattern. ^ and $ match at each line; (?-i) makes case matter.
 /// - `mrn=12*`, `weight>=70`, `mrn~"^1"`: custom metadata columns.
 /// - `mrn=12,34`: one of several values of a text column.

@@ -55,5 +55,22 @@ def each_kind_of_gap_is_named(box):
     assert attached in done.stderr.decode()
 
 
+@check
+def words_match_in_any_order(box):
+    box.serve(box.channel("plain"))
+    for text in b"Sampleson^Chris", b'{"name": "Chris Sampleson"}', b"Sampleson^Ann", b"Chris":
+        box.send("plain", text)
+    for query, count in {
+        "chris sampleson": 2,
+        "Sampleson, Chris": 2,
+        '"chris sampleson"': 1,
+        '"sampleson chris"': 0,
+        "sampleson -chris": 1,
+    }.items():
+        expect(
+            (query, len(box.json("messages", "--all-channels", "--query", query))), (query, count)
+        )
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

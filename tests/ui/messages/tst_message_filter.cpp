@@ -191,14 +191,16 @@ void tst_MessageFilter::asks_data()
     row("has:attachment has:error", "error; attachment");
     row("processed:no", "no processed");
     row("-processed:no", "processed");
-    row("TESTFAMILY GIVEN", "text 'TESTFAMILY GIVEN'");
+    row("TESTFAMILY GIVEN", "text 'TESTFAMILY'; text 'GIVEN'");
+    row("Doe, Jane ,", "text 'Doe'; text 'Jane'");
+    row("\"Doe,\" 1,5", "text 'Doe,'; text '1,5'");
     row("a status:S b", "status S; text 'a'; text 'b'");
     row("\"PV1|1:  2\" status:S", "status S; text 'PV1|1:  2'");
     row("\"a\" \"b\"", "text 'a'; text 'b'");
     row("-smith", "not text 'smith'");
     row("smith -\"john x\"", "text 'smith'; not text 'john x'");
     row("12:30", "text '12:30'");
-    row("salt and pepper or not", "text 'salt and pepper or not'");
+    row("salt and pepper or not", "text 'salt'; text 'and'; text 'pepper'; text 'or'; text 'not'");
     row("status:E \"or\" raw:x", "status E; text 'or'; text 1 'x'");
     row("PID|1||12=3", "text 'PID|1||12=3'");
     row("\"say \"\"no\"\"\"", "text 'say \"no\"'");
