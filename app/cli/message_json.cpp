@@ -2,6 +2,7 @@
 #include "app/cli/message_json.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -110,7 +111,7 @@ QJsonArray earlierAttemptsToJson(const Message &message)
             QJsonObject json{{u"metaDataId"_s, attempt.metaDataId},
                              {u"connectorName"_s, attempt.connectorName},
                              {u"time"_s, timestampToJson(attempt.time)},
-                             {u"reason"_s, attempt.reason}};
+                             {u"reason"_s, errorReason(attempt.reason)}};
             if (attempt.metaDataId != sourceMetaDataId)
                 json.insert(u"sendResult"_s, sendResultName(attempt.sendResult));
             attempts.append(json);

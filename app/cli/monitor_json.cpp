@@ -135,7 +135,7 @@ QJsonObject queuesJson(const std::vector<QueueState> &queues,
                                 {u"oldestMessageId"_s, queue.oldest},
                                 {u"oldestReceivedDate"_s, timestampToJson(queue.received)},
                                 {u"attempts"_s, queue.attempts},
-                                {u"lastError"_s, queue.lastError},
+                                {u"lastError"_s, errorReason(queue.lastError)},
                                 {u"nextAttempt"_s, timestampToJson(queue.nextAttempt)}});
     }
     return {{u"queues"_s, rows}};

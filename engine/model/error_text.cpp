@@ -6,7 +6,11 @@
 #include "engine/model/oie_error.h"
 
 #include <QCryptographicHash>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QRegularExpression>
+#include <QXmlStreamReader>
 
 namespace millrace {
 
@@ -30,6 +34,81 @@ QString reasonOfNack(const QString &error)
     return {};
 }
 
+QString reasonInJson(const QJsonValue &value)
+{
+    if (value.isArray())
+        return reasonInJson(value[0]);
+    if (!value.isObject())
+        return value.toString();
+    // "error" often just repeats the status, so the more specific names come first.
+    for (const char *name : {"error_description", "detail", "message", "errorMessage", "reason",
+                             "errors", "error", "title"}) {
+        if (const QString text = reasonInJson(value[QLatin1String(name)]); !text.isEmpty())
+            return text;
+    }
+    return {};
+}
+
+// Returns the start of what the body of an HTTP error says, or nothing for a web page, binary
+// content or a long document.
+QString reasonInBody(const QString &body)
+{
+    constexpr qsizetype maxBodyLength = 4000;
+    constexpr qsizetype maxReasonLength = 200;
+    static const QRegularExpression unreadable(uR"(<html|<!doctype|\A[A-Z\d+/=\r\n]{40,}\z)"_s,
+                                               QRegularExpression::CaseInsensitiveOption);
+    if (body.size() > maxBodyLength || body.contains(unreadable))
+        return {};
+    QString text = body.trimmed();
+    if (text.startsWith(u'<')) {
+        // "Response as XML" wraps the body, and can put the headers in front of it.
+        const bool isWrapped = text.contains("<HttpResponse"_L1);
+        QXmlStreamReader xml(text);
+        text.clear();
+        while (!xml.atEnd()) {
+            xml.readNext();
+            if (isWrapped && xml.isStartElement() && xml.name() == "Body"_L1)
+                return reasonInBody(xml.readElementText(QXmlStreamReader::SkipChildElements));
+            if (!isWrapped && xml.isCharacters())
+                text += xml.text().toString() + u' ';
+        }
+    } else if (const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8()); !json.isNull()) {
+        const QString named = reasonInJson(json.isArray() ? QJsonValue(json.array())
+                                                          : QJsonValue(json.object()));
+        text = named.isEmpty() && !json.object().isEmpty() ? text : named;
+    }
+    return text.simplified().left(maxReasonLength);
+}
+
+// The HTTP Sender stores the body below the status line, and adds only a FHIR reason to that line.
+QString withReasonInBody(const QString &line, const QString &error)
+{
+    static const QRegularExpression bareStatus(
+        uR"(^Received error response from HTTP server: [^:]*$)"_s);
+    const QString reason = line.contains(bareStatus) ? reasonInBody(error.section(u'\n', 2))
+                                                     : QString();
+    return reason.isEmpty() || line.endsWith(reason) ? line : line + ": "_L1 + reason;
+}
+
+// Removes what a connector, the protocol's library or Java has put in front of the peer's words.
+QString withoutLeadIns(QString text)
+{
+    static const std::pair<QRegularExpression, QString> rules[] = {
+        {QRegularExpression(uR"(^NACK sent from receiver\. \(\w+\): )"_s), {}},
+        {QRegularExpression(uR"(^.*? \(the server replied: (.+)\))"_s), uR"(\1)"_s},
+        {QRegularExpression(uR"(^Failed to connect to \S+ port \d+.*: )"_s), {}},
+        {QRegularExpression(uR"(^HTTP/[\d.]+ (\d{3})[^:.]*: )"_s), uR"(\1 )"_s},
+        {QRegularExpression(uR"(^HTTP/[\d.]+ (?=\d{3}))"_s), {}},
+        {QRegularExpression(uR"(^(EBMS:\d{4}) \w+: )"_s), uR"(\1 )"_s},
+        {QRegularExpression(
+             uR"(^(?:(?:Wrapped )?(?:Error|ERROR|JavaException|(?:[a-z]\w*\.)+\w*SQL\w*): )+)"_s),
+         {}},
+    };
+    for (const auto &[pattern, replacement] : rules)
+        text.replace(pattern, replacement);
+    return text;
+}
+
 } // namespace
 
 QString errorSummary(const QString &error)
@@ -38,14 +117,34 @@ QString errorSummary(const QString &error)
     QString why = what.startsWith("NACK sent from receiver."_L1) ? reasonOfNack(error)
                                                                  : oieScriptErrorDetails(error);
     if (why.isEmpty() && !what.startsWith("NACK sent from receiver."_L1))
-        why = errorMessageLine(error);
+        why = withReasonInBody(errorMessageLine(error), error);
     return why.isEmpty() || what.endsWith(why) ? what : what + QLatin1String(": ") + why;
+}
+
+QString errorReason(const QString &error)
+{
+    static const QRegularExpression connector(
+        uR"(^(?:[\w/.]+ ){1,2}(?:Sender|Writer|Publisher) error: )"_s);
+    // Such as "Error connecting to host:80: ". A script's own text may begin in the same way.
+    static const QRegularExpression activity(
+        uR"(^(?:Error routing message to channel id: |Received error |Error ).*?: )"_s);
+    static const QRegularExpression stage(
+        uR"(^((?:[\w/.]+ ){0,2}(?:Filter|[Tt]ransformer|\w+processor|[Ss]cript|serializer)) error: )"_s);
+    const QString summary = errorSummary(error.trimmed());
+    if (const QRegularExpressionMatch match = stage.match(summary); match.hasMatch()) {
+        return u"%1 (%2)"_s.arg(withoutLeadIns(summary.sliced(match.capturedEnd())),
+                                match.captured(1));
+    }
+    QString text = summary;
+    if (text.remove(connector) != summary && !summary.startsWith("JavaScript"_L1))
+        text.remove(activity);
+    return withoutLeadIns(text);
 }
 
 QString errorCategory(const QString &summary)
 {
     static const QRegularExpression category(
-        uR"(^(?:[\w/.]+ ){0,2}(?:Filter|[Tt]ransformer|\w+processor|[Ss]cript|serializer|Sender|Writer))"
+        uR"(^(?:[\w/.]+ ){0,2}(?:Filter|[Tt]ransformer|\w+processor|[Ss]cript|serializer|Sender|Writer|Publisher))"
         uR"( error(?:: [A-Za-z.]*(?:Error|Exception))*(?=:|$))"_s);
     return category.match(summary).captured();
 }

@@ -10,6 +10,12 @@ namespace millrace {
 /// for this patient". Text without an "ERROR MESSAGE:" label yields its first line. Thread-safe.
 QString errorSummary(const QString &error);
 
+/// Returns why something failed, in the words of the peer or the script, as one line for the user:
+/// "422 Unknown gender code", "Connection refused", "no ward (Transformer)". `error` is a stored
+/// error, its errorSummary() or the error of an AS4 transfer. The result may quote the message, and
+/// is empty only if `error` is. Thread-safe.
+QString errorReason(const QString &error);
+
 /// Returns the start of an errorSummary() that names the stage and the exception class and quotes
 /// nothing, such as "Transformer error: TypeError". It may be empty. Thread-safe.
 QString errorCategory(const QString &summary);

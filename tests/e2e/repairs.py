@@ -213,8 +213,8 @@ def a_refusal_has_the_reason_of_the_receiver(box):
     expect(
         reasons(box),
         [
-            "NACK sent from receiver. (Error): Patient 400300 not found",
-            "NACK sent from receiver. (Rejected): Unit is missing",
+            "Patient 400300 not found",
+            "Unit is missing",
         ],
     )
     assert b"400294" not in (box.data / "millrace.log").read_bytes()
@@ -244,8 +244,7 @@ def http_and_soap_say_what_they_know(box):
     ):
         box.send("out", b"a")
     expect(results(box)[5:], ["refused"] + ["may-have-arrived"] * 2)
-    for reason in "No code", "No subject", "No ward":
-        assert any(each.endswith(": " + reason) for each in reasons(box)), reasons(box)
+    assert {"422 No code", "400 No subject", "No ward"} <= set(reasons(box)), reasons(box)
 
 
 @check

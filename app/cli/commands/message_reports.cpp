@@ -7,6 +7,7 @@
 #include "app/cli/commands/progress_line.h"
 #include "app/cli/message_json.h"
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "engine/search/field_change_terms.h"
 
 #include <QJsonArray>
@@ -23,7 +24,7 @@ QJsonObject errorGroupJson(const ErrorGroup &group, const QString &channelName)
             {u"connectorName"_s, group.connectorName},
             {u"cause"_s, group.cause},
             {u"location"_s, group.location.toString()},
-            {u"error"_s, group.example},
+            {u"error"_s, errorReason(group.example)},
             {u"newestId"_s, group.newestId},
             {u"count"_s, group.count},
             {u"unresolved"_s, group.unresolved},

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
+#include "engine/model/error_text.h"
+#include "tests/support/test_main.h"
+
+#include <QTest>
+
+namespace tst_error_text {
+
+using namespace millrace;
+
+QString httpError(const char *status, const char *body)
+{
+    return u"HTTP Sender error\nERROR MESSAGE: Received error response from HTTP server: "
+           "HTTP/1.1 %1\n%2"_s.arg(QString::fromUtf8(status), QString::fromUtf8(body));
+}
+
+class TestErrorText : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theReasonComesFirst_data();
+    void theReasonComesFirst();
+    void otherBodiesAreOtherCauses();
+};
+
+void TestErrorText::theReasonComesFirst_data()
+{
+    QTest::addColumn<QString>("error");
+    QTest::addColumn<QString>("reason");
+    const auto row = [](const char *name, const QString &error, const char *reason) {
+        QTest::newRow(name) << error << QString::fromUtf8(reason);
+    };
+    const auto of = [](const char *origin, const char *text) {
+        return u"%1 error\nERROR MESSAGE: %2"_s.arg(QLatin1String(origin), QLatin1String(text));
+    };
+    row("none", {}, "");
+    row("other", u"It failed\nat length"_s, "It failed");
+    row("NACK", u"NACK sent from receiver. (Error)\nNo unit: mg\n\nMSA|AE"_s, "No unit: mg");
+    row("bare NACK", u"NACK sent from receiver. (Error)\n\nMSA|AE"_s,
+        "NACK sent from receiver. (Error)");
+    row("TCP", of("TCP Sender", "Error connecting to [::1]:1: Connection refused"),
+        "Connection refused");
+    row("HTTP connection",
+        of("HTTP Sender",
+           "Error connecting to HTTP server: Failed to connect to a port 1 after 0 "
+           "ms: Could not connect to server: Connection refused"),
+        "Connection refused");
+    row("no detail", of("HTTP Sender", "Error connecting to HTTP server"),
+        "Error connecting to HTTP server");
+    row("FHIR", httpError("422 Unprocessable: Unknown code U", "{\"a\": 1}"), "422 Unknown code U");
+    row("JSON", httpError("400 Bad", "{\"error\": \"Bad\", \"message\": \"No ward\"}"),
+        "400 No ward");
+    row("nested JSON", httpError("400", "{\"errors\": [{\"detail\": \"No ward\"}]}"),
+        "400 No ward");
+    row("other JSON", httpError("400 Bad", "{\"a\": 1}"), "400 {\"a\": 1}");
+    row("empty JSON", httpError("400 Bad", "{}"), "400 Bad");
+    row("text", httpError("409 Conflict", "Seen\r\nbefore"), "409 Seen before");
+    row("XML", httpError("400 Bad", "<e><t>A &amp; B</t></e>"), "400 A & B");
+    row("wrapped",
+        httpError("400 Bad", "<HttpResponse><Header>cookie</Header><Body>No</Body></HttpResponse>"),
+        "400 No");
+    row("web page", httpError("502 Bad Gateway", "<HTML>Sorry"), "502 Bad Gateway");
+    row("SOAP", of("Web Service Sender", "Error invoking web service: No ward"), "No ward");
+    row("SMTP",
+        of("SMTP Sender",
+           "Error sending email message: RCPT failed: 550 (the server replied: 550 No user (ann))"),
+        "550 No user (ann)");
+    row("JDBC",
+        of("Database Writer",
+           "Error writing to database: org.postgresql.util.PSQLException: ERROR: duplicate key"),
+        "duplicate key");
+    row("route", of("Channel Writer", "Error routing message to channel id: a: It is stopped"),
+        "It is stopped");
+    row("AS4", u"EBMS:0004 Other: Unknown party"_s, "EBMS:0004 Unknown party");
+    row("script", of("Response Transformer", "Error: no ward"), "no ward (Response Transformer)");
+    row("mistake", of("Filter", "TypeError: x"), "TypeError: x (Filter)");
+    row("own words", of("JavaScript Writer", "Error in PID: no name"), "Error in PID: no name");
+}
+
+void TestErrorText::theReasonComesFirst()
+{
+    QFETCH(QString, error);
+    QTEST(errorReason(error), "reason");
+    QTEST(errorReason(errorSummary(error)), "reason");
+}
+
+void TestErrorText::otherBodiesAreOtherCauses()
+{
+    const auto cause = [](const char *body) {
+        return errorCause(errorSummary(httpError("400 Bad Request", body)), 1, {});
+    };
+    QVERIFY(cause("{\"error\": \"No ward\"}") != cause("{\"error\": \"No name\"}"));
+    QCOMPARE(cause("{\"error\": \"No patient 1\"}"), cause("{\"error\": \"No patient 2\"}"));
+}
+
+} // namespace tst_error_text
+
+#include "tst_error_text.moc"
