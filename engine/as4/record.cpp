@@ -2,6 +2,7 @@
 #include "engine/as4/record.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/as4_summary.h"
 #include "engine/store/spool/spool.h"
 
 #include <QCryptographicHash>
@@ -16,18 +17,7 @@ namespace {
 
 constexpr qint64 hourMilliseconds = 3'600'000;
 
-// Together with the two functions below, these define the stored format.
-constexpr quint8 recordFormat = 1;
-constexpr QDataStream::Version recordStreamVersion = QDataStream::Qt_6_0;
-
-template<typename T>
-auto summaryFields(T &t)
-{
-    return std::tie(t.id, t.direction, t.state, t.profile, t.messageId, t.conversationId, t.groupId,
-                    t.size, t.fragmentCount, t.fragmentsDone, t.created, t.updated, t.due, t.error,
-                    t.channelId, t.channelMessageId);
-}
-
+// These follow the summary in the stored format.
 template<typename T>
 auto detailFields(T &t)
 {
@@ -39,15 +29,6 @@ auto detailFields(T &t)
 Error damagedRecord()
 {
     return {ErrorCode::Corrupt, u"The record of an AS4 transfer is damaged"_s};
-}
-
-bool readSummary(QDataStream &stream, Transfer &transfer)
-{
-    stream.setVersion(recordStreamVersion);
-    quint8 format = 0;
-    stream >> format;
-    std::apply([&](auto &...fields) { (stream >> ... >> fields); }, summaryFields(transfer));
-    return format == recordFormat && stream.status() == QDataStream::Ok;
 }
 
 QString hashOf(const QStringList &parts)
@@ -69,10 +50,8 @@ Result<QByteArray> Record::encode() const
         return message ? fragment.error() : message.error();
     QByteArray encoded;
     QDataStream stream(&encoded, QDataStream::WriteOnly);
-    stream.setVersion(recordStreamVersion);
-    stream << recordFormat;
-    std::apply([&](const auto &...fields) { (stream << ... << fields); },
-               std::tuple_cat(summaryFields(*this), detailFields(*this)));
+    writeSummary(stream, *this);
+    std::apply([&](const auto &...fields) { (stream << ... << fields); }, detailFields(*this));
     stream << *message << *fragment << QList<qint64>(payloadSizes.begin(), payloadSizes.end())
            << qint64(references.size());
     for (const std::vector<Reference> &attempt : references) {

@@ -85,6 +85,17 @@ Result<std::vector<UndeliveredItem>> TransferStore::undelivered(SqlConnection &c
     return items;
 }
 
+Result<TransferId> TransferStore::newestFailure(SqlConnection &connection, const QString &profile)
+{
+    ASSIGN_OR_RETURN(
+        QSqlQuery row,
+        connection.query(u"SELECT max(id) FROM as4_transfer WHERE expires = ? AND profile = ?"
+                         " AND CAST(id AS TEXT) NOT IN (%1)"_s.arg(
+                             HandoverWrite::resolvedReferences(Continuation::Kind::Transfer)),
+                         {neverExpires, profile}));
+    return row.next() ? row.value(0).toLongLong() : TransferId(0);
+}
+
 Result<std::set<TransferId>> TransferStore::resolved() const
 {
     std::set<TransferId> ids;

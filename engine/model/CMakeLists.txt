@@ -6,6 +6,7 @@ millrace_add_module(millrace_model
         millrace_xml
     SOURCES
         alert.cpp
+        as4_summary.cpp
         attention.cpp
         call_recording.cpp
         channel_config.cpp

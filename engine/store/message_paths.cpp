@@ -6,6 +6,7 @@
 #include "engine/store/load_queries.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
+#include "engine/store/trouble_queries.h"
 
 #include <limits>
 
@@ -14,6 +15,15 @@ namespace millrace {
 namespace {
 
 using StepKind = Continuation::Kind;
+
+qint64 failedTransferOf(const MessageSummary &message)
+{
+    for (const Continuation &next : message.continuations) {
+        if (next.kind == StepKind::Transfer && next.outcome == MessageOutcome::Failed)
+            return next.id;
+    }
+    return 0;
+}
 
 // Calls `visit` with lists such as "4,5,7" that are short enough for one query.
 Result<void> forEachIdList(std::span<const MessageId> ids,
@@ -555,6 +565,14 @@ Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
             if (next.outcome == MessageOutcome::Failed && place.connector)
                 failed[place.channelId][place.messageId] =
                     m_nodes.at({place.channelId, place.messageId}).message;
+            if (next.outcome != MessageOutcome::Failed || place.kind != StepKind::Transfer)
+                continue;
+            const auto sender = m_nodes.find({place.channelId, place.messageId});
+            const qint64 transfer = next.kind == StepKind::Transfer ? next.id
+                : sender == m_nodes.end()                           ? 0
+                                          : failedTransferOf(sender->second.message);
+            ASSIGN_OR_RETURN(place.error,
+                             readTransferError(m_channel.connection, m_channel.codec, transfer));
         }
     }
     for (const auto &[id, inChannel] : places) {

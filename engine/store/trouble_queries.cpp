@@ -2,10 +2,14 @@
 #include "engine/store/trouble_queries.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/as4_summary.h"
 #include "engine/model/message.h"
 #include "engine/model/volume.h"
+#include "engine/store/content_codec.h"
 #include "engine/store/failures.h"
 #include "engine/store/schema.h"
+
+#include <QDataStream>
 
 #include <set>
 
@@ -171,9 +175,8 @@ QString queueHeadQuery(const UndeliveredItem &item, LocalChannelId local)
     case UndeliveredStore::As4:
         return u"SELECT (SELECT e.time FROM as4_event e WHERE e.transfer = t.id ORDER BY e.id LIMIT"
                " 1), (SELECT e.is_error FROM as4_event e WHERE e.transfer = t.id ORDER BY e.id DESC"
-               " LIMIT 1), 0 FROM as4_transfer t WHERE t.expires = 0 AND t.profile = ? ORDER BY "
-               "t.id"
-               " LIMIT 1"_s;
+               " LIMIT 1), t.id FROM as4_transfer t WHERE t.expires = 0 AND t.profile = ?"
+               " ORDER BY t.id LIMIT 1"_s;
     case UndeliveredStore::Broker:
     case UndeliveredStore::DeadMessageQueue: break;
     }
@@ -204,6 +207,19 @@ Result<StoredTrouble> readStoredTrouble(SqlConnection &connection,
         RETURN_IF_ERROR(addPostprocessorFailures(connection, id, local, newest[0], trouble));
     }
     return trouble;
+}
+
+Result<QString> readTransferError(SqlConnection &connection, const ContentCodec &codec, qint64 id)
+{
+    ASSIGN_OR_RETURN(QSqlQuery row,
+                     connection.query(u"SELECT content FROM as4_transfer WHERE id = ?"_s, {id}));
+    if (!row.next())
+        return QString();
+    const Result<QByteArray> record = codec.decode(row.value(0).toByteArray(),
+                                                   RowIdentity::as4Row(u"transfer"_s, id));
+    QDataStream stream(record ? *record : QByteArray());
+    as4::Transfer transfer;
+    return as4::readSummary(stream, transfer) ? transfer.error : QString();
 }
 
 Result<qint64> countUnfinished(SqlConnection &connection, const ChannelId &id)

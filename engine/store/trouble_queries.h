@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Reads what the stored messages say about trouble, except for the texts of errors.
+/// Reads what the stored messages say about trouble, except for the errors of connectors.
 ///
 /// Call these functions on the connection's thread. They can fail with Io, Busy or Corrupt.
 
@@ -10,6 +10,8 @@
 #include "engine/model/rules/attention_rules.h"
 
 namespace millrace {
+
+class ContentCodec;
 
 /// Returns all but StoredTrouble::queues. `counts` is the result of countAttention(). Failures
 /// further along a path have the connector `wholeChannel`, and only a count.
@@ -19,6 +21,8 @@ Result<StoredTrouble> readStoredTrouble(SqlConnection &connection,
 /// the broker, whose messages wait until a consumer wants them.
 Result<std::optional<QueueHead>> readQueueHead(SqlConnection &connection,
                                                const UndeliveredItem &item);
+/// Returns the last error of an AS4 transfer. It is empty if the transfer is gone or damaged.
+Result<QString> readTransferError(SqlConnection &connection, const ContentCodec &codec, qint64 id);
 
 /// Returns the number of a channel's messages that have not been processed to the end, including
 /// those in its source queue.

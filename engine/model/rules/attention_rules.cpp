@@ -312,6 +312,9 @@ private:
                 addRemembered({.kind = IncidentKind::Failures,
                                .store = each.store,
                                .name = each.name,
+                               .reason = each.store == UndeliveredStore::As4
+                                   ? m_seen.stored.transferErrors.value(each.name)
+                                   : QString(),
                                .failed = each.failed});
             }
         }

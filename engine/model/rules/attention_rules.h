@@ -44,7 +44,7 @@ struct QueueHead
     Timestamp received = 0;
     bool hasFailed = false; ///< The last attempt to deliver has failed.
     QString error = {};
-    MessageId id = 0; ///< Zero unless it is in the queue of a connector.
+    MessageId id = 0; ///< Zero unless it is in the queue of a connector, or an AS4 transfer.
 };
 
 /// What the stores say beyond the numbers of UndeliveredWork.
@@ -54,6 +54,7 @@ struct StoredTrouble
     std::vector<PostprocessorFailures> postprocessors = {};
     std::vector<std::pair<UndeliveredItem, QueueHead>> queues = {};
     std::map<ChannelId, Timestamp> lastMessages = {}; ///< The newest stored one of each channel.
+    QMap<QString, QString> transferErrors = {}; ///< Of the newest failed one, by AS4 profile.
 };
 
 /// A channel as the rules see it.

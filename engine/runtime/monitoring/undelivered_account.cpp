@@ -138,6 +138,7 @@ private:
         for (PostprocessorFailures &each : trouble.postprocessors)
             each.error = summaryAt(each.channelId, each.newestId, sourceMetaDataId).error;
         trouble.queues = m_trouble.queues;
+        trouble.transferErrors = m_trouble.transferErrors;
         return trouble;
     }
 
@@ -145,6 +146,12 @@ private:
     {
         decltype(m_trouble.queues) queues;
         for (const UndeliveredItem &item : items) {
+            if (item.store == UndeliveredStore::As4 && item.failed > 0) {
+                ASSIGN_OR_RETURN(const as4::TransferId newest,
+                                 as4::TransferStore::newestFailure(*m_connection, item.name));
+                ASSIGN_OR_RETURN(m_trouble.transferErrors[item.name],
+                                 readTransferError(*m_connection, m_store.codec(), newest));
+            }
             if (item.waiting == 0)
                 continue;
             ASSIGN_OR_RETURN(std::optional<QueueHead> head, readQueueHead(*m_connection, item));
@@ -152,6 +159,10 @@ private:
                 continue;
             if (item.store == UndeliveredStore::DestinationQueue && head->hasFailed)
                 head->error = summaryAt(item.channelId, head->id, item.metaDataId).error;
+            if (item.store == UndeliveredStore::As4 && head->hasFailed) {
+                ASSIGN_OR_RETURN(head->error,
+                                 readTransferError(*m_connection, m_store.codec(), head->id));
+            }
             if (item.store == UndeliveredStore::OutboundStore) {
                 ASSIGN_OR_RETURN(const auto connections, m_publisher.status());
                 const auto found = std::ranges::find(connections, item.name,
