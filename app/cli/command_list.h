@@ -142,12 +142,13 @@ struct OptionBuilder
                       "Messages with this value, as in PID-5.1=Smith (repeatable)");
     }
 
-    OptionBuilder selection() const
+    OptionBuilder selection() const { return channel().messageFilters().query(); }
+    /// For messageSelection(), together with channel() and query(), or with searchedChannels().
+    OptionBuilder messageFilters() const
     {
         footer("Select messages by --id, by filters, or by --all.\n"
                "TIME is ISO 8601, such as 2026-11-30 or 2026-11-30T08:00:00Z.");
-        return channel()
-            .option("--id", "N", "The message with this ID (repeatable)")
+        return option("--id", "N", "The message with this ID (repeatable)")
             .option("--since", "N", "Messages with this ID or a higher one")
             .option("--status", "STATUS", "Messages with this status (repeatable)")
             .choices("RECEIVED FILTERED TRANSFORMED SENT QUEUED ERROR PENDING")
@@ -156,7 +157,6 @@ struct OptionBuilder
             .option("--before", "TIME", "Messages received before this time")
             .option("--text", "TEXT", "Messages that contain this text")
             .field()
-            .query()
             .flag("--all", "All messages");
     }
 

@@ -285,26 +285,38 @@ QString confinedFileName(QString name)
 
 Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const JobControl &control)
 {
-    ASSIGN_OR_RETURN(const ChannelConfig channel,
-                     m_channels.config(request.messages.query.channelId));
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
-                     selectMessages(*reader, request.messages, control));
-    if (request.content)
-        RETURN_IF_ERROR(checkFileNames(*request.content, channel, ids.size()));
+    const bool hasSeveralChannels = request.messages.size() > 1;
+    std::vector<ChannelConfig> channels;
+    std::vector<std::pair<size_t, MessageId>> ids; // With the index of the channel.
+    for (const MessageSelection &selection : request.messages) {
+        ASSIGN_OR_RETURN(ChannelConfig channel, m_channels.config(selection.query.channelId));
+        const Result<std::vector<MessageId>> found = selectMessages(*reader, selection, control);
+        if (hasSeveralChannels && !found && found.error().code == ErrorCode::NotFound)
+            continue; // The channel has never been deployed.
+        RETURN_IF_ERROR(found);
+        if (request.content)
+            RETURN_IF_ERROR(checkFileNames(*request.content, channel, found->size()));
+        for (const MessageId id : *found)
+            ids.emplace_back(channels.size(), id);
+        channels.push_back(std::move(channel));
+    }
     ExportTarget target(request, m_reserved);
     RETURN_IF_ERROR(target.open());
 
     qint64 written = 0;
     qint64 looked = 0;
     qint64 damaged = 0;
-    for (const MessageId id : ids) {
+    for (const auto &[index, id] : ids) {
+        const ChannelConfig &channel = channels[index];
         if (!control.checkpoint(looked++, qint64(ids.size())))
             return Error{ErrorCode::Stopped, JobControl::reason()};
-        const Result<ExportedFile> exported = request.content
+        Result<ExportedFile> exported = request.content
             ? exportContent(*reader, request, channel, id)
             : exportDocument(*reader, request, channel.id, id);
         if (exported) {
+            if (hasSeveralChannels) // Their message IDs repeat.
+                exported->name.prepend(confinedFileName(channel.name) + u'-');
             RETURN_IF_ERROR(target.write(*exported));
             ++written;
         } else if (exported.error().code == ErrorCode::Corrupt) {

@@ -214,7 +214,8 @@ struct DeleteAllRequest
 /// Writes messages to files on the engine's machine.
 struct ExportRequest
 {
-    MessageSelection messages;
+    /// One for each channel. With several, the names of files begin with that of their channel.
+    std::vector<MessageSelection> messages;
     /// The file that receives complete messages in the import format or, if `content` is set, the
     /// directory that receives one file per message.
     QString path;

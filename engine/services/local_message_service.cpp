@@ -232,8 +232,12 @@ QFuture<Result<qint64>> LocalMessageService::exportMessages(const ExportRequest 
             control.annotate(u"credentials"_s, u"included"_s);
         return m_files.exportMessages(request, control);
     };
-    return m_runner.job(u"Message Export Thread"_s,
-                        channelAudit(u"Export messages"_s, request.messages.query.channelId), work);
+    QStringList ids;
+    for (const MessageSelection &selection : request.messages)
+        ids += selection.query.channelId;
+    const QString key = ids.size() == 1 ? u"channelId"_s : u"channelIds"_s;
+    return m_runner.job(u"Message Export Thread"_s, {u"Export messages"_s, {{key, ids.join(u',')}}},
+                        work);
 }
 
 QFuture<Result<JobOutcome>> LocalMessageService::importMessages(const ChannelId &id,

@@ -72,5 +72,21 @@ def words_match_in_any_order(box):
         )
 
 
+@check
+def a_search_of_several_channels_is_exported(box):
+    box.serve(box.channel("a"), box.channel("b"), box.channel("empty"))
+    for name in "a", "b":
+        box.send(name, b"Doe in " + name.encode())
+        box.send(name, b"Other")
+    search = "export-messages", "--all-channels", "--query", "doe"
+    expect(box.json(*search, "--content", "raw", box.folder / "raw"), [{"done": 2}])
+    expect(
+        {each.name: each.read_text() for each in (box.folder / "raw").iterdir()},
+        {"a-1.txt": "Doe in a", "b-1.txt": "Doe in b"},
+    )
+    box.run(*search, box.folder / "all")
+    expect(box.json("import-messages", "--channel", "empty", box.folder / "all")[0]["done"], 2)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

@@ -621,6 +621,10 @@ Result<ExitCode> clearStatistics(const CommandLine &line, EngineAccess &engine)
 
 Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
 {
+    if (const Result<void> named = checkSearchedChannels(line); !named)
+        return misused(named.error());
+    if (!line.has(u"--channel"_s) && (line.has(u"--id"_s) || line.has(u"--since"_s)))
+        return misused({ErrorCode::Invalid, u"--id and --since go with --channel"_s});
     const auto selection = messageSelection(line);
     if (!selection)
         return misused(selection.error());
@@ -651,7 +655,7 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
     if (line.has(u"--include-credentials"_s))
         request.credentials = ExportRequest::Credentials::Included;
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
-    ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
+    ASSIGN_OR_RETURN(request.messages, inSearchedChannels(line, services, *selection));
     const auto written = resultWithProgress("Exporting", services.messages.exportMessages(request));
     if (!written)
         return failed(written.error());
@@ -705,7 +709,8 @@ void addMessageJobCommands(CommandList &list)
         .example("delete-messages --channel ADT --before 2026-01-01 --dry-run");
     list.add(Topic::Message, "export-messages", exportMessages,
              "Export messages to a file, or content to a folder", {" PATH", 1, 1})
-        .selection()
+        .searchedChannels()
+        .messageFilters()
         .flag("--replace", "Replace an existing file or archive")
         .flag("--include-credentials", "Do not mask headers such as Authorization")
         .option("--content", "TYPE", "Export only this content, such as raw, sent or channelMap")

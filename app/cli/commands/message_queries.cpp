@@ -87,17 +87,32 @@ void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQ
     }
 }
 
-Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
-                                        MessageSelection selection)
+Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line,
+                                                         const EngineServices &services,
+                                                         const MessageSelection &selection)
 {
-    ASSIGN_OR_RETURN(const std::vector<MessageQuery> queries, searchQueries(line, services));
-    if (queries.empty())
+    ASSIGN_OR_RETURN(std::vector<MessageQuery> queries, searchQueries(line, services));
+    if (queries.empty() && line.has(u"--channel"_s))
         return Error{ErrorCode::NotFound, u"the channel's definition can't be read"_s};
-    if (line.has(u"--query"_s))
-        selection.query = queries.front();
-    selection.query.channelId = queries.front().channelId;
-    warnOfSearchGaps(services, {selection.query});
-    return selection;
+    std::vector<MessageSelection> selections;
+    for (MessageQuery &query : queries) {
+        MessageSelection &each = selections.emplace_back(selection);
+        if (line.has(u"--query"_s))
+            each.query = query;
+        each.query.channelId = query.channelId;
+        query = each.query;
+    }
+    warnOfSearchGaps(services, queries);
+    return selections;
+}
+
+Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
+                                        const MessageSelection &selection)
+{
+    ASSIGN_OR_RETURN(const auto selections, inSearchedChannels(line, services, selection));
+    if (selections.empty())
+        return Error{ErrorCode::Invalid, u"%1 needs --channel NAME"_s.arg(line.command)};
+    return selections.front();
 }
 
 } // namespace millrace::commands

@@ -18,8 +18,13 @@ Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
                                                 const QString &option = QStringLiteral("--query"));
 /// Says on stderr what a search for text cannot look into, if anything.
 void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries);
-/// Adds `--channel` and `--query` to the result of messageSelection(). Calls warnOfSearchGaps().
+/// Adds each searched channel and `--query` to the result of messageSelection(). Calls
+/// warnOfSearchGaps().
+Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line,
+                                                         const EngineServices &services,
+                                                         const MessageSelection &selection);
+/// Like inSearchedChannels(), for a command that takes only `--channel`.
 Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
-                                        MessageSelection selection);
+                                        const MessageSelection &selection);
 
 } // namespace millrace::commands

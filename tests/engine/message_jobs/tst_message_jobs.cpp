@@ -425,7 +425,7 @@ void TestMessageJobs::jobReportsProgressAndCanBeCanceled()
     QCOMPARE(ids().size(), done + 1); // the cancelled one does not go on
 
     ExportRequest request;
-    request.messages = matching({});
+    request.messages = {matching({})};
     request.path = m_folder->filePath(u"all.messages"_s);
     auto whole = m_engine->messages().exportMessages(request);
     QVERIFY(whole.result());
@@ -582,7 +582,7 @@ void TestMessageJobs::exportRoundTrips()
     send("fail");
     send("three");
     const QString path = m_folder->filePath(u"out.jsonl"_s);
-    QCOMPARE(*m_engine->messages().exportMessages({named({1, 2}), path}).result(), 2);
+    QCOMPARE(*m_engine->messages().exportMessages({{named({1, 2})}, path}).result(), 2);
     const Counters before = snapshot().statistics.lifetime;
     const auto outcome = m_engine->messages().importMessages(m_id, {path}).result();
     QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().message));
@@ -598,9 +598,9 @@ void TestMessageJobs::exportRoundTrips()
         QCOMPARE(messageToDocument(imported), messageToDocument(original));
     }
     // Of an import, the id it had first is kept.
-    QVERIFY(!m_engine->messages().exportMessages({named({5}), path}).result());
+    QVERIFY(!m_engine->messages().exportMessages({{named({5})}, path}).result());
     QVERIFY(QFile::remove(path));
-    QCOMPARE(*m_engine->messages().exportMessages({named({5}), path}).result(), 1);
+    QCOMPARE(*m_engine->messages().exportMessages({{named({5})}, path}).result(), 1);
     QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result()->skipped, 1);
     QCOMPARE(*m_engine->messages().deleteMessages({named({5})}).result(), 1);
     QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_id).result());
@@ -612,7 +612,7 @@ void TestMessageJobs::importReportsErrors()
 {
     send("one");
     const QString path = m_folder->filePath(u"out.jsonl"_s);
-    QCOMPARE(*m_engine->messages().exportMessages({matching({}), path}).result(), 1);
+    QCOMPARE(*m_engine->messages().exportMessages({{matching({})}, path}).result(), 1);
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray good = file.readAll();
@@ -666,7 +666,7 @@ void TestMessageJobs::exportsOneContent()
     send("one");
     send("fail");
     const QString folder = m_folder->filePath(u"contents"_s);
-    ExportRequest request{matching({}), folder};
+    ExportRequest request{{matching({})}, folder};
     request.content = ExportRequest::SingleContent{
         ContentType::Encoded, 1, u"${channelName}/${messageId}-${connector}.txt"_s};
     QCOMPARE(*m_engine->messages().exportMessages(request).result(),
@@ -681,7 +681,7 @@ void TestMessageJobs::exportsWhatThePaneShows()
 {
     send("one");
     const auto exported = [this](ContentType type, MetaDataId connector) {
-        ExportRequest request{matching({}), m_folder->filePath(QString::number(int(type)))};
+        ExportRequest request{{matching({})}, m_folder->filePath(QString::number(int(type)))};
         request.content = ExportRequest::SingleContent{type, connector};
         m_engine->messages().exportMessages(request).waitForFinished();
         QFile file(request.path + u"/1.txt"_s);

@@ -172,7 +172,7 @@ void TestStoredMessages::storesTheRejectingRules()
     query.contents = {{u"Apples"_s}};
     QVERIFY(messages().findMessages(query).result()->messages.empty());
     const QString path = m_folder->filePath(u"out"_s);
-    QCOMPARE(*messages().exportMessages({{everything()}, path}).result(), 2);
+    QCOMPARE(*messages().exportMessages({{MessageSelection{everything()}}, path}).result(), 2);
     QVERIFY(!contentOfFile(path).contains("Apples"));
     QVERIFY(!QJsonDocument(messageToJson(rejected)).toJson().contains("Apples"));
 
@@ -223,7 +223,7 @@ void TestStoredMessages::exportsAndImportsArchives()
     deploy(m_raw);
     send("one");
     send("two");
-    ExportRequest request{{everything(), std::vector<MessageId>{1, 2}},
+    ExportRequest request{{MessageSelection{everything(), std::vector<MessageId>{1, 2}}},
                           m_folder->filePath(u"out"_s)};
     const auto import = [&](const QString &password = {}) {
         MessageSelection earlier{everything()}; // These would keep it from importing them again.

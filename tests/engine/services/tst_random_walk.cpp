@@ -280,8 +280,8 @@ void TestRandomWalk::exportAndImport()
     if (!id)
         return;
     ExportRequest request;
-    request.messages.query.channelId = m_id;
-    request.messages.ids = std::vector<MessageId>{*id};
+    request.messages.emplace_back().query.channelId = m_id;
+    request.messages.back().ids = std::vector<MessageId>{*id};
     request.path = m_folder->filePath(u"message"_s);
     QFile::remove(request.path);
     const auto exported = m_engine->messages().exportMessages(request).result();

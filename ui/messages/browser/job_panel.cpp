@@ -278,7 +278,7 @@ void JobPanel::addScope()
     m_which = addChoices(tr("Scope"), u"which"_s, {selected, all, tr("All that failed this way")});
     const bool repairs = reprocesses() || m_job == Job::Resolve;
     m_which->button(Selected)->setHidden(count == 0);
-    m_which->button(Matching)->setHidden(m_scope.hasSeveralChannels && !repairs);
+    m_which->button(Matching)->setHidden(m_scope.hasSeveralChannels && m_job == Job::Delete);
     m_which->button(SameCause)->setHidden(!m_scope.sameCause || !repairs);
     if (count == 0)
         m_which->button(m_scope.sameCause && repairs ? SameCause : Matching)->setChecked(true);
@@ -486,7 +486,8 @@ void JobPanel::suggestExportPath()
 {
     const QString suffix = exportsToFolder() ? QString() : m_archive->currentData().toString();
     if (engineHost(*this).isEmpty())
-        m_path->setText(unusedExportPath(m_channel.name, suffix));
+        m_path->setText(
+            unusedExportPath(m_scope.hasSeveralChannels ? u"search"_s : m_channel.name, suffix));
     describe();
 }
 
@@ -934,7 +935,7 @@ void JobPanel::start()
         return;
     }
     case Job::Export: {
-        ExportRequest request{selection(), path};
+        ExportRequest request{selections(), path};
         request.archive = archive();
         if (replacesFile() && m_start->text() == tr("Replace file")) // It may have appeared since.
             request.existing = ExistingFile::Replace;

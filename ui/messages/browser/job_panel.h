@@ -48,8 +48,7 @@ public:
 
     ~JobPanel() override { m_planning.cancel(); }
 
-    /// Rebuilds the form for `job` and shows it. Only Repair, Resend and Resolve can apply to other
-    /// channels than `channel`.
+    /// Rebuilds the form for `job` and shows it. Delete and Import apply only to `channel`.
     void open(Job job, const JobScope &scope, const ChannelId &channel);
     /// Shows only the earlier repairs and resends.
     void openEarlierJobs(const JobScope &scope);

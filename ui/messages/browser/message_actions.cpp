@@ -109,8 +109,8 @@ void MessageActions::update(Message message)
     for (const Command command : {Command::Repair, Command::Resend, Command::Resolve})
         action(command)->setEnabled(hasAny || scope.sameCause);
     const bool isInOneChannel = scope.selected.size() == 1 && scope.selected.contains(m_channel);
-    for (const Command command : {Command::Export, Command::Delete})
-        action(command)->setEnabled(scope.hasSeveralChannels ? isInOneChannel : hasAny);
+    action(Command::Export)->setEnabled(hasAny);
+    action(Command::Delete)->setEnabled(scope.hasSeveralChannels ? isInOneChannel : hasAny);
     action(Command::Import)->setVisible(!scope.hasSeveralChannels);
     for (const Command command : {Command::EditAndResend, Command::Preview, Command::SaveAsTest})
         action(command)->setEnabled(message == Message::Shown);
