@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <limits>
 #include <mutex>
+#include <optional>
 
 #include <fcntl.h>
 #include <sys/socket.h>
@@ -115,6 +116,12 @@ private:
             return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
         if (m_isLoginMissing)
             return Error{ErrorCode::Io, u"the server offers no login; it may require STARTTLS"_s};
+        // Gmail refuses a token with a challenge that has the reason, and libcurl ends there.
+        if (isLoginDenied() && m_refusal.isEmpty() && m_challenge) {
+            return Error{ErrorCode::Io,
+                         u"the server refused the login: 334 "_s
+                             + QString::fromUtf8(*m_challenge).left(200).simplified()};
+        }
         if (isLoginDenied() && m_refusal.isEmpty()) {
             return Error{ErrorCode::Io,
                          u"the server offers no suitable login mechanism, only: "_s
@@ -155,6 +162,8 @@ private:
             const QByteArrayView reply(line, qsizetype(size));
             if (reply.startsWith("250") && reply.size() > 9 && reply.sliced(4).startsWith("AUTH "))
                 dialog.m_offeredMechanisms = reply.sliced(9).toByteArray().simplified().split(' ');
+            if (reply.startsWith("334"))
+                dialog.m_challenge = QByteArray::fromBase64(reply.sliced(3).toByteArray());
             const bool isRefusal = reply.startsWith('4') || reply.startsWith('5');
             // Once the content is under way, only the reply to it can say that it was refused.
             if (reply.startsWith("354"))
@@ -184,6 +193,7 @@ private:
     std::vector<FileDescriptor> m_sockets;
     QByteArrayView m_unsent;
     QString m_refusal;
+    std::optional<QByteArray> m_challenge; // The last one of the login, decoded.
     QByteArrayList m_offeredMechanisms;
     bool m_hasLoggedIn = false;
     bool m_isLoginMissing = false;

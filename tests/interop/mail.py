@@ -90,6 +90,7 @@ class OAuthServer(Server):
     """Also offers XOAUTH2, for all tokens from number `oldest` on, and runs a token endpoint."""
 
     oldest = 1
+    explanation = None  # Sent as a challenge before a refusal, as Gmail does.
 
     def __init__(self, box, port=None, https=None):
         super().__init__(box, port)
@@ -114,6 +115,8 @@ class OAuthServer(Server):
         prefix, number = answer.decode().rstrip("\1").rsplit("-", 1)
         expect(prefix, "user=ann\1auth=Bearer marked-token")
         self.logins.append(int(number))
+        if self.explanation:
+            await server.challenge_auth(self.explanation)
         return AuthResult(success=int(number) >= self.oldest, handled=False)
 
     def settings(self, **changes):
@@ -347,6 +350,9 @@ def tokens_are_kept_and_renewed(box):
     shown = json.dumps(box.engine.messages("out")) + box.output("events")
     assert "535" in shown and "marked" not in shown + (box.data / "serve.log").read_text(), shown
     assert "OAuth" in box.run("export", "--channel", "out", text=True).stderr
+    server.explanation = "wrong scope"
+    box.send("out", b"explained")
+    assert "refused the login: 334 wrong scope" in json.dumps(box.engine.messages("out"))
 
 
 @check
