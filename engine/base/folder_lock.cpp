@@ -39,6 +39,20 @@ bool writeLockFile(int descriptor, const QByteArray &state, const QByteArray &ad
         && ::ftruncate(descriptor, text.size()) == 0;
 }
 
+// A shared lock belongs to isServed(), which releases it at once.
+bool lockExclusively(int descriptor)
+{
+    for (int attempt = 0; attempt < 1000; ++attempt) {
+        if (::flock(descriptor, LOCK_EX | LOCK_NB) == 0)
+            return true;
+        if (::flock(descriptor, LOCK_SH | LOCK_NB) != 0)
+            break;
+        ::flock(descriptor, LOCK_UN);
+        ::usleep(1000);
+    }
+    return false;
+}
+
 } // namespace
 
 Result<std::unique_ptr<FolderLock>> FolderLock::take(const QString &folder)
@@ -56,7 +70,7 @@ Result<std::unique_ptr<FolderLock>> FolderLock::take(const QString &folder)
     const int descriptor = ::open(path.constData(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (descriptor < 0)
         return refused(errno);
-    if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0) {
+    if (!lockExclusively(descriptor)) {
         const QByteArray holder = lockFileLines(folder).value(ProcessLine);
         ::close(descriptor);
         return Error{ErrorCode::Busy,
@@ -85,11 +99,17 @@ Result<void> FolderLock::publishAddress(const QString &folder, const QString &ad
 
 QString FolderLock::publishedAddress(const QString &folder)
 {
-    // Testing the lock itself could make an engine that is just starting fail to take it.
     const QByteArrayList lines = lockFileLines(folder);
     const int process = lines.value(ProcessLine).toInt();
     return process > 0 && ::kill(process, 0) == 0 ? QString::fromUtf8(lines.value(AddressLine))
                                                   : QString();
+}
+
+bool FolderLock::isServed(const QString &folder)
+{
+    QFile file(lockFilePath(folder));
+    return !lockFileLines(folder).value(AddressLine).isEmpty() && file.open(QIODevice::ReadOnly)
+        && ::flock(file.handle(), LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
 }
 
 FolderLock::~FolderLock()

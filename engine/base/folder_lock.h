@@ -30,6 +30,9 @@ public:
     static Result<void> publishAddress(const QString &folder, const QString &address);
     /// Returns the published address, or an empty string if there is none or its process is gone.
     static QString publishedAddress(const QString &folder);
+    /// Returns whether the lock is held by a process that has published an address. Unlike
+    /// publishedAddress(), this also sees a process in another container.
+    static bool isServed(const QString &folder);
 
 private:
     explicit FolderLock(int descriptor) : m_descriptor(descriptor) {}

@@ -389,6 +389,17 @@ def a_backup_has_no_lock_file(w):
     assert not (w.folder / "backup/millrace.lock").exists(), "the lock was left"
 
 
+@check
+def an_engine_in_another_container_is_not_called_absent(w):
+    w.start()
+    w.engine.stop()
+    with open(w.data / "millrace.lock", "w") as lock:
+        print(2**31 - 1, "held", "/elsewhere", sep="\n", end="", file=lock, flush=True)
+        assert b"no engine is running" in w.run("status", code=5).stderr  # As after a crash.
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        assert b"docker exec" in w.run("status", code=5).stderr
+
+
 def poison(w, **channel):
     """Kills the engine during the first attempt at a message and the three that are counted."""
     w.add_channel("a", **channel)
