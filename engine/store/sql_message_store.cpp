@@ -388,7 +388,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
                          "\"millrace backup\" instead"_s);
     }
     for (const QString &text : describeDamagedLogs(options.database))
-        reportLogProblem(*store, u"Messages may be lost"_s, EventLevel::Error, text);
+        reportLogProblem(*store, u"Database log incomplete"_s, EventLevel::Error, text);
     return store;
 }
 

@@ -147,10 +147,10 @@ QStringList describeDamagedLogs(const QString &database)
     QStringList texts;
     for (const QFileInfo &copy : QDir(damagedLogsFolder(database)).entryInfoList(QDir::Files)) {
         texts +=
-            u"A log of the database was damaged or deleted after a crash, so acknowledged messages "
-            "may be missing. Compare the last messages before %1 with the records of their "
-            "senders, "
-            "then remove the copy of the log, %2"_s.arg(
+            u"A log of the database had a gap or was deleted after a crash. A power failure can "
+            "leave a gap among writes that nobody was told of. With any other cause, acknowledged "
+            "messages may be missing. Compare the last messages before %1 with the records of "
+            "their senders, then remove the copy of the log, %2"_s.arg(
                 copy.lastModified().toUTC().toString(Qt::ISODate), copy.filePath());
     }
     return texts;

@@ -453,11 +453,13 @@ private Q_SLOTS:
         log[at] = char(log[at] ^ 1);
         Workspace damaged(disk, workspace, Lost::Nothing);
         QCOMPARE(problemsWith(damaged, log).filter(u"may be missing"_s).size(), 1);
+        // Unsynced writes that reach the disk out of order look the same.
+        QCOMPARE(describeDamagedLogs(damaged.database).filter(u"power failure"_s).size(), 1);
         const QDir copies(damagedLogsFolder(damaged.database));
         QCOMPARE(contentOf(copies.filePath(copies.entryList(QDir::Files).first())), log);
         const auto events = need(damaged.store->eventStore().events({EventLevel::Error}));
         QCOMPARE(events.size(), 1u);
-        QCOMPARE(events.front().name, u"Messages may be lost"_s);
+        QCOMPARE(events.front().name, u"Database log incomplete"_s);
     }
 
     void aDeletedJournalIsReported()
@@ -479,7 +481,7 @@ private Q_SLOTS:
                 QCOMPARE(lossesIn(crashed, access), 1);
                 const auto events = need(crashed.store->eventStore().events({EventLevel::Error}));
                 QCOMPARE(events.size(), 1u);
-                QCOMPARE(events.front().name, u"Messages may be lost"_s);
+                QCOMPARE(events.front().name, u"Database log incomplete"_s);
                 QVERIFY(QDir(damagedLogsFolder(crashed.database)).removeRecursively());
                 QCOMPARE(lossesIn(crashed, access), 0);
             }
