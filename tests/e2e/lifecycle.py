@@ -392,7 +392,7 @@ def a_backup_has_no_lock_file(w):
 @check
 def an_engine_in_another_container_is_not_called_absent(w):
     w.start()
-    w.engine.stop()
+    w.end()
     with open(w.data / "millrace.lock", "w") as lock:
         print(2**31 - 1, "held", "/elsewhere", sep="\n", end="", file=lock, flush=True)
         assert b"no engine is running" in w.run("status", code=5).stderr  # As after a crash.

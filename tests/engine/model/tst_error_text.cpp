@@ -95,6 +95,8 @@ void TestErrorText::otherBodiesAreOtherCauses()
     QCOMPARE(cause("{\"error\": \"No patient 1\"}"), cause("{\"error\": \"No patient 2\"}"));
 }
 
+MILLRACE_TEST(TestErrorText)
+
 } // namespace tst_error_text
 
 #include "tst_error_text.moc"
