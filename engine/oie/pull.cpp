@@ -54,12 +54,14 @@ public:
                 m_outcome.problems += u"%1 items could not be imported; see the warnings"_s.arg(
                     outcome.skipped);
         }
+        RETURN_IF_ERROR(followRemovals(workbench, imported));
         const Inventory now = workspaceInventory(workbench);
         QMap<ChannelId, QByteArray> code;
         for (const ChannelId &id : m_selected)
             code.insert(id, serverCode(id, imported, workbench));
         RETURN_IF_ERROR(records.update(client.name(), [&](ServerRecord &record) {
             noteVersions(record, now, imported, code);
+            noteLibraries(record, now);
         }));
         std::erase_if(m_selected,
                       [&now](const ChannelId &id) { return !now.fingerprints.contains(id); });
@@ -160,14 +162,92 @@ private:
                 m_outcome.kept += subject + u" deleted here, and not restored."_s;
                 return true;
             });
+            if (keepsDeletions)
+                keepDisabledChannels(library, *known);
             const auto isNewUser = [&](const ChannelId &id) {
                 return isUser(id) && !known->isEnabledFor(id);
             };
+            for (const ChannelId &id : m_selected) {
+                // Include New Channels would not undo a choice that was made here.
+                if (known != m_before.here.libraries.end() && isUser(id)
+                    && known->disabledChannels.contains(id) && !keepsDeletions)
+                    library.setEnabledFor(id, true);
+            }
             if (known == m_before.here.libraries.end() || !library.templates.empty()
                 || std::ranges::any_of(m_selected, isNewUser))
                 taken.push_back(writeCodeTemplateLibrary(library));
         }
         add("codeTemplateLibraries", std::move(taken));
+    }
+
+    // An import would enable `library` for all channels that have it on the server.
+    void keepDisabledChannels(CodeTemplateLibrary &library, const CodeTemplateLibrary &ours)
+    {
+        for (const PropertyTree &channel : m_server.channels) {
+            const ChannelId id = channel.trimmed("id");
+            if (!library.isEnabledFor(id) || !m_before.wasDisabled(ours, id))
+                continue;
+            library.setEnabledFor(id, false);
+            if (std::ranges::count(m_selected, id) > 0)
+                m_outcome.kept +=
+                    u"Library \"%1\" was disabled for channel \"%2\" here, and not enabled."_s.arg(
+                        ours.name, channel.string("name"));
+        }
+    }
+
+    // An import only adds, so this takes away what the server has deleted or disabled. A channel
+    // that does not have the server's version may still need it.
+    Result<void> followRemovals(const Workbench &workbench, const std::vector<ChannelId> &imported)
+    {
+        const auto before = workbench.configuration.codeTemplateLibraries();
+        const std::vector<ChannelSnapshot> channels = workbench.channels.snapshots();
+        const auto follows = [&](const ChannelId &id) {
+            return std::ranges::count(m_selected, id) > 0
+                && (m_before.stateOf(id) == SyncState::Same
+                    || std::ranges::count(imported, id) > 0);
+        };
+        std::vector<CodeTemplateLibrary> libraries = before;
+        for (CodeTemplateLibrary &library : libraries) {
+            const auto theirs = std::ranges::find(m_server.libraries, library.id,
+                                                  &CodeTemplateLibrary::id);
+            bool isPulled = m_request.channels.empty();
+            QString otherUser;
+            for (const ChannelSnapshot &channel : channels) {
+                if (!library.isEnabledFor(channel.id))
+                    continue;
+                isPulled = isPulled || std::ranges::count(m_selected, channel.id) > 0;
+                if (!follows(channel.id))
+                    otherUser = channel.name;
+                else if (theirs != m_server.libraries.end()
+                         && m_before.wasDisabled(*theirs, channel.id))
+                    library.setEnabledFor(channel.id, false);
+            }
+            std::erase_if(library.templates, [&](const CodeTemplate &code) {
+                return isPulled && takesDeletion(code, otherUser);
+            });
+        }
+        if (libraries == before)
+            return {};
+        return workbench.configuration.saveCodeTemplateLibraries(libraries, before).result();
+    }
+
+    bool takesDeletion(const CodeTemplate &code, const QString &otherUser)
+    {
+        if (!m_before.isDeletedThere(code.id))
+            return false;
+        const QString fact = u"Code template \"%1\" was deleted on the server"_s.arg(code.name);
+        if (m_request.localEdits == PullRequest::LocalEdits::Keep
+            && fingerprint(code) != m_before.base.value(code.id).here) {
+            m_outcome.kept += fact + u", but changed here, and not removed."_s;
+            return false;
+        }
+        if (!otherUser.isEmpty()) {
+            m_outcome.kept += fact
+                + u", but not removed, because channel \"%1\" may need it."_s.arg(otherUser);
+            return false;
+        }
+        m_outcome.warnings += fact + u", and has been removed here."_s;
+        return true;
     }
 
     // Only new channels are put into groups, because the user may have moved the others.
@@ -230,6 +310,29 @@ private:
                     || last.sharedCode != pulled.sharedCode))
                 pulled.since = std::max(last.since, status.deployed);
             record.pulled.insert(id, pulled);
+        }
+    }
+
+    // Notes what both sides agree on, so that a later comparison knows which side has changed it.
+    void noteLibraries(ServerRecord &record, const Inventory &now) const
+    {
+        for (const CodeTemplateLibrary &library : m_before.here.libraries) {
+            for (const CodeTemplate &code : library.templates) {
+                if (m_before.isDeletedThere(code.id) && !now.fingerprints.contains(code.id))
+                    record.base.remove(code.id);
+            }
+        }
+        for (const CodeTemplateLibrary &ours : now.libraries) {
+            const auto theirs = std::ranges::find(m_server.libraries, ours.id,
+                                                  &CodeTemplateLibrary::id);
+            if (theirs == m_server.libraries.end())
+                continue;
+            for (const ChannelId &id : m_selected) {
+                if (ours.isEnabledFor(id) && theirs->isEnabledFor(id))
+                    record.base.insert(Comparison::useKey(ours.id, id), {});
+                else if (!ours.isEnabledFor(id) && !theirs->isEnabledFor(id))
+                    record.base.remove(Comparison::useKey(ours.id, id));
+            }
         }
     }
 

@@ -129,13 +129,21 @@ SyncState Comparison::channelState(const ChannelId &id) const
 {
     const QStringList ours = here.templatesOf(id);
     const QStringList theirs = there.templatesOf(id);
+    const auto wasDisabledIn = [&](const Inventory &side, const QString &code) {
+        return std::ranges::any_of(side.libraries, [&](const CodeTemplateLibrary &library) {
+            return wasDisabled(library, id)
+                && std::ranges::count(library.templates, code, &CodeTemplate::id) > 0;
+        });
+    };
     SyncState state = stateOf(id);
     for (const QString &code : ours + theirs) {
         SyncState part = stateOf(code);
         if (!theirs.contains(code))
-            part = isDeletedThere(code) ? SyncState::ChangedThere : SyncState::OnlyHere;
+            part = isDeletedThere(code) || wasDisabledIn(there, code) ? SyncState::ChangedThere
+                                                                      : SyncState::OnlyHere;
         else if (!ours.contains(code))
-            part = isDeletedHere(code) ? SyncState::ChangedHere : SyncState::OnlyThere;
+            part = isDeletedHere(code) || wasDisabledIn(here, code) ? SyncState::ChangedHere
+                                                                    : SyncState::OnlyThere;
         state = withPart(state, part);
     }
     return state;

@@ -72,6 +72,16 @@ struct Comparison
     {
         return !there.fingerprints.contains(key) && !base.value(key).there.isEmpty();
     }
+    /// Returns the key that `base` has if both sides have had a library enabled for a channel.
+    static QString useKey(const QString &library, const ChannelId &channel)
+    {
+        return u"%1 in %2"_s.arg(library, channel);
+    }
+    /// Returns whether `library`, of either side, has been disabled for a channel since.
+    bool wasDisabled(const CodeTemplateLibrary &library, const ChannelId &channel) const
+    {
+        return !library.isEnabledFor(channel) && base.contains(useKey(library.id, channel));
+    }
     /// Like stateOf(), including the code templates that the channel uses on either side.
     SyncState channelState(const ChannelId &id) const;
 

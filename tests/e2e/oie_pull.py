@@ -416,4 +416,37 @@ def a_proof_names_each_deliberate_difference_with_its_line(box):
         assert re.search(rf"Differs on OIE.*line {line}: .*\b{member}\(\)", said), said
 
 
+@check
+def a_code_template_deleted_there_is_removed_unless_it_was_edited(box):
+    box.run_on_server()
+    box.add_server()
+    for is_edited in False, True:
+        box.save_template("function ward() { return 1; }")
+        box.do("pull", "--accept", "code-templates", *FAST)
+        if is_edited:
+            box.edit_template_here("return 1;", "return 2;")
+        box.oie.call("DELETE", "/codeTemplates/t1")
+        expect(box.status()["compared"], "changed-there")
+        assert "deleted on the server" in box.do("pull", *FAST, code=None)
+        expect("function ward" in box.output("export", "--channel", box.name), is_edited)
+        expect(box.status()["compared"], "changed-there" if is_edited else "same")
+
+
+@check
+def a_library_stays_disabled_for_a_channel(box):
+    box.run_on_server()
+    box.add_server()
+    box.save_template("function ward() { return 1; }")
+    box.do("pull", "--accept", "code-templates", *FAST)
+    session = box.serve().session
+    libraries = session.call("configuration.codeTemplateLibraries")
+    libraries[0] |= {"enabledChannels": [], "disabledChannels": [box.name]}
+    session.call("configuration.saveCodeTemplateLibraries", libraries, None)
+    expect(box.status()["compared"], "changed-here")
+    assert "was disabled for channel" in box.do("pull", *FAST, code=None)
+    expect(box.status()["compared"], "changed-here")
+    box.do("pull", "--overwrite", "--accept", "code-templates", *FAST)
+    expect(box.status()["compared"], "same")
+
+
 sys.exit(main(__doc__, OieSandbox))
