@@ -12436,10 +12436,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Nicht zugestellte Nachrichten konnten nicht gezählt werden: %1</translation>
     </message>
     <message>
-        <source>up to %1 for %2</source>
-        <translation>bis zu %1 für %2</translation>
-    </message>
-    <message>
         <source>%1 for %2</source>
         <translation>%1 für %2</translation>
     </message>

@@ -82,20 +82,51 @@ private:
         if (undelivered.more)
             m_undelivered.before = undelivered.messages.back().messageId;
         if (m_request.messages.ids || undelivered.messages.empty())
-            return count(undelivered);
+            return check(undelivered);
         MessageQuery query = m_request.messages.query;
         query.before.reset();
         query.limit = m_undelivered.limit;
         query.ids.clear();
         for (const MessageSummary &message : undelivered.messages)
             query.ids.push_back(message.messageId);
-        find(query, &UndeliveredCounter::count);
+        find(query, &UndeliveredCounter::check);
     }
 
-    void count(const MessagePage &selected)
+    void check(const MessagePage &selected)
     {
-        for (const MessageSummary &message : selected.messages) {
-            const std::vector<MetaDataId> deleted = deletionCandidates(m_request, message);
+        m_selected = selected.messages;
+        m_deleted.clear();
+        for (const MessageSummary &message : m_selected) {
+            for (const MetaDataId connector : deletionCandidates(m_request, message)) {
+                if (deletionDependsOnContent(m_request))
+                    m_unchecked[connector].push_back(message.messageId);
+                else
+                    m_deleted[message.messageId].push_back(connector);
+            }
+        }
+        checkNext();
+    }
+
+    void checkNext()
+    {
+        if (m_unchecked.empty())
+            return count();
+        const auto &[connector, candidates] = *m_unchecked.begin();
+        find(deletionQuery(m_request, connector, candidates), &UndeliveredCounter::takeChecked);
+    }
+
+    void takeChecked(const MessagePage &matches)
+    {
+        for (const MessageSummary &message : matches.messages)
+            m_deleted[message.messageId].push_back(m_unchecked.begin()->first);
+        m_unchecked.erase(m_unchecked.begin());
+        checkNext();
+    }
+
+    void count()
+    {
+        for (const MessageSummary &message : m_selected) {
+            const std::vector<MetaDataId> &deleted = m_deleted[message.messageId];
             for (const ConnectorSummary &connector : message.connectors) {
                 if (awaitsDelivery(connector)
                     && (isAmong(sourceMetaDataId, deleted)
@@ -119,6 +150,9 @@ private:
     const std::function<void(const Result<ConnectorCounts> &)> m_done;
     const Actor m_actor = Actor::current();
     MessageQuery m_undelivered; // Finds the next page.
+    std::vector<MessageSummary> m_selected; // Those of the page that the request selects.
+    std::map<MetaDataId, std::vector<MessageId>> m_unchecked; // Candidates that content may spare.
+    std::map<MessageId, std::vector<MetaDataId>> m_deleted;
     ConnectorCounts m_counts;
 };
 
@@ -158,6 +192,21 @@ bool deletionDependsOnContent(const DeleteRequest &request)
     const MessageQuery &query = request.messages.query;
     return !request.connectors && !request.messages.ids && query.connectors.size() != 1
         && (!query.contents.empty() || !query.columns.empty() || query.hasWarning.value_or(false));
+}
+
+MessageQuery deletionQuery(const DeleteRequest &request, MetaDataId connector,
+                           const std::vector<MessageId> &candidates)
+{
+    MessageQuery query = request.messages.query;
+    query.ids = candidates;
+    query.since = std::ranges::min(candidates);
+    query.before = std::ranges::max(candidates) + 1;
+    query.limit = int(candidates.size());
+    // What the source received also counts for its destinations.
+    query.connectors = {connector};
+    if (deletionExtent(request) == DeletionExtent::Matches)
+        query.connectors.push_back(sourceMetaDataId);
+    return query;
 }
 
 void countUndeliveredDeletions(MessageService &service, const DeleteRequest &request,

@@ -32,6 +32,10 @@ std::vector<MetaDataId> deletionCandidates(const DeleteRequest &request,
                                            const MessageSummary &message);
 /// Returns whether conditions on content, columns or warnings may spare some of the candidates.
 bool deletionDependsOnContent(const DeleteRequest &request);
+/// Returns the query that finds those of `candidates` in which `request` deletes `connector`. It is
+/// needed only if deletionDependsOnContent(). `candidates` must not be empty.
+MessageQuery deletionQuery(const DeleteRequest &request, MetaDataId connector,
+                           const std::vector<MessageId> &candidates);
 
 /// Whether a deletion includes the messages that a channel has yet to finish processing.
 enum class UnprocessedMessages { Kept, Deleted };
@@ -39,7 +43,7 @@ enum class UnprocessedMessages { Kept, Deleted };
 using ConnectorCounts = std::map<MetaDataId, qint64>;
 
 /// Counts the undelivered connector messages that `request` would delete now, and passes them or
-/// the error of a search to `done`. They are upper bounds if deletionDependsOnContent().
+/// the error of a search to `done`.
 ///
 /// Does not block. Call this on the thread of `context`, which `service` must outlive. Destroying
 /// `context` ends the count without a call.

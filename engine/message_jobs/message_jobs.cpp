@@ -101,15 +101,7 @@ Result<void> planMatches(MessageReader &reader, const DeleteRequest &request,
             return matches.contains(id) && matches.at(id).front() == sourceMetaDataId;
         });
         if (!messages.empty() && deletionDependsOnContent(request)) {
-            MessageQuery query = request.messages.query;
-            query.ids = messages;
-            query.since = ids.front();
-            query.before = ids.back() + 1;
-            query.limit = byId.limit;
-            // What the source received also counts for its destinations.
-            query.connectors = {connector};
-            if (deletionExtent(request) == DeletionExtent::Matches)
-                query.connectors.push_back(sourceMetaDataId);
+            const MessageQuery query = deletionQuery(request, connector, messages);
             ASSIGN_OR_RETURN(const std::vector<MessageId> found, reader.findIds(query));
             messages = found;
         }

@@ -51,7 +51,7 @@ def deletes_only_what_matches(w):
         until(lambda: counted("--since 1") == ({1: 9, 2: 9}, True), "the messages to be finished")
         assert counted("--all") == ({1: 9, 2: 9}, True)
         assert counted("--id 1 --destination 2") == ({2: 1}, True)
-        assert counted("--text GIVEN^M1") == ({1: 1, 2: 1}, False)
+        assert counted("--text GIVEN^M1") == ({1: 1, 2: 1}, True)
         expected = {number: [0, 1, 2, 3] for number in range(1, 10)}
         assert stored() == expected
         for options, remaining, warning in (
@@ -61,11 +61,11 @@ def deletes_only_what_matches(w):
                 {8: None},
                 "1 of destination 1, 1 of destination 2",
             ),
-            ("--text GIVEN^M7", {7: None}, "up to 1 of destination 1, 1 of destination 2"),
+            ("--text GIVEN^M7", {7: None}, "1 of destination 1, 1 of destination 2"),
             (
                 "--since 6 --text OnlyInSecond",
                 {6: [0, 1, 3]},
-                "up to 1 of destination 1, 1 of destination 2",
+                "1 of destination 2",
             ),
             ("--since 6 --status SENT", {6: [0, 1]}, ""),
             (
@@ -76,7 +76,7 @@ def deletes_only_what_matches(w):
             (
                 "--text GIVEN^M4 --status QUEUED",
                 {4: [0, 3]},
-                "up to 1 of destination 1, 1 of destination 2",
+                "1 of destination 1, 1 of destination 2",
             ),
             (
                 "--status QUEUED --connector 2",

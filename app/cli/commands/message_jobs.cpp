@@ -142,12 +142,12 @@ rpc::Subscription subscriptionForSelection(const CommandLine &line)
     return line.has(u"--query"_s) ? rpc::Subscription::Everything : rpc::Subscription::Status;
 }
 
-QJsonObject dryRunJson(const DeleteRequest &request, const ConnectorCounts &counts)
+QJsonObject dryRunJson(const ConnectorCounts &counts)
 {
     QJsonArray rows;
     for (const auto &[connector, count] : counts)
         rows.append(QJsonObject{{u"metaDataId"_s, connector}, {u"count"_s, count}});
-    return {{u"undelivered"_s, rows}, {u"exact"_s, !deletionDependsOnContent(request)}};
+    return {{u"undelivered"_s, rows}, {u"exact"_s, true}};
 }
 
 std::optional<std::vector<MetaDataId>> unlessEmpty(const std::vector<MetaDataId> &connectors)
@@ -233,7 +233,7 @@ Result<ConnectorCounts> countUndelivered(const CommandLine &line, const EngineSe
     return result.value_or(Error{ErrorCode::Stopped, u"the command was interrupted"_s});
 }
 
-void warnOfUndelivered(const DeleteRequest &request, const ConnectorCounts &undelivered)
+void warnOfUndelivered(const ConnectorCounts &undelivered)
 {
     QStringList counts;
     for (const auto &[id, count] : undelivered) {
@@ -241,10 +241,8 @@ void warnOfUndelivered(const DeleteRequest &request, const ConnectorCounts &unde
             id == sourceMetaDataId ? u"the source"_s : u"destination %1"_s.arg(id));
     }
     if (!counts.isEmpty()) {
-        printError(
-            u"warning: this deletes undelivered messages: %1%2"_s.arg(
-                deletionDependsOnContent(request) ? u"up to "_s : QString(), counts.join(u", "_s)),
-            LogLevel::Warning);
+        printError(u"warning: this deletes undelivered messages: %1"_s.arg(counts.join(u", "_s)),
+                   LogLevel::Warning);
     }
 }
 
@@ -551,7 +549,7 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
     }
     if (line.has(u"--dry-run"_s)) {
         ASSIGN_OR_RETURN(const ConnectorCounts counts, countUndelivered(line, services, request));
-        printJson(dryRunJson(request, counts));
+        printJson(dryRunJson(counts));
         return ExitCode::Done;
     }
     if (all) {
@@ -563,7 +561,7 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
     }
     // An error that also concerns the deletion is reported with it.
     if (const Result<ConnectorCounts> counts = countUndelivered(line, services, request))
-        warnOfUndelivered(request, *counts);
+        warnOfUndelivered(*counts);
     ASSIGN_OR_RETURN(const auto count, awaitResult(services.messages.deleteMessages(request)));
     printJson({{u"done"_s, count}});
     return ExitCode::Done;

@@ -792,21 +792,20 @@ QString JobPanel::describeDelete()
 void JobPanel::countUndelivered()
 {
     const DeleteRequest request = deleteRequest();
-    const auto showCounts = [this, request](const Result<ConnectorCounts> &counts) {
+    const auto showCounts = [this](const Result<ConnectorCounts> &counts) {
         if (counts && counts->empty())
             return m_undelivered->setText(tr("None of them is waiting for delivery."));
         m_undelivered->setColorToken(Token::Error);
         if (!counts)
             return m_undelivered->setText(
                 tr("Undelivered messages could not be counted: %1").arg(counts.error().message));
-        const QString pattern = deletionDependsOnContent(request) ? tr("up to %1 for %2")
-                                                                  : tr("%1 for %2");
         QStringList parts;
         for (const auto &[id, count] : *counts) {
             const ConnectorConfig *connector = m_channel.connector(id);
-            parts << pattern.arg(
-                grouped(count),
-                connectorLabel(id, connector ? connector->name : QString()).trimmed());
+            parts << tr("%1 for %2")
+                         .arg(
+                             grouped(count),
+                             connectorLabel(id, connector ? connector->name : QString()).trimmed());
         }
         m_undelivered->setText(
             tr("This deletes undelivered messages: %1.").arg(parts.join(u", "_s)));
