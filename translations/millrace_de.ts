@@ -14451,6 +14451,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Resent from %1</source>
         <translation>Erneut gesendet aus %1</translation>
     </message>
+    <message>
+        <source>With attachments</source>
+        <translation>Mit Anhängen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageLoader</name>

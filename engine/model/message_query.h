@@ -159,6 +159,7 @@ struct MessageSummary
     std::vector<Continuation> continuations = {};
     QString resolutionNote = {}; ///< What the user who resolved its failures has written.
     std::optional<MessageId> importId = {}; ///< See Message::importId.
+    bool hasAttachments = false;
 
     MessageOutcome outcome() const { return outcomeOf(connectors, processed, continuations); }
 };

@@ -97,6 +97,19 @@ Result<void> addRawSizes(const ChannelRows &channel, const QString &ids, Summari
     return {};
 }
 
+Result<void> markAttachments(const ChannelRows &channel, const QString &ids, Summaries &rows)
+{
+    ASSIGN_OR_RETURN(QSqlQuery owners,
+                     channel.connection.query(
+                         u"SELECT DISTINCT message_id FROM d_ma%1 WHERE message_id IN (%2)"_s.arg(
+                             QString::number(channel.local), ids)));
+    while (owners.next()) {
+        if (const auto row = rows.find(owners.value(0).toLongLong()); row != rows.end())
+            row->second.hasAttachments = true;
+    }
+    return {};
+}
+
 // Adds the filter rules, the warnings and the resolution note.
 Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
@@ -423,8 +436,9 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     for (MessageSummary &message : messages)
         rows[message.messageId] = std::move(message);
     // A damaged page of content must not hide the list. load() reports it for each message.
-    for (const Result<void> &added : {addRawSizes(channel, ids, rows), addErrors(channel, rows),
-                                      addRemarks(channel, ids, rows)}) {
+    for (const Result<void> &added :
+         {addRawSizes(channel, ids, rows), addErrors(channel, rows), addRemarks(channel, ids, rows),
+          markAttachments(channel, ids, rows)}) {
         if (!added && added.error().code != ErrorCode::Corrupt)
             return added.error();
     }

@@ -54,6 +54,7 @@ private Q_SLOTS:
     void showsEmptyChannelNotice();
     void newMessagesAppearAndCanBeRead();
     void liveOff();
+    void marksAttachments();
     void filters();
     void highlightsSearchMatches();
     void wrongFilterExplainsItself();
@@ -123,6 +124,28 @@ void tst_MessageBrowser::newMessagesAppearAndCanBeRead()
     QCOMPARE(model()->rowCount(), 33);
     QCOMPARE(m_browser->table()->currentMessage(), reading);
     QCOMPARE(m_browser->shownMessage(), reading);
+}
+
+void tst_MessageBrowser::marksAttachments()
+{
+    send(1, 1);
+    QByteArray xml = adtChannel(m_folder->path());
+    xml.replace("return;</postprocessingScript>",
+                "addAttachment('note', 'text/plain');</postprocessingScript>");
+    xml.replace("<storeAttachments>false", "<storeAttachments>true");
+    QVERIFY(await(m_engine->channels().importXml(xml)).ok());
+    QVERIFY(await(m_engine->deployment().apply(ChannelAction::Deploy, m_channel)).ok());
+    send(2, 2);
+    open();
+    QVERIFY(waitForIdle());
+    const auto note = [this](int row) {
+        return model()
+            ->index(row, model()->columnOf(MessageListModel::Column::Note))
+            .data()
+            .toString();
+    };
+    QCOMPARE(note(0), u"With attachments"_s);
+    QCOMPARE(note(1), QString());
 }
 
 void tst_MessageBrowser::liveOff()

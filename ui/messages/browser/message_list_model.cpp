@@ -268,7 +268,12 @@ QVariant MessageListModel::messageText(int row, int column) const
     case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
     case Column::Channel: return m_channelNames.value(channelAt(row));
     case Column::Outcome: return outcomeLabel(message.outcome());
-    case Column::Note: return noteText(row);
+    case Column::Note: {
+        QStringList parts{noteText(row),
+                          message.hasAttachments ? tr("With attachments") : QString()};
+        parts.removeAll(QString());
+        return parts.join(u" · "_s);
+    }
     }
     return {};
 }
