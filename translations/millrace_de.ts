@@ -17819,6 +17819,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Index</source>
         <translation>Index</translation>
     </message>
+    <message>
+        <source>Encrypted messages are not indexed</source>
+        <translation>Verschlüsselte Nachrichten werden nicht indiziert</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SearchPage</name>

@@ -19,6 +19,7 @@ struct SearchIndexStatus
     QString channelName;
     Indexing indexing = Indexing::Disabled;
     qint64 pendingMessages = 0; ///< About how many are not indexed yet. Searches scan those.
+    bool isEncrypted = false; ///< Whether new messages are encrypted, and so are never indexed.
 };
 
 /// Backs up, restores and checks a workspace, including its messages, and manages its search

@@ -491,7 +491,7 @@ STRUCT(LogField, key, value, isConfidential);
 STRUCT(LogEntry, number, time, level, logger, thread, text, fields);
 STRUCT(BackupReport, messages, includesKey);
 STRUCT(CheckReport, messages, problemCount, problems);
-STRUCT(SearchIndexStatus, channelId, channelName, indexing, pendingMessages);
+STRUCT(SearchIndexStatus, channelId, channelName, indexing, pendingMessages, isEncrypted);
 STRUCT(PreviewOutput, messages, attachments, response, error);
 STRUCT(ScriptPosition, connector, location);
 STRUCT(Breakpoint, position, condition, kind);

@@ -81,6 +81,8 @@ QFuture<Result<std::vector<SearchIndexStatus>>> LocalStorageService::searchIndex
                               ? SearchIndexStatus{channel->id, channel->name}
                               : SearchIndexStatus{channel->id, channel->name, Indexing::Enabled,
                                                   index->second});
+            all.back().isEncrypted = channel->encryption.content
+                || channel->encryption.customMetaData;
         }
         std::ranges::sort(all, {},
                           [](const auto &each) { return each.channelName.toCaseFolded(); });

@@ -21,6 +21,8 @@ QString indexStateText(const SearchIndexStatus &channel)
 {
     if (channel.indexing == Indexing::Disabled)
         return SearchIndexPanel::tr("Off");
+    if (channel.isEncrypted)
+        return SearchIndexPanel::tr("Encrypted messages are not indexed");
     return channel.pendingMessages == 0
         ? SearchIndexPanel::tr("Up to date")
         : SearchIndexPanel::tr("About %1 messages left").arg(grouped(channel.pendingMessages));

@@ -26,6 +26,7 @@ public:
             rows.append(QJsonObject{{u"channelId"_s, channel.channelId},
                                     {u"name"_s, channel.channelName},
                                     {u"enabled"_s, channel.indexing == Indexing::Enabled},
+                                    {u"encrypted"_s, channel.isEncrypted},
                                     {u"pendingMessages"_s, channel.pendingMessages}});
         }
         return QJsonValue(rows);

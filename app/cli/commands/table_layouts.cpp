@@ -115,7 +115,8 @@ const std::vector<CommandTables> &commandTables()
         {"resources", "", {{{
             {"NAME", "name"}, {"DIRECTORY", "directory"}, {"LIBRARIES", "libraries"}}}}},
         {"index", "list", {{{
-            {"CHANNEL", "name"}, {"ENABLED", "enabled"}, {"PENDING", "pendingMessages", Number}}}}},
+            {"CHANNEL", "name"}, {"ENABLED", "enabled"}, {"ENCRYPTED", "encrypted"},
+            {"PENDING", "pendingMessages", Number}}}}},
         {"as4", "transfers", {{{
             {"ID", "id", Number}, {"DIRECTION", "direction"}, {"STATE", "state"},
             {"PROFILE", "profile"}, {"BYTES", "size", Number}, {"UPDATED", "updated", Time},

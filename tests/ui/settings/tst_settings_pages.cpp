@@ -319,6 +319,13 @@ void tst_SettingsPages::searchIndexesAreSwitchedAtOnce()
     QCOMPARE(toggle(), u"Up to date"_s);
     QCOMPARE(engine.storage().searchIndexes().result()->front().indexing, Indexing::Enabled);
     QVERIFY(!page.isModified());
+    QVERIFY(engine.channels()
+                .importXml(QByteArray(xml).replace("<encryptData>false", "<encryptData>true"))
+                .result());
+    page.hide();
+    page.show();
+    QVERIFY(waitForIdle());
+    QCOMPARE(list->topLevelItem(0)->text(1), u"Encrypted messages are not indexed"_s);
     QCOMPARE(toggle(), u"Off"_s);
 
     QVERIFY(engine.channels().removeChannel(imported->channels.front()).result());
