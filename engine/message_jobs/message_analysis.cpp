@@ -7,6 +7,9 @@
 
 #include <QDateTime>
 
+#include <map>
+#include <set>
+
 namespace millrace {
 
 namespace {
@@ -46,6 +49,7 @@ struct CountedMessage
     const ChannelId *channelId = nullptr;
     MessageId id = 0;
     bool hasError = false;
+    MessageId originalId = 0;
 };
 
 // Divides the time into intervals that begin on the clock's round times.
@@ -76,7 +80,8 @@ std::vector<VolumeInterval> volumeOf(const std::vector<CountedMessage> &newestFi
     return volume;
 }
 
-// Returns the newest `count` matches of all queries, newest first.
+// Returns the newest `count` matches of all queries, newest first. A resent copy is left out if its
+// original is among them.
 Result<std::vector<CountedMessage>> newestMatches(MessageReader &reader,
                                                   const std::vector<MessageQuery> &queries,
                                                   size_t count, const JobControl &control)
@@ -85,14 +90,26 @@ Result<std::vector<CountedMessage>> newestMatches(MessageReader &reader,
     for (const MessageQuery &query : queries) {
         const Timestamp oldest = found.size() == count ? found.back().receivedDate : 0;
         size_t added = 0;
+        std::map<MessageId, size_t> copies; // By their original, which comes after them.
+        std::set<MessageId> originals;
         const auto add = [&](const MessageSummary &message) {
             const bool hasError = std::ranges::count(message.connectors, MessageStatus::Error,
                                                      &ConnectorSummary::status)
                 > 0;
-            found.push_back({message.receivedDate, &query.channelId, message.messageId, hasError});
+            found.push_back({message.receivedDate, &query.channelId, message.messageId, hasError,
+                             message.originalId.value_or(0)});
+            if (const auto own = copies.find(message.messageId); own != copies.end()) {
+                added -= own->second;
+                originals.insert(message.messageId);
+            }
+            if (message.originalId && *message.originalId < message.messageId)
+                ++copies[*message.originalId];
             return ++added < count && message.receivedDate >= oldest;
         };
         RETURN_IF_ERROR(forEachMatch(reader, query, [&] { return control.checkpoint(0, 0); }, add));
+        std::erase_if(found, [&](const CountedMessage &message) {
+            return message.channelId == &query.channelId && originals.contains(message.originalId);
+        });
         std::ranges::stable_sort(found, std::greater(), &CountedMessage::receivedDate);
         found.resize(std::min(found.size(), count));
     }

@@ -390,6 +390,9 @@ def fields_of_xml_and_json_are_counted(box):
             expect(len(found), each["messages"])
     expect(sum(each["messages"] for each in report["volume"]), 4)
     expect(job(box, "fields", "--limit", 1)["hasMore"], True)
+    expect(job(box, "reprocess", "--id", 1, "--resend")["done"], 1)
+    expect(len(box.json("messages", "--channel", "lab")), 5)
+    expect(job(box, "fields")["messages"], 4)
 
 
 if __name__ == "__main__":
