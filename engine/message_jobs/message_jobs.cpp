@@ -31,8 +31,6 @@ Result<void> removeWhatIsComplete(MessageStore &store, const ChannelConfig &conf
                                   const std::vector<MessageId> &ids)
 {
     constexpr size_t messagesPerCommit = 200;
-    if (!config.removeContentOnCompletion && !config.removeAttachmentsOnCompletion)
-        return {};
     for (size_t start = 0; start < ids.size(); start += messagesPerCommit) {
         WriteBatch batch(config.id, StorageSettings::forMode(config.storageMode));
         for (size_t at = start; at < std::min(ids.size(), start + messagesPerCommit); ++at)
@@ -222,8 +220,13 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
                     counts.contents += done->contents;
                     const ChannelRepository::ConfigPtr saved = m_repository.trusted(channelId);
                     const ChannelConfig *config = channel ? &channel->config() : saved.get();
-                    if (config && removal.part == MessageRemoval::Part::ConnectorMessages)
-                        RETURN_IF_ERROR(removeWhatIsComplete(m_store, *config, removal.ids));
+                    if (!config || removal.part != MessageRemoval::Part::ConnectorMessages
+                        || !(config->removeContentOnCompletion
+                             || config->removeAttachmentsOnCompletion))
+                        continue;
+                    if (!channel)
+                        RETURN_IF_ERROR(m_store.openChannel(channelId, config->metaDataColumns));
+                    RETURN_IF_ERROR(removeWhatIsComplete(m_store, *config, removal.ids));
                 }
                 return {};
             });
