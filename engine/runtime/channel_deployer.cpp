@@ -79,6 +79,7 @@ struct ChannelDeployer::Worker
 {
     SharedMap globalChannelMap; // Survives redeployment.
     int pendingTasks = 0; // Guarded by m_mutex.
+    std::optional<int> lastDeployedRevision; // Survives undeployment. Used only by tasks.
     // Counts removals. Tasks queued behind one must not affect a new channel with the same ID.
     std::atomic<int> generation = 0;
     ChannelTasks tasks;
@@ -349,6 +350,9 @@ Result<void> ChannelDeployer::deploySaved(const ChannelConfig &requested, Task t
     }
     if (scope == Scope::Alone)
         m_checks.warnOfLostRoutes({id});
+    // A script cannot accept anything, and must be able to bring back what it has just undeployed.
+    if (isByScript && workerFor(id).lastDeployedRevision == config.revision)
+        return deploy({config, m_compiler.savedCode(id)}, Task::Deploy, scope);
     // The first check spares a running channel. Only the second one sees all that it has queued.
     if (isDeployed(id))
         RETURN_IF_ERROR(m_checks.checkQueues(config, request.acceptedQueues));
@@ -407,6 +411,7 @@ Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, 
     }
     if (task != Task::Restore)
         m_record.add(version);
+    workerFor(config.id).lastDeployedRevision = config.revision;
     // If only the start fails, the channel stays deployed and stopped.
     Result<void> started;
     if (config.initialState != InitialState::Stopped)
@@ -458,6 +463,7 @@ Result<void> ChannelDeployer::remove(const ChannelId &id)
     RETURN_IF_ERROR(m_repository.remove(id));
     Worker &worker = workerFor(id);
     ++worker.generation;
+    worker.lastDeployedRevision.reset();
     worker.globalChannelMap.clear();
     m_deployments.clearLastMessageDate(id);
     return {};
