@@ -314,7 +314,7 @@ Result<void> ChannelDeployer::restore(const ChannelId &id, Scope scope)
     return deploy(version, *recorded ? Task::Restore : Task::Deploy, scope);
 }
 
-void ChannelDeployer::runGlobalDeployScript(Task task)
+void ChannelDeployer::runGlobalDeployScript(Task task, const std::vector<ChannelId> &ids)
 {
     if (task == Task::Restore) {
         const auto recorded = m_record.versions().globalDeployCode();
@@ -326,7 +326,8 @@ void ChannelDeployer::runGlobalDeployScript(Task task)
                            + recorded.error().message);
         }
     }
-    const WorkspaceCode code = m_checks.withoutUnreviewedCode(m_globalScripts.savedDeployCode());
+    const WorkspaceCode code = m_checks.withoutUnreviewedCode(m_globalScripts.savedDeployCode(),
+                                                              ids);
     m_record.setGlobalDeployCode(code);
     m_globalScripts.runDeploy(code);
 }
@@ -389,7 +390,7 @@ Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, 
     if (onceStopped)
         RETURN_IF_ERROR(onceStopped());
     if (scope == Scope::Alone)
-        runGlobalDeployScript(task);
+        runGlobalDeployScript(task, {config.id});
     publishState(config, ChannelState::Deploying);
     const JavaChoice java = output.build.compiled.java;
     auto opened = Channel::open(std::move(output.build));

@@ -104,8 +104,9 @@ public:
                                        const QStringList &acceptedQueues);
     /// Logs the scripts that route to a name that one of these channels is about to lose.
     void warnOfLostRoutes(const std::vector<ChannelId> &ids) const;
-    /// Runs the saved global deploy script, or for Restore the one that ran last.
-    void runGlobalDeployScript(Task task);
+    /// Runs the saved global deploy script, or for Restore the one that ran last. `ids` are the
+    /// channels that follow it.
+    void runGlobalDeployScript(Task task, const std::vector<ChannelId> &ids);
     /// Warns, in the log and as the channel's problem, of undeployed channels with waiting
     /// messages.
     void reportStrandedMessages();

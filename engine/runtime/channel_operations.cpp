@@ -357,7 +357,7 @@ ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids
     undeploy(deployed, stop);
     if (ids.empty() || stop.stop_requested())
         return failures;
-    m_deployer.runGlobalDeployScript(Task::Deploy);
+    m_deployer.runGlobalDeployScript(Task::Deploy, ids);
     const Failures others = runTiers(Task::Deploy, ids, stop, acceptedQueues);
     failures.insert(failures.end(), others.begin(), others.end());
     return failures;
@@ -368,7 +368,7 @@ ChannelOperations::Failures ChannelOperations::restore(const std::vector<Channel
 {
     if (ids.empty() || stop.stop_requested())
         return {};
-    m_deployer.runGlobalDeployScript(Task::Restore);
+    m_deployer.runGlobalDeployScript(Task::Restore, ids);
     return runTiers(Task::Restore, ids, stop);
 }
 

@@ -108,7 +108,8 @@ void DeploymentChecks::readFolder(const ChannelConfig &channel) const
     }
 }
 
-WorkspaceCode DeploymentChecks::withoutUnreviewedCode(WorkspaceCode code) const
+WorkspaceCode DeploymentChecks::withoutUnreviewedCode(WorkspaceCode code,
+                                                      const std::vector<ChannelId> &chosen) const
 {
     if (code.libraries.empty())
         return code;
@@ -117,9 +118,14 @@ WorkspaceCode DeploymentChecks::withoutUnreviewedCode(WorkspaceCode code) const
         return code;
     QStringList inUse; // Only a user can have given code to a trusted channel.
     for (const ChannelId &id : m_channels.ids()) {
-        if (!m_channels.trusted(id))
+        if (!m_channels.trusted(id) && std::ranges::count(chosen, id) == 0)
             continue;
         for (const CodeTemplate &each : codeTemplatesOf(id, code.libraries))
+            inUse << codeDigest(each);
+    }
+    // Version 1.1 ran unreviewed templates, and channels may depend on them.
+    if (const auto ran = m_record.versions().globalDeployCode(); ran && *ran) {
+        for (const CodeTemplate &each : codeTemplatesOf((*ran)->libraries))
             inUse << codeDigest(each);
     }
     for (CodeTemplateLibrary &library : code.libraries) {

@@ -50,8 +50,10 @@ public:
     /// Reads the linked folder for a script that deploys a channel, and logs what still differs.
     void readFolder(const ChannelConfig &channel) const;
     /// Returns the code of the global deploy and undeploy scripts without the imported templates
-    /// that nobody has reviewed, and logs those.
-    WorkspaceCode withoutUnreviewedCode(WorkspaceCode code) const;
+    /// that nobody has reviewed, and logs those. The user has decided to run the channels `chosen`,
+    /// and so their templates.
+    WorkspaceCode withoutUnreviewedCode(WorkspaceCode code,
+                                        const std::vector<ChannelId> &chosen) const;
 
 private:
     QStringList endangeredQueuesOf(const ChannelConfig &channel) const;
