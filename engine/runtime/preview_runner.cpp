@@ -5,6 +5,7 @@
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/deployed_versions.h"
+#include "engine/runtime/deployment_checks.h"
 #include "engine/script/host/unshared_data.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
@@ -77,6 +78,14 @@ ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup,
     workspace.services.scriptServices.keys = &m_keys;
     if (setup.globalScripts)
         workspace.services.globalScripts = *setup.globalScripts;
+    // Whoever runs an imported channel has agreed to run what came with it.
+    if (!workspace.services.globalScripts.deploy.trimmed().isEmpty()
+        && !m_channels.needsReview(setup.channel.id)) {
+        WorkspaceCode code;
+        code.libraries = libraries;
+        workspace.globalTemplates = codeTemplatesOf(
+            m_checks.withoutUnreviewedCode(std::move(code), {}).libraries);
+    }
     if (setup.savedCalls == SavedCalls::Replayed)
         workspace.recordings = savedRecordings(m_tests, setup.channel.id);
     if (setup.recorded.testFlag(SideEffect::Channels)) {

@@ -10,6 +10,7 @@ namespace millrace {
 class ChannelCompiler;
 class ChannelDeployer;
 class ChannelRepository;
+class DeploymentChecks;
 class TestRepository;
 class WorkspaceRepository;
 
@@ -21,9 +22,10 @@ public:
     /// The arguments must outlive this object, and this object its previews.
     PreviewRunner(const ChannelCompiler &compiler, const WorkspaceRepository &workspace,
                   const ChannelRepository &channels, const TestRepository &tests,
-                  const ChannelDeployer &deployer, const WorkspaceKeys &keys)
+                  const ChannelDeployer &deployer, const DeploymentChecks &checks,
+                  const WorkspaceKeys &keys)
         : m_compiler(compiler), m_workspace(workspace), m_channels(channels), m_tests(tests),
-          m_deployer(deployer), m_keys(keys)
+          m_deployer(deployer), m_checks(checks), m_keys(keys)
     {}
 
     /// Compiles the channel and runs the deploy scripts, for many inputs to follow.
@@ -49,6 +51,7 @@ private:
     const ChannelRepository &m_channels;
     const TestRepository &m_tests;
     const ChannelDeployer &m_deployer;
+    const DeploymentChecks &m_checks;
     mutable PreviewKeys m_keys;
 };
 

@@ -347,8 +347,8 @@ struct Engine::Components
     ChannelDeployer deployer{repository,       deployments,   deploymentRecord,   compiler,
                              deploymentChecks, globalScripts, connections,        *store,
                              events,           transitions,   options.haltTimeout};
-    const PreviewRunner previews{compiler,       workspace, repository,
-                                 testRepository, deployer,  scriptKeys};
+    const PreviewRunner previews{compiler, workspace,        repository, testRepository,
+                                 deployer, deploymentChecks, scriptKeys};
     AlertManager alerts{store->configuration(), router, mailer, events,
                         [this](const ChannelId &id) { return sharedMapsOf(id); }};
     const ArchiveKeys archiveKeys{store->key(), store->configuration()};
