@@ -229,14 +229,19 @@ QFuture<Result<QStringList>> LocalFolderService::differences(const std::vector<C
 QStringList LocalFolderService::readForScript(const ChannelId &id)
 {
     if (const std::unique_lock syncing(m_syncMutex, std::chrono::seconds(5)); syncing.owns_lock())
-        synchronizeNow();
+        return readUntilStable({id});
     return knownDifferences({id});
 }
 
 QStringList LocalFolderService::readDifferences(const std::vector<ChannelId> &ids)
 {
-    constexpr int maxReadings = 5;
     const std::lock_guard syncing(m_syncMutex);
+    return readUntilStable(ids);
+}
+
+QStringList LocalFolderService::readUntilStable(const std::vector<ChannelId> &ids)
+{
+    constexpr int maxReadings = 5;
     for (int reading = 0; reading < maxReadings; ++reading) {
         synchronizeNow();
         // Otherwise git may have been writing, and what was read may be a part of two commits.

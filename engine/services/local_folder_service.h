@@ -61,6 +61,7 @@ private:
     Result<void> decide(const QString &item, const Decision &decision);
 
     // These methods require m_syncMutex.
+    QStringList readUntilStable(const std::vector<ChannelId> &ids);
     Result<void> saveLink(const QString &folder);
     void useFolder(const QString &folder);
     void synchronizeNow();
