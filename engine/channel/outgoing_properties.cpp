@@ -522,7 +522,8 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
         if (!isContentTarget(setting.target))
             insertCredentials(*stored, *current, setting.target);
         else
-            RETURN_IF_ERROR(restoreUsernameToken(*stored, current->text));
+            RETURN_IF_ERROR(
+                restoreUsernameToken(*stored, *current, m_configured.value(setting.spec.key)));
         if (*stored != masked && isInUse(setting.spec, m_type, *properties))
             hasCredentials = true;
     }

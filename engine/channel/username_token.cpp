@@ -56,6 +56,8 @@ void markSuppliedUsernameTokens(PropertyTree &rendered, const QByteArray &config
     }
     const auto isSupplied = [&values](const QRegularExpressionMatch &match) {
         const QString token = QString::fromUtf8(match.captured().toLatin1());
+        if (token.contains(u"#PasswordDigest")) // Its nonce belongs to one message.
+            return false;
         return std::ranges::any_of(values, [&token](const Value &value) {
             const QString *text = value.get<QString>();
             return text && text->contains(token);
@@ -103,11 +105,15 @@ bool isInUsernameToken(const QByteArray &text, const QByteArray &part)
     return !tokens.isEmpty() && tokens.first().capturedView().contains(QLatin1String(part));
 }
 
-Result<void> restoreUsernameToken(PropertyTree &stored, const QByteArray &current)
+Result<void> restoreUsernameToken(PropertyTree &stored, const PropertyTree &current,
+                                  const QByteArray &configured)
 {
     const qsizetype count = stored.attribute(maskedTokenAttribute).toInt();
     const auto masked = findUsernameTokens(stored.text, count);
-    const auto tokens = findUsernameTokens(current, count);
+    // If a map has lost its token, the first one may be the message's, which must not stand in.
+    const qsizetype own = std::max<qsizetype>(current.attribute(suppliedTokensAttribute).toInt(),
+                                              findUsernameTokens(configured, count).size());
+    const auto tokens = findUsernameTokens(current.text, std::min(count, own));
     if (masked.isEmpty() || masked.size() != tokens.size()) {
         return Error{ErrorCode::Busy,
                      u"The message was queued with a WS-Security password that the destination no "

@@ -23,8 +23,9 @@ void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured);
 bool hasMaskedUsernameToken(const PropertyTree &stored);
 /// Returns whether `part` occurs in the first UsernameToken of `text`.
 bool isInUsernameToken(const QByteArray &text, const QByteArray &part);
-/// Gives `stored` the token of `current`, which is the setting rendered again. Fails with Busy if
-/// that has none.
-Result<void> restoreUsernameToken(PropertyTree &stored, const QByteArray &current);
+/// Gives `stored` the token of `current`, which is the setting rendered again from `configured`.
+/// Fails with Busy if that has none but those of the message.
+Result<void> restoreUsernameToken(PropertyTree &stored, const PropertyTree &current,
+                                  const QByteArray &configured);
 
 } // namespace millrace
