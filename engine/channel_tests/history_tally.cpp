@@ -4,12 +4,39 @@
 #include "engine/channel_tests/imported_results.h"
 #include "engine/channel_tests/message_results.h"
 #include "engine/model/imported_message.h"
+#include "engine/model/property_tree.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 namespace millrace {
 
 namespace {
+
+QByteArray textOf(const ChannelCode &code)
+{
+    const ChannelScripts &global = code.globalScripts;
+    QByteArray text = writeProperties(code.channel.document)
+        + QString(global.deploy + global.preprocessing + global.postprocessing).toUtf8();
+    for (const CodeTemplate &each : codeTemplatesOf(code.libraries))
+        text += each.code;
+    return text;
+}
+
+// A UUID that the code or the input has, such as a channel's ID, was not made by the run.
+bool losesGivenUuid(const TestDifference &difference, const QByteArray &code,
+                    const QByteArray &input = {})
+{
+    static const QRegularExpression uuid(
+        uR"([[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12})"_s);
+    for (const QRegularExpressionMatch &match : uuid.globalMatch(*difference.expected)) {
+        const QByteArray text = match.captured().toLatin1();
+        if (!difference.actual->contains(match.captured())
+            && (code.contains(text) || input.contains(text)))
+            return true;
+    }
+    return false;
+}
 
 void removeResults(ConnectorMessage &message)
 {
@@ -161,7 +188,8 @@ QString groupName(const TestDifference &difference)
 
 HistoryTally::HistoryTally(const ChannelConfig &channel, const QStringList &ignored,
                            const Baseline *baseline, Version version)
-    : m_channel(channel), m_rules(ignored), m_baseline(baseline), m_version(version)
+    : m_channel(channel), m_rules(ignored), m_baseline(baseline), m_version(version),
+      m_formerCode(baseline ? textOf(baseline->code) : QByteArray())
 {}
 
 void HistoryTally::addDeployment(const RunNotes &notes, const std::optional<RunNotes> &before)
@@ -178,7 +206,8 @@ void HistoryTally::addDeployment(const RunNotes &notes, const std::optional<RunN
         difference.part.prepend(u"deploy/"_s);
         difference.isIgnored = m_rules.matches(difference)
             || (difference.expected && difference.actual
-                && differsByRun(*difference.expected, span, *difference.actual, span));
+                && differsByRun(*difference.expected, span, *difference.actual, span)
+                && !losesGivenUuid(difference, m_formerCode));
     }
 }
 
@@ -296,10 +325,12 @@ std::vector<TestDifference> HistoryTally::compareRuns(const ReplayedMessage &bef
         resultsOfRun(before, m_baseline->code.channel), resultsOfRun(after, m_channel), m_channel,
         m_rules);
     removeConsequences(differences);
+    const std::optional<Content> &raw = before.message.connectorMessages.front().raw;
     for (TestDifference &difference : differences) {
         if (!difference.isIgnored && difference.expected && difference.actual)
             difference.isIgnored = differsByRun(*difference.expected, before.span,
-                                                *difference.actual, after.span);
+                                                *difference.actual, after.span)
+                && !losesGivenUuid(difference, m_formerCode, raw ? raw->data : QByteArray());
     }
     std::ranges::copy(std::exchange(m_deployDifferences, {}), std::back_inserter(differences));
     return differences;

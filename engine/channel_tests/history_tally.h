@@ -110,6 +110,7 @@ private:
     const IgnoreRules m_rules;
     const Baseline *const m_baseline;
     const Version m_version;
+    const QByteArray m_formerCode; ///< The Baseline's settings and scripts.
     HistoryCheckReport m_report;
     std::map<std::pair<QString, bool>, Group> m_groups; ///< By field and whether it is ignored.
     std::vector<TestDifference> m_deployDifferences; ///< They count for the next message.
