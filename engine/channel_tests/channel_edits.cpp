@@ -189,6 +189,10 @@ std::vector<ChannelEdit> editsBetween(const ChannelCode &before, const ChannelCo
     for (const auto &[key, list] : is.scripts)
         addScriptEdits(was.scripts[key], list, edits);
     addSettingEdits(was, is, before.channel, after.channel, edits);
+    // The list of destinations has only names, which a replaced destination may keep.
+    if (!std::ranges::equal(before.channel.destinations, after.channel.destinations, {},
+                            &ConnectorConfig::metaDataId, &ConnectorConfig::metaDataId))
+        edits.push_back({ChannelEdit::Kind::OtherSetting, u"Destinations"_s});
     return edits;
 }
 

@@ -366,6 +366,8 @@ private:
             m_unrecorded |= run.notes.obstacle.unrecorded;
             if (run.isBlocked())
                 m_observer.addUnchecked(id, UncheckedReason::Blocked, run.notes.obstacle.text);
+            else if (run.hasTimedOut && rerun.before.isComparable())
+                m_observer.addRefused(id, u"A script did not finish in time"_s);
             else if (run.hasTimedOut)
                 m_observer.addUnchecked(id, UncheckedReason::TimedOut, {});
             else if (run.output.messages.empty())

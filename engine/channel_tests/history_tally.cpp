@@ -200,6 +200,8 @@ void HistoryTally::addDeployment(const RunNotes &notes, const std::optional<RunN
         return;
     noteFormerDifferences(*before);
     m_deployDifferences = compareResults(before->writes, notes.writes, m_channel, m_rules);
+    if (notes.hasScriptError && !before->hasScriptError && !notes.obstacle.blocked)
+        m_deployDifferences.push_back({u"error"_s, {}, {}, u"A deploy script fails"_s});
     const Timestamp now = QDateTime::currentMSecsSinceEpoch();
     const TimeSpan span{now - testScriptTimeout.count() * 1000, now};
     for (TestDifference &difference : m_deployDifferences) {
