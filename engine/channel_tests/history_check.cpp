@@ -138,6 +138,8 @@ public:
         run.notes = takeRunNotes(*m_preview);
         run.hasTimedOut = run.span.to - run.span.from >= m_setup.timeout.count();
         m_timeoutsInARow = run.hasTimedOut ? m_timeoutsInARow + 1 : 0;
+        if (m_setup.clock)
+            run.span.from = *m_setup.clock;
         return run;
     }
 
@@ -414,6 +416,8 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
     }
     // What really happens must not happen twice, so both versions replay what one has recorded.
     const bool runsBoth = !edits.empty() && !setup.allowed;
+    if (runsBoth && !setup.clock) // A time that a script writes must be the same in both.
+        setup.clock = QDateTime::currentMSecsSinceEpoch();
     std::optional<QByteArray> recording;
     if (runsBoth && setup.recorded) {
         HistoryTally unused(request.setup.channel, {}, nullptr, HistoryTally::Version::Unedited);

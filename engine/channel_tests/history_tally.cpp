@@ -225,8 +225,10 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     m_report.uncomparedWrites += !before && !rerun.notes.writes.isEmpty() ? 1 : 0;
     if (isImported)
         noteRepeatedFailures(message, rerun.message);
-    if (before)
+    if (before) {
+        m_hasRunBaseline = true;
         noteFormerDifferences(before->notes);
+    }
 
     Differences differences = before ? compareWithStored(stored, *before, m_baseline->code.channel)
                                      : compareWithStored(stored, rerun, m_channel);
@@ -450,7 +452,7 @@ void HistoryTally::addUnchecked(MessageId messageId, UncheckedMessages::Reason r
 HistoryCheckReport HistoryTally::report() const
 {
     HistoryCheckReport report = m_report;
-    if (m_hasImportedMessages && m_version == Version::Edited) {
+    if (m_hasImportedMessages && m_hasRunBaseline) {
         std::vector<OieDifference> present;
         for (const RepeatedOieDifference &repeated : report.oieDifferences)
             present.push_back(repeated.difference);

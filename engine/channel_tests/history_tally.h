@@ -116,6 +116,7 @@ private:
     std::vector<TestDifference> m_deployDifferences; ///< They count for the next message.
     std::vector<OieDifference> m_formerOieDifferences; ///< Those that the Baseline has met.
     bool m_hasImportedMessages = false;
+    bool m_hasRunBaseline = false;
 };
 
 } // namespace millrace
