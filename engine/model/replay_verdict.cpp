@@ -55,7 +55,8 @@ QStringList observationsOfReplay(const HistoryCheckReport &report, const Channel
 {
     QStringList notes;
     if (report.repaired > 0)
-        notes += u"What the repaired messages now send has nothing to be compared with."_s;
+        notes +=
+            u"What the repaired messages now send has nothing to be compared with, and the global maps were not compared. An edit that changed no result here may do so for other messages."_s;
     else if (report.checked > 0 && report.succeeded == 0)
         notes += u"No message that had succeeded was checked."_s;
     if (report.uncomparedWrites > 0)
