@@ -91,7 +91,8 @@ Result<DestinationsByMessage> findChangedOutputs(
     // What is sent again must not depend on answers that were recorded for development.
     PreviewSetup setup{.channel = planner.channel(), .savedCalls = SavedCalls::Ignored};
     if (version == ReprocessRequest::Version::Deployed) {
-        ASSIGN_OR_RETURN(std::optional<ChannelCode> code, previews.currentCode(setup.channel.id));
+        ASSIGN_OR_RETURN(std::optional<ChannelCode> code,
+                         previews.currentCode(setup.channel.id, std::nullopt));
         if (code) {
             code->channel = planner.channel();
             setup = withCode(previews.withSharedCode(setup), std::move(*code));

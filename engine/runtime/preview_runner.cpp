@@ -120,9 +120,12 @@ PreviewSetup PreviewRunner::withSharedCode(PreviewSetup setup) const
     return setup;
 }
 
-Result<std::optional<ChannelCode>> PreviewRunner::currentCode(const ChannelId &id) const
+Result<std::optional<ChannelCode>> PreviewRunner::currentCode(
+    const ChannelId &id, const std::optional<ChannelCode> &pulled) const
 {
     ASSIGN_OR_RETURN(std::optional<DeployedVersion> version, m_deployer.deployedVersion(id));
+    if (pulled && !version)
+        return pulled;
     if (const auto saved = m_channels.find(id); saved && !version)
         version = DeployedVersion{*saved, m_compiler.savedCode(id)};
     if (!version)

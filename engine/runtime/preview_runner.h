@@ -36,9 +36,10 @@ public:
 
     /// Returns `setup` with the workspace's libraries and global scripts, unless it has its own.
     PreviewSetup withSharedCode(PreviewSetup setup) const;
-    /// Returns the deployed version of a channel, or else the saved one, or else nothing. Fails if
-    /// the record of the deployment cannot be read.
-    Result<std::optional<ChannelCode>> currentCode(const ChannelId &id) const;
+    /// Returns the deployed version of a channel, or else `pulled`, or else the saved one, or else
+    /// nothing. Fails if the record of the deployment cannot be read.
+    Result<std::optional<ChannelCode>> currentCode(const ChannelId &id,
+                                                   const std::optional<ChannelCode> &pulled) const;
 
 private:
     /// `depth` counts the previews that have routed a message to this one.

@@ -396,8 +396,8 @@ struct Engine::Components
         audit};
     LocalStorageService storageService{runner, *store, repository, options.dataDir};
     LocalPreviewService previewService{runner, previews};
-    LocalTestService testService{runner,         reader,   audit, repository,
-                                 testRepository, previews, *store};
+    LocalTestService testService{runner,         reader,   audit,  repository,
+                                 testRepository, previews, *store, store->configuration()};
     LocalTestPeerService testPeerService{runner};
     LocalBrokerService brokerService{runner, embeddedBroker};
     LocalPublisherService publisherService{runner, documents};

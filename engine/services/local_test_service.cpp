@@ -7,6 +7,8 @@
 #include "engine/channel_tests/test_files.h"
 #include "engine/message_jobs/message_audit.h"
 #include "engine/model/call_recording.h"
+#include "engine/oie/packed_code.h"
+#include "engine/oie/server_records.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/services/local_preview_service.h"
 #include "engine/services/reader_thread.h"
@@ -19,6 +21,20 @@
 namespace millrace {
 
 namespace {
+
+// Returns the version that a channel had on the first server that it was pulled from, if any.
+Result<std::optional<ChannelCode>> pulledCode(ConfigurationStore &configuration,
+                                              const ChannelId &id)
+{
+    const oie::ServerRecords records(configuration);
+    ASSIGN_OR_RETURN(const std::vector<ServerProfile> servers, records.list());
+    for (const ServerProfile &server : servers) {
+        ASSIGN_OR_RETURN(const oie::ServerRecord record, records.read(server.name));
+        if (Result<ChannelCode> code = oie::unpackCode(record.pulled.value(id).code))
+            return std::optional(std::move(*code));
+    }
+    return std::optional<ChannelCode>();
+}
 
 Result<void> checkOriginalTest(const Original<ChannelTest> &original, const TestFiles &files,
                                const QString &folder)
@@ -81,10 +97,11 @@ Result<std::vector<MessageId>> latestIds(MessageReader &reader, const ChannelId 
 
 LocalTestService::LocalTestService(RequestRunner &runner, ReaderThread &reader, MessageAudit &audit,
                                    const ChannelRepository &channels, TestRepository &repository,
-                                   const PreviewRunner &previews, MessageStore &store)
+                                   const PreviewRunner &previews, MessageStore &store,
+                                   ConfigurationStore &configuration)
     : m_runner(runner), m_reader(reader), m_audit(audit), m_channels(channels),
-      m_repository(repository), m_store(store), m_previews(previews),
-      m_open(std::bind_front(&PreviewRunner::open, &previews))
+      m_repository(repository), m_store(store), m_configuration(configuration),
+      m_previews(previews), m_open(std::bind_front(&PreviewRunner::open, &previews))
 {}
 
 QFuture<Result<std::vector<ChannelTest>>> LocalTestService::tests(const ChannelId &id)
@@ -209,8 +226,10 @@ Result<HistoryCheckReport> LocalTestService::runHistoryCheck(const HistoryCheckR
     control.setCount(qint64(ids.size()));
     HistoryCheckRequest complete = request;
     complete.setup = m_previews.withSharedCode(request.setup);
+    ASSIGN_OR_RETURN(const std::optional<ChannelCode> pulled,
+                     pulledCode(m_configuration, request.setup.channel.id));
     ASSIGN_OR_RETURN(const std::optional<ChannelCode> current,
-                     m_previews.currentCode(request.setup.channel.id));
+                     m_previews.currentCode(request.setup.channel.id, pulled));
     std::optional<Baseline> baseline;
     if (current)
         baseline = Baseline{*current};

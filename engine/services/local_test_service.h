@@ -7,6 +7,7 @@
 namespace millrace {
 
 class ChannelRepository;
+class ConfigurationStore;
 class MessageAudit;
 class MessageStore;
 class PreviewRunner;
@@ -22,7 +23,8 @@ public:
     /// The arguments must outlive this object.
     LocalTestService(RequestRunner &runner, ReaderThread &reader, MessageAudit &audit,
                      const ChannelRepository &channels, TestRepository &repository,
-                     const PreviewRunner &previews, MessageStore &store);
+                     const PreviewRunner &previews, MessageStore &store,
+                     ConfigurationStore &configuration);
 
     QFuture<Result<std::vector<ChannelTest>>> tests(const ChannelId &id) override;
     QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test,
@@ -49,6 +51,7 @@ private:
     const ChannelRepository &m_channels;
     TestRepository &m_repository;
     MessageStore &m_store;
+    ConfigurationStore &m_configuration;
     const PreviewRunner &m_previews;
     const OpenPreview m_open;
 };
