@@ -180,7 +180,7 @@ private:
                 server.version, QLatin1String(writtenVersion)));
         if (m_facts.comparison.stateOf(Inventory::globalScriptsKey) != SyncState::Same)
             warn(
-                u"The global scripts differ from the server's, and are not pushed. The checks have used those here."_s);
+                u"The global scripts differ from the server's, and are not pushed. The saved tests have used those here."_s);
     }
 
     void addChannel()
@@ -216,7 +216,7 @@ private:
                     code.name));
             } else if (state == SyncState::ChangedThere) {
                 warn(
-                    u"The code template \"%1\" has changed on the server. The checks have used the one here."_s
+                    u"The code template \"%1\" has changed on the server. The saved tests have used the one here."_s
                         .arg(code.name));
             } else if (state == SyncState::ChangedHere) {
                 addTemplate(findTemplate(sides.there, id), code);

@@ -102,14 +102,13 @@ Result<std::vector<CodeTemplateLibrary>> librariesAfter(const PushRecord &push,
 
 // The other channels are proved as the server has them, because their edits here are not pushed.
 Result<void> proveOtherUsers(const PushPlan &plan, const ServerState &server,
+                             const std::vector<CodeTemplateLibrary> &libraries,
                              const ServerRecord &record, const Workbench &workbench,
                              const JobControl &control, PushReview &review)
 {
     QMap<ChannelId, QString> users;
     for (const SharedTemplate &code : plan.shared)
         users.insert(code.users);
-    ASSIGN_OR_RETURN(const std::vector<CodeTemplateLibrary> libraries,
-                     librariesAfter(plan.record, server, workbench));
     ProofRequest request{record.profile.name};
     std::map<ChannelId, ChannelCode> versions;
     QStringList unchecked;
@@ -171,11 +170,17 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
 
     RETURN_IF_ERROR(runSavedTests(channel, workbench.tests, control, review));
     const ServerRecord present = withPresentVersions(record, server);
-    ASSIGN_OR_RETURN(const Proof proof, prove({client.name(), {id}}, present, workbench, control));
+    // Only what is pushed counts, which the global scripts here are not.
+    ASSIGN_OR_RETURN(const std::vector<CodeTemplateLibrary> libraries,
+                     librariesAfter(plan.record, server, workbench));
+    const std::map<ChannelId, ChannelCode> pushed{
+        {id, ChannelCode{channel, libraries, server.globalScripts}}};
+    ASSIGN_OR_RETURN(const Proof proof,
+                     prove({client.name(), {id}}, present, workbench, control, pushed));
     const ChannelProof &own = proof.channels.front();
     review.checks += verdictLines(own.name, own.verdict, own.report);
     review.harm += harmOf(own.report);
-    RETURN_IF_ERROR(proveOtherUsers(plan, server, present, workbench, control, review));
+    RETURN_IF_ERROR(proveOtherUsers(plan, server, libraries, present, workbench, control, review));
     return review;
 }
 

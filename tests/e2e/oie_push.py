@@ -123,7 +123,7 @@ def only_harm_needs_consent(box):
         assert expected in said and "--accept-differences" in said, said
     expect(box.changes_sent(), [])
     box.edit_here(SCRIPT, FIX)
-    verdict = box.do("prove").rsplit("\n", 2)[0]
+    verdict = box.do("prove").partition("\n  The channel differs")[0]
     assert verdict.startswith("REPAIRED") and verdict in box.do("push", "--yes"), verdict
 
     # Going back is an edit of what the server has now, although it is what was pulled.
