@@ -444,7 +444,7 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
         report.recording = recording ? *recording : check.recording();
     EditCoverage coverage = check.coverage();
     coverage.hasFoundDifference = report.changed > 0;
-    if (report.checked > 0) // Otherwise the verdict says that nothing was checked.
+    if (!ids.empty())
         report.uncheckedEdits = findUncheckedEdits(edits, coverage);
     return report;
 }

@@ -180,6 +180,8 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
     const ChannelProof &own = proof.channels.front();
     review.checks += verdictLines(own.name, own.verdict, own.report);
     review.harm += harmOf(own.report);
+    if (own.report.checked == 0 && !own.report.uncheckedEdits.empty())
+        review.harm += u"None of the pulled messages could be run through the edit."_s;
     RETURN_IF_ERROR(proveOtherUsers(plan, server, libraries, present, workbench, control, review));
     return review;
 }
