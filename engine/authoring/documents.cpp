@@ -47,6 +47,8 @@ Result<PreparedImport> prepareImport(const QString &fileName, const QByteArray &
     } else if (const Result<ImportFile> file = readChannels(content)) {
         for (const ChannelConfig &channel : file->channels)
             prepared.channels.emplace(channel.id, channel.name);
+    } else {
+        prepared.refusal = file.error();
     }
     return prepared;
 }

@@ -31,6 +31,7 @@ struct PreparedImport
 {
     QByteArray xml;
     std::map<ChannelId, QString> channels; ///< The names of its readable channels.
+    std::optional<Error> refusal = {}; ///< Why it cannot be read as an export, if that is so.
 };
 /// Finds the channels in a file. One whose name ends with ".properties" is a configuration map and
 /// is converted to XML. Errors in XML files are left for the import to report.

@@ -112,9 +112,17 @@ def the_broker_example_comes_to_an_end(box):
 @check
 def a_mistyped_folder_does_not_become_a_workspace(box):
     folder = box.folder / "mistyped"
-    done = as_new_user(box, box.binary, "pruner-settings", "--enable", "--data-dir", folder)
-    expect((done.returncode, folder.exists()), (1, False))
-    assert "no workspace" in done.stderr, done.stderr
+    message = box.folder / "message.xml"
+    message.write_text("<patient/>")
+    for command, reason in (
+        (("pruner-settings", "--enable"), "no workspace"),
+        (("settings", "--set", "messageSeconds=5"), "no workspace"),
+        (("broker", "send", "queue://orders", message), "no workspace"),
+        (("import", message), "message.xml"),
+    ):
+        done = as_new_user(box, box.binary, *command, "--data-dir", folder)
+        expect((command, done.returncode, folder.exists()), (command, 1, False))
+        assert reason in done.stderr, done.stderr
 
 
 if __name__ == "__main__":

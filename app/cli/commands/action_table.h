@@ -109,8 +109,6 @@ struct ActionTable
         Need need = needs == ActionNeeds::RunningEngine ? Need::RunningEngine : Need::Write;
         if (needs == ActionNeeds::ReadAccess || needs == ActionNeeds::OutputFile)
             need = Need::Inspect;
-        else if (needs == ActionNeeds::Input)
-            need = Need::Create;
         // What is read from a file may refer to the rest of the configuration.
         const rpc::Subscription subscription = needs == ActionNeeds::Input
             ? rpc::Subscription::Everything

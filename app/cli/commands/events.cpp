@@ -235,7 +235,7 @@ Result<ExitCode> settings(const CommandLine &line, EngineAccess &engine)
         return ExitCode::Usage;
     }
     if (!values.isEmpty()) {
-        ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Create));
+        ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
         RETURN_IF_ERROR(
             retryOnConflict([&] { return changeSettings(services.configuration, values); }));
         printSuccess(u"Changed "_s + values.keys().join(u", "_s));

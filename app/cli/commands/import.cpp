@@ -235,10 +235,9 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
     std::ranges::stable_partition(files,
                                   [](const File &file) { return !file.content.channels.empty(); });
     // A mistaken argument must not leave a new workspace behind.
-    if (!line.has(u"--ssh"_s) && !QFileInfo::exists(line.dataDir)) {
-        if (const auto root = authoring::readElement(files.front().content.xml); !root)
-            return inFile(files.front().name, root.error());
-    }
+    if (const auto &refusal = files.front().content.refusal; refusal && !line.has(u"--ssh"_s)
+        && !line.has(u"--into"_s) && !QFileInfo::exists(line.dataDir))
+        return inFile(files.front().name, *refusal);
     if (line.has(u"--into"_s)) {
         const Result<File> channel = channelWithParts(line, engine, files, *place);
         if (!channel)
