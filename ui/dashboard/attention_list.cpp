@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/attention_list.h"
+#include "ui/shell/waiting_notice.h"
 
 #include "engine/base/literals.h"
 #include "engine/search/message_filter.h"
@@ -193,7 +194,10 @@ QString AttentionList::whyText(const AttentionItem &item) const
         return tr("The destination is stopped");
     const Timestamp now = QDateTime::currentMSecsSinceEpoch();
     switch (item.kind) {
-    case ItemKind::NotRunning: return reasonOr(tr("The channel should be running"));
+    case ItemKind::NotRunning:
+        return reasonOr(channel && !channel->waitingFor.empty()
+                            ? WaitingNotice::workText(*channel, channel->waitingFor.front())
+                            : tr("The channel should be running"));
     case ItemKind::Failing: return reasonOr(tr("The last attempt failed"));
     case ItemKind::Backlog: return tr("The oldest message has waited %1").arg(age(item.since, now));
     case ItemKind::Failures:

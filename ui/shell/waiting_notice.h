@@ -19,9 +19,11 @@ public:
     /// `channels` and `commands` must outlive this object.
     WaitingNotice(const ChannelList &channels, ChannelCommands &commands, QWidget *parent);
 
+    /// Describes one of the things that `channel` waits for.
+    static QString workText(const ChannelSnapshot &channel, const ChannelWork &work);
+
 private:
     void refresh();
-    static QString workText(const ChannelSnapshot &channel, const ChannelWork &work);
 
     const ChannelList &m_channels;
     ChannelCommands &m_commands;

@@ -131,8 +131,8 @@ private:
                 addRemembered(item, prefix);
         } else if (now.state == Deploying || now.state == Starting) {
             // It is too early to tell whether this attempt succeeds, but it may also never end.
-            if (m_earlier.contains(prefix + keyOf(item)) || !now.problem.isEmpty()
-                || !now.waitingFor.empty())
+            if (now.state == Deploying || m_earlier.contains(prefix + keyOf(item))
+                || !now.problem.isEmpty() || !now.waitingFor.empty())
                 addRemembered(item, prefix);
         } else if (!now.problem.isEmpty()) {
             item.kind = IncidentKind::ChannelProblem;
