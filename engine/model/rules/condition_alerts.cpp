@@ -75,7 +75,8 @@ bool isCovered(const AttentionItem &item, const Alert &alert, AlertCondition con
         return isWatchedBy(item, alert);
     // One incident must not fire the alert twice.
     using Kind = AttentionItem::Kind;
-    if ((item.kind == Kind::Backlog && isCovered(item, alert, AlertCondition::Backlog))
+    if ((item.kind == Kind::Backlog && alert.conditions.maxWaitingMinutes > 0
+         && isCovered(item, alert, AlertCondition::Backlog))
         || (item.kind == Kind::Failing && isCovered(item, alert, AlertCondition::Failing))
         || (item.kind == Kind::Silence && isCovered(item, alert, AlertCondition::Silence)))
         return false;
