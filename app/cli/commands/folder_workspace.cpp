@@ -189,7 +189,9 @@ QString projectFolderFor(const CommandLine &line)
     const QString here = QDir::currentPath();
     if (const QString found = ProjectFolder::find(here); !found.isEmpty())
         return found;
-    const bool usesExports = !line.has(u"--channel-file"_s) && !hasWorkspace(line.dataDir)
+    // A backup must fail rather than export the older backups beside it.
+    const bool usesExports = line.command != u"export" && line.command != u"complete"
+        && !line.has(u"--channel-file"_s) && !hasWorkspace(line.dataDir)
         && ProjectFolder::hasExports(here);
     return usesExports ? here : QString();
 }
