@@ -252,7 +252,9 @@ void reportStartFailures(const ConnectorType &type, const ChannelConnectorContex
     const auto resolved = context.withProperties(*properties);
     const auto warn = [&](ProblemKind kind, const QByteArray &key, const QString &text) {
         const ConnectorResource setting{{.key = key}, &config, &type};
-        report.warning(kind, setting.location(), setting.where(), text);
+        ChannelProblem &warning = report.warning(kind, setting.location(), setting.where(), text);
+        if (kind == ProblemKind::File)
+            warning.cause = text;
     };
     if (!keys.isEmpty()) {
         const std::optional<Error> refusal = config.isSource()

@@ -37,6 +37,9 @@ public:
             problem.severity = ProblemSeverity::Error;
         if (isLeftToServer && needsPlugin(problem))
             problem.cause = u"plugins of "_s + id;
+        if (const ProblemSubject subject = subjectOf(problem);
+            isLeftToServer && subject.kind == ProblemSubject::Kind::JdbcDriver)
+            problem.cause = u"driver "_s + subject.name;
 
         auto found = std::ranges::find_if(m_found, [&problem](const FoundProblem &known) {
             return isSameFact(known.problem, problem);

@@ -235,9 +235,11 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
         std::optional<QString> wrong;
         if (use.use.kind == ExternalResource::Kind::SendsTo) {
             if (!isPresent(validation, config, target)) {
-                report.warning(ProblemKind::TargetChannel, use.location(), use.where(),
-                               u"there is no channel with the id %1 in this "
-                               "workspace. Import it, or choose another."_s.arg(target));
+                report
+                    .warning(ProblemKind::TargetChannel, use.location(), use.where(),
+                             u"there is no channel with the id %1 in this "
+                             "workspace. Import it, or choose another."_s.arg(target))
+                    .cause = u"channel "_s + target;
             }
         } else if (use.use.kind == ExternalResource::Kind::WritesFolder) {
             wrong = whyNotWritable(target);

@@ -43,6 +43,7 @@ struct UseSite
     ProblemLocation location;
     QString where;
     CodeContext context = CodeContext::None;
+    QString sharedPlace; // Set if the use is in a code template, which other channels may have too.
 
     UseSite(const Piece &piece, int line)
         : location(piece.location),
@@ -449,7 +450,9 @@ private:
 
     void warn(ProblemKind kind, const UseSite &site, const QString &text)
     {
-        m_report.warning(kind, site.location, site.where, text);
+        ChannelProblem &warning = m_report.warning(kind, site.location, site.where, text);
+        if (!site.sharedPlace.isEmpty())
+            warning.cause = site.sharedPlace + text;
     }
 
     // For what has one remedy, however many scripts it affects.
@@ -568,6 +571,8 @@ private:
             UseSite inner(piece, site.location.line);
             inner.where += u", through line %1 of '%2'"_s.arg(use.line).arg(
                 definition.codeTemplate->name);
+            inner.sharedPlace = u"%1:%2 "_s.arg(definition.codeTemplate->id,
+                                                QString::number(use.line));
             if (!m_missingInTemplates.contains(use.name) && checkUse(inner, use, piece))
                 m_missingInTemplates.insert(use.name);
         }
