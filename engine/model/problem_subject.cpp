@@ -81,7 +81,8 @@ bool isSameFact(const ChannelProblem &a, const ChannelProblem &b)
 
 bool isWorkspaceWarning(const ChannelProblem &problem)
 {
-    return !problem.isError()
+    // The remedy for a template's Java class is a setting of the channel.
+    return !problem.isError() && problem.kind != ProblemKind::Java
         && (!problem.location.isInChannel() || problem.kind == ProblemKind::Pruning);
 }
 

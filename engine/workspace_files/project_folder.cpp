@@ -259,6 +259,7 @@ void ProjectFolder::addExport(const QString &file, const QString &shownPath)
     if (content->globalScripts) {
         found.key = {FolderItemKind::GlobalScripts};
         found.item = FolderItem();
+        std::erase_if(m_items, [&found](const FoundItem &each) { return each.key == found.key; });
         m_items.push_back(found);
     }
 }

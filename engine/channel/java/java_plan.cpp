@@ -96,7 +96,8 @@ public:
         for (size_t i = 0, count = 0; i < needs.size() && count < maxWarnings; ++i) {
             const JavaNeed &need = needs[i];
             const QString advice = adviceFor(need, obstacle);
-            const bool needsJar = !isInstalled(need) && !need.name.startsWith(u"com.mirth.");
+            const bool needsJar = m_mode != JavaMode::BuiltIn && !isInstalled(need)
+                && !need.name.startsWith(u"com.mirth.") && !need.name.startsWith(u"java.");
             if (advice.isEmpty() || (needsJar && m_lacksResource))
                 continue;
             ++count;

@@ -281,6 +281,7 @@ bool garblesMessages(const TransformerConfig &transformer)
 bool mentionsEncodedContent(const PropertyTree &setting)
 {
     return setting.text.contains("encodedData") || setting.text.contains("getEncoded")
+        || setting.text.contains(".encoded") || setting.text.contains("DICOMMESSAGE")
         || std::ranges::any_of(setting.children, mentionsEncodedContent);
 }
 
