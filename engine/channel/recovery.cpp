@@ -110,13 +110,13 @@ public:
             recover(last);
         }
         if (m_attempted > 0) {
-            Log::info(
-                "channel", u"Messages were recovered"_s,
-                {{"channel", m_compiled.config.name},
-                 {"interruptedBy",
-                  m_followsCrash ? u"a crash or a takeover"_s : u"a halt or a database error"_s},
-                 {"attempted", QString::number(m_attempted)},
-                 {"recovered", QString::number(m_recovered)}});
+            Log::info("channel", u"Messages were recovered"_s,
+                      {{"channel", m_compiled.config.name},
+                       {"interruptedBy",
+                        m_followsCrash ? u"a crash or a takeover"_s
+                                       : u"a halt, a database error or an earlier crash"_s},
+                       {"attempted", QString::number(m_attempted)},
+                       {"recovered", QString::number(m_recovered)}});
         }
         return {};
     }
