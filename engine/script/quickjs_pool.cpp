@@ -356,8 +356,10 @@ std::optional<ScriptFailure> QuickJsPool::runOnScriptThread(std::function<void()
         m_idleThreads.push_back(std::move(thread));
         return std::nullopt;
     }
+    const SourceLocation location = script ? locationInStack(thread->takeStack(), script->program)
+                                           : SourceLocation();
     const ScriptFailure failure{
-        ScriptFailure::Kind::Abandoned, abandonmentText(*overrun), {}, {}, false, name};
+        ScriptFailure::Kind::Abandoned, abandonmentText(*overrun), location, {}, false, name};
     if (context.abandonment)
         *context.abandonment = failure.message;
     if (m_options.onAbandoned)

@@ -104,6 +104,7 @@ std::optional<ScriptThread::Overrun> ScriptThread::run(
         task();
     };
     state.tether.setDeadline(Tether::Clock::time_point::max());
+    state.tether.exchangeStack({});
     std::unique_lock lock(state.mutex);
     state.task = std::move(asCaller);
     lock.unlock();
@@ -129,6 +130,11 @@ std::optional<ScriptThread::Overrun> ScriptThread::run(
     if (state.exception)
         std::rethrow_exception(std::exchange(state.exception, nullptr));
     return std::nullopt;
+}
+
+QString ScriptThread::takeStack()
+{
+    return m_state->tether.exchangeStack({});
 }
 
 std::chrono::nanoseconds ScriptThread::processorTime()

@@ -39,6 +39,8 @@ public:
     /// can only be destroyed.
     std::optional<Overrun> run(std::function<void()> task, const Limits &limits,
                                const AbandonedThread::Description &description);
+    /// Returns the stack trace of the Java call in which the task was abandoned, if any.
+    QString takeStack();
 
 private:
     struct State;

@@ -3,7 +3,7 @@
 
 #include "engine/base/check.h"
 
-#include <QtGlobal>
+#include <QString>
 
 #include <atomic>
 #include <chrono>
@@ -11,6 +11,7 @@
 #include <limits>
 #include <mutex>
 #include <new>
+#include <utility>
 
 namespace millrace {
 
@@ -112,6 +113,10 @@ public:
     Clock::time_point deadline() const { return m_deadline; }
     void setDeadline(Clock::time_point deadline) { m_deadline = deadline; }
 
+    /// Sets the stack trace of the abandonable call that follows, and returns the previous one.
+    /// Call it while holding the tether, or while no task can hold it.
+    QString exchangeStack(QString stack) { return std::exchange(m_stack, std::move(stack)); }
+
 private:
     static constexpr int cutHolds = std::numeric_limits<int>::min() / 2;
     static constinit inline thread_local Tether *s_current = nullptr;
@@ -137,6 +142,7 @@ private:
     std::atomic<Clock::time_point> m_deadline = Clock::time_point::max();
     std::mutex m_cutting;
     std::function<void()> m_whenCut;
+    QString m_stack;
 };
 
 } // namespace millrace

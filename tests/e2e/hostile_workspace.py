@@ -194,6 +194,18 @@ def serve_java(box):
 
 
 @check
+def an_abandoned_java_call_is_named_by_its_line(box):
+    wait = "new java.util.concurrent.Semaphore(0).acquireUninterruptibly();"
+    box.run("settings", "--set", "messageSeconds=2")
+    box.run("import", box.channel("java", step=f"var first;\nvar second;\n{wait}"))
+    box.run("java", "--channel", "java", "--mode", "jvm")
+    engine = box.serve(options=["--deploy-all"])
+    box.spawn("send", "--channel", "java", *box.files(["x"])).wait(60)
+    error = engine.messages("java")[0]["connectorMessages"][0]["errors"]["processing"]
+    assert "was abandoned" in error and "step 1, line 3" in error, error
+
+
+@check
 def java_cannot_exit(box):
     engine = serve_java(box)
     calls = [

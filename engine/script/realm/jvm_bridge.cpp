@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/realm/jvm_bridge.h"
+#include "engine/script/realm/script_failure.h"
 
 #include "engine/jvm/java_installation.h"
 #include "engine/jvm/java_members.h"
@@ -479,6 +480,8 @@ JSValue JvmBridge::perform(JSValueConst request)
     if (!encoded)
         return JS_EXCEPTION;
     jobject reply = nullptr;
+    Tether *const tether = Tether::current();
+    const QString outerStack = tether ? tether->exchangeStack(currentStack(context)) : QString();
     const QString failure = Tether::abandonable([&] {
         const Caller caller{&m_realm, host.scope().control, host.runNumber(),
                             std::chrono::steady_clock::now()};
@@ -490,6 +493,8 @@ JSValue JvmBridge::perform(JSValueConst request)
         }
         return jni::takeException(env);
     });
+    if (tether) // Not in a scope guard, which would also run after a cut.
+        tether->exchangeStack(outerStack);
     if (RunControl::shouldStop())
         return throwInterrupted(context);
     return failure.isNull() ? conversion.toScript(reply) : throwUnavailable(context, failure);
