@@ -60,6 +60,7 @@ struct ChannelServices
     /// A secret, without which a stored ContentBasis would confirm a guessed configuration map.
     QByteArray basisKey = {};
     std::shared_ptr<AnalysisCache> analyses = {}; ///< Of code templates. Set only for validation.
+    bool hasDatabaseServer = false; ///< Whether the workspace's database can be unreachable.
 };
 
 /// Destinations that run one after another. Different chains run in parallel.

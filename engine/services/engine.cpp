@@ -271,7 +271,8 @@ struct Engine::Components
                 .waits = waits,
                 .attempts = &attempts,
                 .scriptPool = {.onAbandoned = reportAbandonedScriptsTo(events)},
-                .basisKey = store->key().derive("content basis").toText()};
+                .basisKey = store->key().derive("content basis").toText(),
+                .hasDatabaseServer = SqlConnection::isAddress(store->database())};
     }
 
     const EngineOptions options;

@@ -631,5 +631,18 @@ def a_missing_workspace_is_named_and_not_created(w):
     assert not (w.folder / "none").exists()
 
 
+@check
+def the_embedded_broker_needs_a_queue_only_on_a_database_server(w):
+    for name, is_queued in ("direct", "false"), ("queued", "true"):
+        settings = {"destinationName": "orders", "queueEnabled": is_queued}
+        w.run("import", w.channel(name, destination=("JMS Sender", "JmsDispatcher", settings)))
+    found = map(json.loads, w.output("validate", "--json").splitlines())
+    is_on_server = "postgresql:" in (w.data / "database").read_text()
+    expect(
+        [p["channels"] for p in found if "without a queue" in p["text"]],
+        [["direct"]] if is_on_server else [],
+    )
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox, faults=len(FAULTS), seed=1, kilobytes=25))

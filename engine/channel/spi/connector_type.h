@@ -57,6 +57,8 @@ struct ConnectorType : ConnectorTypeInfo
     std::function<std::vector<SettingProblem>(const PropertyTree &)> overriddenSettings = {};
     /// Returns the database that the connector opens, if any, which may need the JVM. May be null.
     std::function<std::optional<JdbcSettings>(const PropertyTree &)> jdbcSettings = {};
+    /// Returns whether a destination sends by writing to the workspace's database. May be null.
+    std::function<bool(const PropertyTree &)> writesToWorkspace = {};
     /// Set for a destination that does nothing but run a script, and so really runs in a preview.
     bool runsInPreview = false;
     /// Set for a destination whose peer acknowledges messages even without Validate Response.

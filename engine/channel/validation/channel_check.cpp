@@ -379,6 +379,26 @@ QString responseWithSourceQueue(const SourceSettings &settings)
     return u"The sender then no longer gets the response \"%1\"."_s.arg(settings.responseVariable);
 }
 
+// A send that the outage interrupts may have arrived, so only a queue may repeat it.
+void checkQueuesForOutages(const ChannelConfig &config, const ConnectorRegistry &connectors,
+                           ProblemReport &report)
+{
+    constexpr char key[] = "destinationConnectorProperties/queueEnabled";
+    for (const ConnectorConfig &destination : config.destinations) {
+        const ConnectorType *type = connectors.find(destination.transportName,
+                                                    ConnectorMode::Destination);
+        if (destination.enabled && type && type->writesToWorkspace
+            && type->writesToWorkspace(destination.properties)
+            && !destination.properties.flag(key, false)) {
+            report.warning(
+                ProblemKind::Property,
+                {destination.metaDataId, ProblemPart::Properties, QString::fromLatin1(key)},
+                describeConnector(destination),
+                u"without a queue, a message fails if the workspace's database goes down while it is sent. Turn the queue on."_s);
+        }
+    }
+}
+
 // The source queue changes the response, so only the user can decide to turn it on.
 void checkSourceQueue(const ChannelConfig &config, const ConnectorRegistry &connectors,
                       ProblemReport &report)
@@ -562,6 +582,8 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     checkStarts(build, services, outside);
     checkExternalResources(config, services.connectors, validation, outside);
     checkDataTypePairs(config, outside);
+    if (services.hasDatabaseServer)
+        checkQueuesForOutages(config, services.connectors, outside);
     checkContentTypes(config, outside);
     checkSourceQueue(config, services.connectors, outside);
     checkUnreadScripts(config, services, outside);

@@ -155,6 +155,7 @@ ConnectorType As4Sender::descriptor(const As4Access &access)
 {
     ConnectorType type;
     type.transportName = u"AS4 Sender"_s;
+    type.writesToWorkspace = [](const PropertyTree &) { return true; };
     type.mode = ConnectorMode::Destination;
     type.propertiesClass = "millrace.connectors.As4SenderProperties";
     type.properties = joinSpecs({destinationConnectorSpecs(), as4SenderSpecs()});

@@ -159,6 +159,7 @@ ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> 
     type.iconName = u"stack"_s;
     type.summary = jmsSummary;
     type.externalResources = jmsResources;
+    type.writesToWorkspace = &JmsProvider::isEmbedded;
     type.overriddenSettings = [mode](const PropertyTree &properties) {
         std::vector<SettingProblem> problems = blankSettingWarnings(properties,
                                                                     {"destinationName"});

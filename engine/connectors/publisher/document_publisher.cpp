@@ -37,6 +37,7 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish)
     };
     ConnectorType type;
     type.transportName = u"Document Publisher"_s;
+    type.writesToWorkspace = [](const PropertyTree &) { return true; };
     type.mode = ConnectorMode::Destination;
     type.propertiesClass = "millrace.connectors.DocumentPublisherProperties";
     type.properties = joinSpecs({destinationConnectorSpecs(), own});
