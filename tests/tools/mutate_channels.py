@@ -31,6 +31,8 @@ WRITER = "destinationConnectors/connector[2]/"
 STEP = "com.mirth.connect.plugins.javascriptstep.JavaScriptStep"
 RULE = "com.mirth.connect.plugins.javascriptrule.JavaScriptRule"
 TEMPLATE = ".//codeTemplate/properties/code"
+ATTACHMENTS = "properties/attachmentProperties/"
+TARGET, OTHER_TARGET = (f"00000000-0000-4000-8000-00000000000{digit}" for digit in "ab")
 
 
 class Script(NamedTuple):
@@ -44,7 +46,11 @@ class Script(NamedTuple):
 SCRIPTS = [
     Script("deployScript", last="return;", has_message=False),
     Script("undeployScript", last="return;", runs=False, has_message=False),
-    Script("preprocessingScript", last="return message;"),
+    Script(
+        "preprocessingScript",
+        first=f"router.routeMessageByChannelId('{TARGET}', 'u');",
+        last="return message;",
+    ),
     Script("postprocessingScript", last="return;", has_message=False),
     Script(SOURCE + "filter//script", last="return true;"),
     Script(SOURCE + "transformer//script", last="shared();"),
@@ -52,7 +58,14 @@ SCRIPTS = [
     Script(DESTINATION + "filter//script", last="return true;"),
     Script(DESTINATION + "transformer//script"),
     Script(DESTINATION + "responseTransformer//script"),
-] + ([Script(WRITER + "properties/script")] if REAL_URL else [])
+]
+if REAL_URL:
+    SCRIPTS += [
+        Script(WRITER + "properties/script"),
+        # A stored message is past these two.
+        Script(ATTACHMENTS + "/string[2]", "", "return message;", runs=False, has_message=False),
+        Script(SOURCE + "/batchScript", "", "return reader.readLine();", False, False),
+    ]
 
 SETTINGS = [
     (DESTINATION + "properties/channelTemplate", "${message.encodedData}!", DIFFERS),
@@ -107,6 +120,11 @@ class Channel:
             for path, text in ("metaDataId", "2"), ("name", "script"):
                 self.tree.find(WRITER + path).text = text
             self.tree.find("nextMetaDataId").text = "3"
+            self.tree.find(SOURCE + "/processBatch").text = "true"
+            self.tree.find(ATTACHMENTS + "type").text = "JavaScript"
+            entry = ET.SubElement(self.tree.find(ATTACHMENTS + "properties"), "entry")
+            for text in "javascript.script", "":
+                ET.SubElement(entry, "string").text = text
         for path, kind in [
             (SOURCE + "filter", RULE),
             (DESTINATION + "filter", RULE),
@@ -148,9 +166,16 @@ class Channel:
             path = self.chance.choice([SOURCE, DESTINATION]) + "filter//script"
             text = self.tree.find(path).text.replace("return true", "return false")
             return Edit(DIFFERS, path, text, "rejects all")
+        if self.chance.random() < 0.05:
+            text = self.tree.find("preprocessingScript").text.replace(TARGET, OTHER_TARGET)
+            return Edit(DIFFERS, "preprocessingScript", text, "routes to another UUID")
         script = self.chance.choice(SCRIPTS)
         lines = [line.text for line in self.lines[script]]
         at = self.chance.randrange(len(lines))
+        if self.chance.random() < 0.1:
+            lines.insert(at, "undefinedFunction();")
+            expected = DIFFERS if script.runs else HIDDEN
+            return Edit(expected, script.path, self.text(script, lines), "throws")
         line, kind = self.lines[script][at], self.chance.choice(["change", "delete", "add"])
         if kind == "change":
             lines[at] = re.sub(r"(?<= )\d{4}\b", str(next(self.numbers)), line.text)
@@ -198,7 +223,7 @@ def run_with_traffic(box, channels):
     for name, template in templates.items():
         box.oie.call("PUT", f"/codeTemplates/{name}t?override=true", template)
         box.callback(box.oie.call, "DELETE", f"/codeTemplates/{name}t")
-    trees = {"sink": ET.parse(box.channel("sink")).getroot()}
+    trees = {name: ET.parse(box.channel(name)).getroot() for name in ("sink", TARGET, OTHER_TARGET)}
     for name, tree in (trees | {each.name: each.tree for each in channels}).items():
         box.callback(box.oie.remove, name)
         box.oie.save(ET.tostring(tree))
