@@ -390,6 +390,9 @@ std::optional<PreviewRequest> replayRequest(const Message &message, const Channe
     if (!source || !source->raw || message.importId || snapshot.needsReview
         || snapshot.isChangedSinceDeployed() || channel.lastModified > source->receivedDate)
         return std::nullopt;
+    // A revision can have been saved before the message arrived, and deployed after it.
+    if (source->revision > 0 && source->revision != channel.revision)
+        return std::nullopt;
     RawMessage input;
     input.content = source->raw->data;
     input.sourceMap = source->sourceMap;

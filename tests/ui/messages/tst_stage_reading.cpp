@@ -294,6 +294,13 @@ private Q_SLOTS:
         snapshot.revision = snapshot.deployedRevision = 2;
         const auto request = replayRequest(message(), channel(), snapshot);
         QVERIFY(request && !request->setup.allowed);
+        Message earlier = message();
+        earlier.connectorMessages[0].revision = 1;
+        ChannelConfig deployedLater = channel();
+        deployedLater.revision = 2;
+        QVERIFY(!replayRequest(earlier, deployedLater, snapshot));
+        earlier.connectorMessages[0].revision = 2;
+        QVERIFY(replayRequest(earlier, deployedLater, snapshot));
         ++snapshot.revision;
         QVERIFY(!replayRequest(message(), channel(), snapshot));
         snapshot = {};
