@@ -9467,6 +9467,10 @@
         <source>same as Raw</source>
         <translation>wie Rohdaten</translation>
     </message>
+    <message>
+        <source>The Content setting was not sent. The request has no body, or its parameters as the body. See All settings in the menu.</source>
+        <translation>Die Einstellung Inhalt wurde nicht gesendet. Die Anfrage hat keinen Body oder ihre Parameter als Body. Siehe „Alle Einstellungen“ im Menü.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ContentPreview</name>

@@ -253,8 +253,13 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
         showResponse(*stage.response);
     const QByteArray &data = stage.content->data;
     const bool hasPayload = sent && !sent->payloadName.isEmpty();
-    if (hasPayload)
+    if (hasPayload && sent->isPayloadSent) {
         m_payload = sentMessage(sent->payload + sent->sqlValues, stage.earlier);
+    } else if (hasPayload) {
+        m_payload.emplace();
+        m_source.emptyNotice = tr("The Content setting was not sent. The request has no body, or "
+                                  "its parameters as the body. See All settings in the menu.");
+    }
     QString sameness;
     if (stage.earlier && !stage.isEarlierContradicted && (!hasPayload || sent->isPayloadSent)
         && stage.earlier->data == (hasPayload ? m_payload->data : data))

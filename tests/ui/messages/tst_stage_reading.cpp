@@ -272,6 +272,8 @@ private Q_SLOTS:
                 + escapePropertyText(encoded) + "</content></" + root;
             m_panes->setMessage(stored);
             QCOMPARE(saysSame(), isSent);
+            QCOMPARE(m_panes->pane(4)->bytes(), isSent ? encoded : QByteArray());
+            QCOMPARE(m_panes->pane(4)->notice().contains(u"not sent"_s), !isSent);
             QCOMPARE(m_panes->details()->changes()->changes().lastStage == ContentType::Sent,
                      isSent);
         }
