@@ -4872,6 +4872,10 @@
         <source>Not stored: the channel had another storage mode then. %1 would keep it.</source>
         <translation>Nicht gespeichert: Der Kanal hatte damals einen anderen Speichermodus. %1 würde es behalten.</translation>
     </message>
+    <message>
+        <source>Not stored. The message is from another revision of the channel, whose storage mode may have been different.</source>
+        <translation>Nicht gespeichert. Die Nachricht stammt aus einer anderen Revision des Kanals, deren Speichermodus ein anderer gewesen sein kann.</translation>
+    </message>
 </context>
 <context>
     <name>Status</name>

@@ -4,6 +4,7 @@
 #include "engine/base/when_ready.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace millrace::ui {
 
@@ -142,6 +143,14 @@ void StorageMeter::load()
 
 void StorageMeter::addSample(const Message &message)
 {
+    // Samples come oldest first. An earlier revision may have had another storage mode.
+    const int revision = message.connectorMessages.empty()
+        ? 0
+        : message.connectorMessages.front().revision;
+    if (std::exchange(m_revision, revision) != revision) {
+        m_sums = {};
+        m_count = 0;
+    }
     const auto bytes = messageBytes(message);
     for (size_t row = 0; row < bytes.size(); ++row)
         m_sums[row] += bytes[row];

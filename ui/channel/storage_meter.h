@@ -38,6 +38,7 @@ private:
     std::vector<MessageId> m_waiting;
     std::array<double, storageRowCount> m_sums{};
     int m_count = 0;
+    int m_revision = 0; ///< That of the messages in m_sums.
     bool m_isMeasuring = false;
     double m_perDay = 0;
     StorageCost m_cost;

@@ -92,6 +92,24 @@ bool hasMoreThan(const StorageSettings &settings, const Message &message)
             || (source->encoded && !settings.stores(ContentType::Encoded, true)));
 }
 
+// Returns whether `settings` may not have been in effect for `message`, and others would explain
+// why it lacks `type`.
+bool mayPredate(const StorageSettings &settings, const ChannelConfig &channel,
+                const Message &message, ContentType type)
+{
+    const ConnectorMessage *source = findConnector(message, sourceMetaDataId);
+    if (!source || source->revision == 0 || source->revision == channel.revision)
+        return false;
+    // The one mode that keeps Transformed also keeps Processed Raw.
+    const bool hasTransformed = std::ranges::any_of(
+        message.connectorMessages,
+        [](const ConnectorMessage &each) { return each.transformed.has_value(); });
+    return (!source->raw && settings.stores(ContentType::Raw, true))
+        || (!source->encoded && source->status == MessageStatus::Transformed
+            && settings.stores(ContentType::Encoded, true))
+        || (type == ContentType::ProcessedRaw && !hasTransformed && settings.stores(type, true));
+}
+
 QString notMadeReason(const Message &message, const ConnectorMessage &connector,
                       const ConnectorConfig *config, ContentType type)
 {
@@ -356,7 +374,10 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
         ? settings.storeSourceEncoded
         : settings.stores(key.type, connector->isSource());
     stage.isNotStored = !isStored && !(connector->isSource() && key.type == ContentType::Sent);
-    if (stage.isNotStored)
+    if (!isRemoved && mayPredate(settings, channel, message, key.type))
+        stage.reason = StageContentTr::tr("Not stored. The message is from another revision of the "
+                                          "channel, whose storage mode may have been different.");
+    else if (stage.isNotStored)
         stage.reason = notStoredReason(
             hasMoreThan(settings, message) ? std::nullopt : std::optional(channel.storageMode),
             key);

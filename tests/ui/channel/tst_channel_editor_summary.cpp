@@ -283,6 +283,13 @@ private Q_SLOTS:
         QCOMPARE(meter.cost().bytes[size_t(StorageRow::Raw)], double(message().content.size()));
         m_view->storage()->measure();
         shoot(u"measured"_s);
+
+        child<QCheckBox>("encryptData")->click(); // Any edit makes another revision.
+        saveAndDeploy();
+        QVERIFY(ui::test::await(engine().messages().send(m_document->id(), message())).ok());
+        meter.measure();
+        QVERIFY(measured.wait(10000));
+        QCOMPARE(meter.cost().measuredMessages, 1);
     }
 
     void encryptionIsSwitchedOnAndUndone()

@@ -279,6 +279,19 @@ private Q_SLOTS:
         }
     }
 
+    void missingStageDoesNotAssumeThePresentMode()
+    {
+        Message stored = message(); // As mode RAW keeps it.
+        for (ConnectorMessage &connector : stored.connectorMessages) {
+            connector.revision = 1;
+            connector.transformed = connector.encoded = connector.sent = std::nullopt;
+        }
+        ChannelConfig now = channel();
+        now.revision = 2;
+        for (const StageKey key : {StageKey{0, ContentType::ProcessedRaw}, {1, ContentType::Sent}})
+            QVERIFY(stageContent(stored, now, key).reason.contains(u"another revision"_s));
+    }
+
     void noChangeNamesTheStages()
     {
         Message stored = changed({raw, u"HL7V2"_s}, {raw, u"HL7V2"_s});
