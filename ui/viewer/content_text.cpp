@@ -284,7 +284,11 @@ Hl7Element ContentText::elementAt(const FieldRange &range) const
 
 void ContentText::markField(const std::optional<FieldPath> &path, FieldMark mark)
 {
-    const FieldRange *range = path ? fields().find(*path) : nullptr;
+    markRange(path ? fields().find(*path) : nullptr, mark);
+}
+
+void ContentText::markRange(const FieldRange *range, FieldMark mark)
+{
     m_markStart = range ? range->start : -1;
     m_markEnd = range ? range->end : -1;
     m_mark = mark;

@@ -69,6 +69,8 @@ public:
     Hl7Element elementAt(const FieldRange &range) const;
     /// Highlights a field. Clears the highlight if `path` is nullopt or not in this text.
     void markField(const std::optional<FieldPath> &path, FieldMark mark);
+    /// Highlights the positions of `range`. Null clears the highlight.
+    void markRange(const FieldRange *range, FieldMark mark);
     bool hasMark() const { return m_markEnd >= m_markStart && m_markStart >= 0; }
     /// Underlines fields that differ from another pane. The ranges must be sorted.
     void setDifferences(std::vector<TextRange> differences);

@@ -711,6 +711,11 @@ void MessagePanes::showField(const FieldPath &path)
         const int start = field->range.start;
         m_field = m_panes[i]->text()->fields().find(path) ? std::optional(path) : std::nullopt;
         updateLinks();
+        for (size_t each = 0; !m_field && each < m_panes.size(); ++each) { // It is not HL7 v2.
+            const NamedFields::Field *same = (*m_compared)[each].fields.find(path);
+            m_panes[each]->text()->markRange(same ? &same->range : nullptr,
+                                             ContentText::FieldMark::Linked);
+        }
         m_panes[i]->text()->bringIntoView(start);
         return alignPanes(m_panes[i], start, &ContentText::bringIntoView);
     }

@@ -10,6 +10,8 @@ namespace millrace::ui {
 namespace {
 
 constexpr QLatin1String hl7Syntax("HL7V2");
+constexpr QLatin1String delimitedSyntax("DELIMITED");
+constexpr QLatin1String delimitedRoot("delimited/");
 
 // Turns names such as "NM1[2]/NM1.03" and "X12Transaction/NM1[2]/NM1.03/NM1.03.1" into one path.
 std::vector<NamedFields::Field> ediFields(const std::vector<NamedFields::Field> &named,
@@ -60,6 +62,14 @@ NamedFields::NamedFields(const QByteArray &content, const TextFormat &format)
     } else if (isHl7) {
         m_syntax = hl7Syntax;
         m_head = QString::fromUtf8(head);
+    } else if (isXml && !m_fields.empty() && m_fields.front().name().startsWith(delimitedRoot)) {
+        m_syntax = delimitedSyntax;
+        for (Field &field : m_fields) {
+            QString &name = field.range.path.segment;
+            name.remove(0, delimitedRoot.size());
+            if (field.value == u"<%1/>"_s.arg(name.section(u'/', -1)))
+                field.value.clear();
+        }
     } else {
         m_syntax = format.kind == TextKind::Records ? format.dataType.name
                                                     : QString::number(int(format.kind));
@@ -110,7 +120,7 @@ const NamedFields::Field *NamedFields::counterpart(const NamedFields &other,
     constexpr size_t farthest = 200;
     const auto index = size_t(&field - other.m_fields.data());
     for (size_t back = 0; back <= std::min(index, farthest); ++back) {
-        // Delimited text and its XML differ only by the root element.
+        // XML can differ from another stage only by its root element.
         FieldPath path = other.m_fields[index - back].range.path;
         if (path.field == 0)
             path.segment = m_root + path.segment.mid(other.m_root.size());

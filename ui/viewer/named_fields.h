@@ -8,8 +8,8 @@
 
 namespace millrace::ui {
 
-/// The values of a content of any data type, by path. HL7 v2 and EDI have the same paths as the XML
-/// that scripts see of them, so a field of one stage can be found in the others.
+/// The values of a content of any data type, by path. HL7 v2, EDI and delimited text have the same
+/// paths as the XML that scripts see of them, so a field can be found in every stage.
 ///
 /// Malformed content gives its lines. Immutable, and usable from any thread.
 class NamedFields

@@ -292,6 +292,22 @@ private Q_SLOTS:
             QVERIFY(stageContent(stored, now, key).reason.contains(u"another revision"_s));
     }
 
+    void delimitedChangesAreMarkedInEachStage()
+    {
+        Message stored = changed({"a,,c\n", u"DELIMITED"_s}, {"a,,new\n", u"DELIMITED"_s});
+        stored.connectorMessages[2].transformed = Content{
+            "<delimited><row><column1>a</column1><column2/><column3>new</column3></row>"
+            "</delimited>",
+            u"XML"_s};
+        m_panes->setMessage(stored);
+        QCOMPARE(marked(2).size(), 1);
+        QVERIFY(marked(2).front().contains(u"new"_s));
+        QTreeWidget *table = m_panes->details()->changes()->table();
+        table->setCurrentItem(table->topLevelItem(0));
+        for (const int pane : {1, 2, 3, 4})
+            QVERIFY(m_panes->pane(pane)->text()->hasMark());
+    }
+
     void noChangeNamesTheStages()
     {
         Message stored = changed({raw, u"HL7V2"_s}, {raw, u"HL7V2"_s});
