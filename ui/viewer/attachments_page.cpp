@@ -41,6 +41,20 @@ constexpr qsizetype maxTextSize = 1 << 20; // bytes shown as text
 constexpr qint64 maxStreamedPreviewBytes = 16 << 20;
 const QString dicomMimeType = u"application/dicom"_s;
 
+// A script can attach a picture or a PDF document as Base64 text. Other content is not changed.
+QByteArray withoutBase64(const Attachment &attachment)
+{
+    const QByteArray &text = attachment.content;
+    const bool isLikely = attachment.type.startsWith(u"image/") || text.startsWith("JVBERi0")
+        || text.startsWith("iVBORw0KGgo") || text.startsWith("/9j/");
+    if (!isLikely || !isReadableText(startOfText(text, maxTextSize)))
+        return text;
+    const auto decoded = QByteArray::fromBase64Encoding(
+        QByteArray(text).replace('\r', "").replace('\n', ""),
+        QByteArray::AbortOnBase64DecodingErrors);
+    return decoded && (isPdf(*decoded) || isImage(*decoded)) ? *decoded : text;
+}
+
 } // namespace
 
 AttachmentsPage::AttachmentsPage(QWidget *parent)
@@ -270,7 +284,7 @@ void AttachmentsPage::showFullSize()
 
 void AttachmentsPage::showChosen()
 {
-    const QByteArray &bytes = m_shown->content;
+    const QByteArray bytes = withoutBase64(*m_shown);
     ++m_generation;
     const auto showNoPreview = [this](qint64 size) {
         showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.")

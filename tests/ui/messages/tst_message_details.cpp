@@ -358,6 +358,10 @@ void tst_MessageDetails::attachments()
     QVERIFY(waitForIdle());
     QCOMPARE(page->picture()->label()->pixmap().size(), QSize(20, 10));
     page->picture()->setImage(png.left(40));
+    page->showContent(12040, u"a2"_s, Attachment{u"a2"_s, u"image/png"_s, png.toBase64() + "\r\n"});
+    QVERIFY(waitForIdle());
+    QCOMPARE(page->picture()->label()->pixmap().size(), QSize(20, 10));
+    page->picture()->setImage(png.left(40));
     QVERIFY(waitForIdle());
     QVERIFY(page->picture()->label()->text().contains(u"damaged"_s));
     ui::test::keepScreen(*m_panes, u"panes-attachments"_s);
