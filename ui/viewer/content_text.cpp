@@ -413,6 +413,18 @@ int ContentText::foldAt(int position) const
     return -1;
 }
 
+// The context menu acts on the field at the caret, or on the selection if that was clicked.
+void ContentText::mousePressEvent(QMouseEvent *event)
+{
+    const QTextCursor clicked = cursorForPosition(event->pos());
+    const QTextCursor selected = textCursor();
+    if (event->button() == Qt::RightButton
+        && (clicked.position() < selected.selectionStart()
+            || clicked.position() > selected.selectionEnd()))
+        setTextCursor(clicked);
+    QPlainTextEdit::mousePressEvent(event);
+}
+
 void ContentText::mouseReleaseEvent(QMouseEvent *event)
 {
     QPlainTextEdit::mouseReleaseEvent(event);

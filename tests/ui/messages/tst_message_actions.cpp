@@ -766,7 +766,6 @@ void tst_MessageActions::openTableMenu(MessageTableModel::Column column, int row
     const QModelIndex cell = model()->index(row, model()->columnOf(column));
     table->scrollTo(cell);
     const QPoint at = table->visualRect(cell).center();
-    QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, at);
     QContextMenuEvent event(QContextMenuEvent::Mouse, at, table->viewport()->mapToGlobal(at));
     QApplication::sendEvent(table->viewport(), &event);
 }

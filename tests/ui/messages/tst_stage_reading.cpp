@@ -308,6 +308,18 @@ private Q_SLOTS:
             QVERIFY(m_panes->pane(pane)->text()->hasMark());
     }
 
+    void rightClickChoosesTheField()
+    {
+        ContentText *text = m_panes->pane(1)->text();
+        text->setContextMenuPolicy(Qt::PreventContextMenu);
+        QTextCursor cursor = text->textCursor();
+        cursor.setPosition(int(text->toPlainText().indexOf(u"TESTFAMILY"_s)) + 4);
+        QTest::mouseClick(text->viewport(), Qt::RightButton, {}, text->cursorRect(cursor).center());
+        QCOMPARE(m_panes->fieldText(), u"PID-5.1"_s);
+        m_panes->clear({});
+        QCOMPARE(m_panes->statusText(), QString());
+    }
+
     void noChangeNamesTheStages()
     {
         Message stored = changed({raw, u"HL7V2"_s}, {raw, u"HL7V2"_s});

@@ -671,15 +671,23 @@ void MessageTableView::addRuleActions(QMenu *menu, const QModelIndex &index)
 
 void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
 {
-    const QModelIndex index = currentIndex();
+    const bool isByKey = event->reason() == QContextMenuEvent::Keyboard;
+    const QPoint position = viewport()->mapFromGlobal(event->globalPos());
+    const QModelIndex index = isByKey ? currentIndex() : indexAt(position);
     if (!index.isValid())
         return;
+    // The commands act on the selection and the current cell, so these must be what was clicked.
+    using Flag = QItemSelectionModel;
+    selectionModel()->setCurrentIndex(index,
+                                      selectionModel()->isSelected(index)
+                                          ? Flag::SelectionFlags(Flag::NoUpdate)
+                                          : Flag::ClearAndSelect | Flag::Rows);
     QMenu menu(this);
     menu.addAction(tr("Copy cell"), this, &MessageTableView::copyCell);
     menu.addAction(tr("Copy rows"), this, &MessageTableView::copyRows)
         ->setShortcut(QKeySequence::Copy);
     menu.addAction(tr("Copy ID"), this, &MessageTableView::copyId);
-    const ConnectorSummary *connector = chipAt(viewport()->mapFromGlobal(event->globalPos()));
+    const ConnectorSummary *connector = isByKey ? nullptr : chipAt(position);
     menu.addSeparator();
     for (CellFilter &filter :
          filtersFor(index, connector ? connector : m_messages->connector(index))) {
@@ -692,9 +700,8 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
         menu.addSeparator();
         menu.addActions(m_actions);
     }
-    menu.exec(event->reason() == QContextMenuEvent::Keyboard
-                  ? viewport()->mapToGlobal(visualRect(index).bottomLeft())
-                  : event->globalPos());
+    menu.exec(isByKey ? viewport()->mapToGlobal(visualRect(index).bottomLeft())
+                      : event->globalPos());
 }
 
 void MessageTableView::changeEvent(QEvent *event)
