@@ -261,9 +261,9 @@ void DashboardView::namesChanged()
     fitColumns();
 }
 
-// Gives the name column the remaining width. If names need more, narrows the source and history
-// columns, and then leaves out the less important ones. Showing the view updates its geometries, so
-// a hidden one can wait.
+// Gives the remaining width to the names, and what they cannot use to the history. If names need
+// more, narrows the source and history columns, and then leaves out the less important ones.
+// Showing the view updates its geometries, so a hidden one can wait.
 void DashboardView::fitColumns()
 {
     if (!m_isSetUp || m_isResizing || !isVisible())
@@ -296,6 +296,14 @@ void DashboardView::fitColumns()
             crowdedOut << column;
             name += widths[size_t(column)];
         }
+    }
+    // Names that are far from their numbers are hard to follow, and the charts can use the room.
+    int &history = widths[DashboardModel::History];
+    if (isWanted(DashboardModel::History) && crowdedOut.isEmpty()
+        && std::abs(history - defaultColumnWidth(header(), DashboardModel::History)) <= 4) {
+        const int spare = std::max(0, name - std::max(*m_nameWidth, scaled(maxNameClaim, this)));
+        history += spare;
+        name -= spare;
     }
     name = std::max(name, least);
     setCrowdedOut(crowdedOut);

@@ -683,8 +683,15 @@ void tst_Dashboard::namesGetTheSpaceFirst()
         DashboardModel::Name);
     QCOMPARE(view->header()->length(), view->viewport()->width());
 
-    const int others = view->header()->length() - view->columnWidth(DashboardModel::Name);
-    resize(others + 80);
+    const int name = view->columnWidth(DashboardModel::Name);
+    const int history = view->columnWidth(DashboardModel::History);
+    resize(1900);
+    QCOMPARE(view->columnWidth(DashboardModel::Name), name);
+    QCOMPARE(view->columnWidth(DashboardModel::History), history + 300);
+
+    for (int width = 1600; width > 400 && view->columnWidth(DashboardModel::Endpoint) == endpoint;
+         width -= 40)
+        resize(width);
     QVERIFY(view->columnWidth(DashboardModel::Name) >= needed);
     QVERIFY(view->columnWidth(DashboardModel::Endpoint) < endpoint);
     QCOMPARE(view->header()->length(), view->viewport()->width());
