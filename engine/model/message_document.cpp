@@ -122,6 +122,8 @@ QJsonObject connectorToJson(const ConnectorMessage &row)
         object.insert(u"doubt"_s, doubtName(row.doubt));
     if (row.routes > 0)
         object.insert(u"routes"_s, row.routes);
+    if (!row.warnings.isEmpty())
+        object.insert(u"warnings"_s, QJsonArray::fromStringList(row.warnings));
     for (const auto &[key, member] : dateRows)
         object.insert(key, row.*member);
     for (const auto &[key, member] : textRows) {
@@ -163,6 +165,8 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
     }
     row.doubt = doubtFromName(object.value(QLatin1String("doubt")).toString());
     row.routes = object.value(QLatin1String("routes")).toInt();
+    for (const QJsonValue &warning : object.value(QLatin1String("warnings")).toArray())
+        row.addWarning(warning.toString());
     // An export does not include what a Channel Writer's target has made of the message.
     if (object.value(QLatin1String("sendResult")) == sendResultName(SendResult::Routed))
         row.addDoubt(Doubt::UnstoredTarget);

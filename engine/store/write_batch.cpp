@@ -248,6 +248,8 @@ void WriteBatch::importMessage(const Message &message, const std::vector<Attachm
             updateDoubt(row);
         if (row.errorCode() != 0)
             storeErrors(row);
+        if (!row.warnings.isEmpty())
+            storeWarnings(row);
         if (!row.metaData.isEmpty())
             m_operations.push_back(StoreMetaData{row.messageId, row.metaDataId, row.metaData});
     }

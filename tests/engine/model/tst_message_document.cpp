@@ -58,6 +58,7 @@ void TestMessageDocument::nothingIsLost()
                           {u"null"_s, Value()}};
         row.metaData = {{u"MRN"_s, u"100001"_s}};
         row.processingError = u"it\nfailed"_s;
+        row.warnings = {u"one"_s, u"two"_s};
         message.connectorMessages.push_back(std::move(row));
     }
     document.attachments = {{u"a"_s, u"image/png"_s, QByteArray("\x89PNG\0", 5)}, {u"b"_s, {}, {}}};
@@ -78,6 +79,7 @@ void TestMessageDocument::nothingIsLost()
     QCOMPARE(source.sent->data, QByteArray("<a>\r\n</a>"));
     QVERIFY(source.encoded && source.encoded->data.isEmpty());
     QVERIFY(!source.transformed);
+    QCOMPARE(destination.warnings, (QStringList{u"one"_s, u"two"_s}));
     QCOMPARE(source.processedRaw->data, QByteArray("\xef\xbb\xbfMSH"));
     QCOMPARE(source.response->message, QByteArray("\xfe"));
     QCOMPARE(source.channelMap.value(u"long"_s).toText(), QString::number(qint64(1) << 60));
