@@ -16,8 +16,8 @@ struct ContentChange
 };
 
 /// Returns the fields that were changed or added, in text order, and then those that were removed.
-/// Contents of different formats have no changes, except for HL7 v2 in ER7 and XML. Plain text is
-/// compared by line. Thread-safe; cannot fail.
+/// Contents that are not comparable have no changes; see NamedFields. Plain text is compared by
+/// line. Thread-safe; cannot fail.
 std::vector<ContentChange> contentChanges(const PreparedText &before, const PreparedText &after);
 
 /// Lays out `content` for display, with XML and JSON indented. Thread-safe.

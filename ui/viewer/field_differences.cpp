@@ -6,29 +6,6 @@
 
 namespace millrace::ui {
 
-namespace {
-
-QString valueAt(const DisplayText &text, TextKind kind, const FieldRange &range)
-{
-    const QString value = text.text.mid(range.start, range.end - range.start);
-    if (kind == TextKind::Xml)
-        return authoring::plainXmlText(value);
-    return QString(value).remove(QLatin1Char('\n')); // Ignore line breaks added by the view.
-}
-
-} // namespace
-
-FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &fields)
-{
-    FieldValues values;
-    values.reserve(qsizetype(fields.ranges().size()));
-    for (const FieldRange &range : fields.ranges()) {
-        if (range.end > range.start)
-            values.insert(range.path, valueAt(text, kind, range));
-    }
-    return values;
-}
-
 std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
                                            const std::array<TextFormat, 2> &formats)
 {

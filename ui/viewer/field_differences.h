@@ -25,10 +25,6 @@ struct TextRange
     bool operator==(const TextRange &) const = default;
 };
 
-/// The non-empty values of a message.
-using FieldValues = QHash<FieldPath, QString>;
-/// Returns the decoded values of `fields`, which must have been built from `text`.
-FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &fields);
 /// The fields of a displayed text that differ from those of another one.
 struct ChangedRanges
 {
