@@ -111,6 +111,12 @@ ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &dest
     if (choice.kind == Automatic && connectorScript(destination))
         return {Ack};
     const ConnectorMessage *stored = findConnector(sample.message, destination.metaDataId);
+    // A refusal is about the output that is being corrected, unless a script is there to read it.
+    const bool isOutdated = choice.kind == Automatic && stored
+        && stored->status == MessageStatus::Error
+        && !(destination.responseTransformer && destination.responseTransformer->hasEnabledStep());
+    if (isOutdated)
+        return {Ack};
     const QByteArray reply = stored && stored->response ? stored->response->message : QByteArray();
     const QByteArray example = destination.responseTransformer
         ? destination.responseTransformer->inboundTemplate

@@ -30,6 +30,7 @@ struct ReplyChoice
 {
     /// Automatic is Stored if the sample has a reply, else Template if there is one, else Ack. For
     /// a destination with a script it is Ack, because any other reply would replace the script.
+    /// So it is for a failed one without a response transformer, whose refusal would outlast a fix.
     enum class Kind { Automatic, Ack, Nack, Timeout, Template, Stored, Text };
     Kind kind = Kind::Automatic;
     QByteArray text = {}; ///< For Text, and after resolvedReply() also for Template and Stored.

@@ -11,6 +11,7 @@
 /// The functions are thread-safe and cannot fail. Large messages belong on a worker thread.
 
 #include "engine/model/channel_state.h"
+#include "engine/model/content_type.h"
 #include "engine/model/outline.h"
 #include "engine/model/preview.h"
 #include "ui/core/navigation_target.h"

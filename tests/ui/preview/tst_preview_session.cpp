@@ -309,6 +309,22 @@ private Q_SLOTS:
         QTEST(LineShift(u"a\nb\nc"_s, after)(2), "line");
     }
 
+    void storedRefusalDoesNotOutlastAFix()
+    {
+        ConnectorConfig destination;
+        destination.metaDataId = 1;
+        PreviewSample sample;
+        ConnectorMessage &stored = sample.message.connectorMessages.emplace_back();
+        stored.metaDataId = 1;
+        stored.status = MessageStatus::Error;
+        stored.response = Response{MessageStatus::Error, "MSA|AE", {}, {}};
+        using Kind = ReplyChoice::Kind;
+        QVERIFY(resolvedReply({}, destination, sample).kind == Kind::Ack);
+        QVERIFY(resolvedReply({Kind::Stored}, destination, sample).kind == Kind::Stored);
+        stored.status = MessageStatus::Sent;
+        QVERIFY(resolvedReply({}, destination, sample).kind == Kind::Stored);
+    }
+
     void changesAreFoundOutsideHl7()
     {
         const PreparedText after = preparedContent({"{\"a\":1,\"b\":{\"c\":3}}", u"JSON"_s});
