@@ -130,6 +130,10 @@ bool ScriptCompletion::isInScope(const ScriptName &name) const
 
 QStringList ScriptCompletion::typesOf(const QString &receiver) const
 {
+    static const QRegularExpression tree(u"^(?:msg|tmp)\\b"_s);
+    const QString variable = tree.match(receiver).captured();
+    if (m_jsonVariables.contains(variable))
+        return {u"String"_s, u"Array"_s};
     for (const ScriptName &name : authoring::scriptNames()) {
         if (name.name == receiver && isInScope(name) && !name.type.isEmpty())
             return {name.type};
@@ -141,8 +145,7 @@ QStringList ScriptCompletion::typesOf(const QString &receiver) const
     if (receiver.startsWith(QLatin1Char('\'')) || receiver.startsWith(QLatin1Char('"'))
         || receiver.endsWith(QLatin1String(".toString()")))
         return {u"String"_s};
-    static const QRegularExpression tree(u"^(?:msg|tmp)\\b"_s);
-    if (tree.match(receiver).hasMatch())
+    if (!variable.isEmpty())
         return {u"XML"_s, u"String"_s};
     return {u"String"_s, u"XML"_s, u"Array"_s};
 }

@@ -75,6 +75,8 @@ public:
     void setVariables(QStringList variables) { m_variables = std::move(variables); }
     void setFunctions(std::vector<ScriptFunction> functions) { m_functions = std::move(functions); }
     void setFields(MessageFields fields) { m_fields = std::move(fields); }
+    /// Says which of `msg` and `tmp` hold JSON instead of XML.
+    void setJsonVariables(QStringList names) { m_jsonVariables = std::move(names); }
 
     /// Returns up to 200 completions, best first. `words` are the identifiers in the script.
     std::vector<CompletionItem> items(const CompletionQuery &query, const QStringList &words) const;
@@ -93,6 +95,7 @@ private:
     QStringList m_variables;
     std::vector<ScriptFunction> m_functions;
     MessageFields m_fields;
+    QStringList m_jsonVariables;
 };
 
 } // namespace millrace::ui

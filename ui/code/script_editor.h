@@ -48,6 +48,8 @@ public:
 
     /// Sets the fields offered after `msg['` and `tmp['`.
     void setFields(MessageFields fields) { m_completion.setFields(std::move(fields)); }
+    /// See ScriptCompletion::setJsonVariables().
+    void setJsonVariables(QStringList names) { m_completion.setJsonVariables(std::move(names)); }
     /// Returns the notes and breakpoints that are painted beside the lines.
     LineOverlay *overlay() const { return m_overlay; }
 

@@ -223,9 +223,16 @@ void StepPreview::offerFields()
         }
         return fields;
     };
-    whenReady(this, QtConcurrent::run(collect), [this, sources](const MessageFields &fields) {
-        if (sources == m_fieldSources)
-            m_step.form()->scriptEditor()->setFields(fields);
+    QStringList json;
+    if (transformer.inbound.name == u"JSON")
+        json += u"msg"_s;
+    if (transformer.outbound.name == u"JSON")
+        json += u"tmp"_s;
+    whenReady(this, QtConcurrent::run(collect), [this, sources, json](const MessageFields &fields) {
+        if (sources != m_fieldSources)
+            return;
+        m_step.form()->scriptEditor()->setFields(fields);
+        m_step.form()->scriptEditor()->setJsonVariables(json);
     });
 }
 

@@ -236,6 +236,10 @@ private Q_SLOTS:
         QVERIFY(at("java.").contains(QLatin1String("util")));
         QVERIFY(at("java.util.").contains(QLatin1String("ArrayList")));
         QVERIFY(at("new Packages.java.util.Ha").contains(QLatin1String("HashMap")));
+        completion.setJsonVariables({u"msg"_s});
+        QVERIFY(!at("msg.app").contains(QLatin1String("appendChild")));
+        QVERIFY(!at("msg['name'].app").contains(QLatin1String("appendChild")));
+        QVERIFY(at("tmp['PID'].app").contains(QLatin1String("appendChild")));
     }
 
     void keysFunctionsAndClasses()
