@@ -19384,6 +19384,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Content in the preview</source>
         <translation>Inhalt in der Vorschau</translation>
     </message>
+    <message>
+        <source>Address and fields of the request</source>
+        <translation>Adresse und Felder der Anfrage</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StartPage</name>

@@ -245,6 +245,9 @@ private Q_SLOTS:
         go(u"steps"_s, u"2/filter"_s);
         QCOMPARE(outcome(1), u"Accepted"_s);
         QVERIFY(m_person->chooseFromMenu("previewOptions", {u"Show what would be sent"_s}));
+        QVERIFY(waitForIdle());
+        const auto *head = m_person->see<QPlainTextEdit>("previewRequestHead");
+        QVERIFY(head && !head->toPlainText().isEmpty());
         VERIFY_CONTAINS(m_person->content(), u"|SAMPLESON^"_s);
         QVERIFY(m_person->chooseFromMenu(
             "previewSample", {u"The inbound template of the destination, skipping the source"_s}));

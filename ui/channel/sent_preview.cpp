@@ -5,10 +5,10 @@
 #include "engine/model/error_text.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/inline_or_async.h"
-#include "ui/forms/property_check.h"
 #include "ui/preview/preview_bar.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/request_head.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/code_spans.h"
 #include "ui/viewer/stage_content.h"
@@ -20,7 +20,6 @@
 #include <QBoxLayout>
 #include <QLabel>
 #include <QPlainTextEdit>
-#include <QRegularExpression>
 #include <QScrollBar>
 #include <QSettings>
 #include <QSyntaxHighlighter>
@@ -76,7 +75,6 @@ namespace {
 const QString sentPreviewKey = u"destinations/showSent"_s;
 constexpr double minSentHeight = 104;
 constexpr qsizetype maxShownBytes = 64 << 10;
-constexpr qsizetype maxShownValue = 1000;
 
 struct PreparedRequest
 {
@@ -102,38 +100,6 @@ PreparedRequest prepareRequest(const ConnectorMessage &message, const PatientMas
     if (mask)
         mask->hide(prepared.content.text, prepared.content.format.kind);
     return prepared;
-}
-
-// Values and what follows the host of a URL are masked completely, because they may be encoded or
-// be parts of a field.
-QStringList headLines(const authoring::SentRequest &request, const ChannelList &channels,
-                      const PreviewMask &mask)
-{
-    QStringList lines;
-    QString address = request.address;
-    if (request.isAddressAChannel && !channels.name(address).isEmpty())
-        address = channels.name(address);
-    static const QRegularExpression throughHost(uR"(^(?:[^/?#]*://)?+[^/?#]*[/?#])"_s);
-    const bool isUrl = request.addressLabel.isEmpty() || address.contains("://"_L1);
-    const qsizetype kept = isUrl ? throughHost.match(address).capturedLength()
-                                 : address.indexOf(u'?') + 1;
-    if (kept > 0)
-        address = address.first(kept) + mask.value(address.sliced(kept));
-    if (!address.isEmpty()) {
-        address = mask.sentence(address);
-        lines << (request.addressLabel.isEmpty()
-                      ? address
-                      : specText(request.addressLabel) + ": "_L1 + address);
-    }
-    for (const authoring::SentRequest::Field &field : request.fields) {
-        const QString name =
-            QString(specText(field.label) + u' ' + mask.name(field.name)).trimmed();
-        const QString value = mask.value(field.value.left(maxShownValue));
-        lines << name + ": "_L1 + value + (field.value.size() > maxShownValue ? u"…"_s : QString());
-    }
-    for (QString &line : lines)
-        line.replace(u'\r', u'␍').replace(u'\n', u'␊');
-    return lines;
 }
 
 // Returns why there is no result to show, or an empty string.
@@ -283,7 +249,8 @@ void SentPreview::showResult()
         if (!prepared.request.error.isEmpty())
             return showNotice(
                 tr("Nothing would be sent: %1").arg(mask.name(prepared.request.error)));
-        QStringList lines = headLines(prepared.request, m_channels, mask);
+        QStringList lines = requestHead(prepared.request, m_channels.name(prepared.request.address),
+                                        mask);
         if (lines.isEmpty() && prepared.request.content.isEmpty())
             return showNotice(tr("The content is empty."));
         if (!lines.isEmpty())

@@ -31,6 +31,7 @@ millrace_add_module(millrace_ui_preview AUTOMOC
         preview_run.cpp
         preview_session.cpp
         previews.cpp
+        request_head.cpp
         sample_chooser.cpp
         sample_menu.cpp
         script_marks.cpp

@@ -11,6 +11,7 @@
 #include "ui/preview/preview_lists.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/request_head.h"
 #include "ui/preview/stage_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -504,10 +505,14 @@ void PreviewPane::showStage(Tab tab, const Message &message)
         return;
     }
     const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);
+    const ConnectorMessage *sender = findConnector(message, connector());
+    const QStringList head = tab == Sent && content.content
+        ? requestHead(authoring::sentRequest(*sender), {}, currentMask())
+        : QStringList();
     m_stage->setStage(content, type,
                       isCompared ? stage(tab == Sent ? ContentType::Raw : before).content
                                  : std::nullopt,
-                      currentMask().known());
+                      currentMask().known(), head);
 }
 
 } // namespace millrace::ui

@@ -11,6 +11,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/text.h"
 
+#include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
@@ -19,6 +20,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr qsizetype maxStageBytes = 256 << 10;
+constexpr qsizetype maxHeadLines = 5; // More are reached by scrolling.
 
 struct PreparedStage
 {
@@ -34,10 +36,8 @@ PreparedStage prepareStage(Content content, ContentType type, const std::optiona
     PreparedStage stage;
     if (const auto sent = type == ContentType::Sent ? readSentProperties(content.data)
                                                     : std::nullopt) {
-        for (const SentProperty &address : sent->addresses)
-            stage.caption << address.value;
         if (!sent->payloadName.isEmpty())
-            content.data = sent->payload;
+            content.data = sent->isPayloadSent ? sent->payload : QByteArray();
     }
     const qsizetype size = content.data.size();
     content.data = startOfText(content.data, maxStageBytes).toByteArray();
@@ -65,14 +65,20 @@ PreparedStage prepareStage(Content content, ContentType type, const std::optiona
 } // namespace
 
 StageView::StageView(QWidget *parent)
-    : QWidget(parent), m_caption(new ElidedLabel(this)), m_text(new ContentText(this)),
-      m_notice(new QLabel(this))
+    : QWidget(parent), m_caption(new ElidedLabel(this)), m_head(new QPlainTextEdit(this)),
+      m_text(new ContentText(this)), m_notice(new QLabel(this))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     m_caption->setObjectName(u"previewCaption"_s);
     m_caption->setForegroundRole(QPalette::PlaceholderText);
     m_caption->setContentsMargins(scaled(12, this), scaled(4, this), scaled(12, this), 0);
+    m_head->setObjectName(u"previewRequestHead"_s);
+    m_head->setAccessibleName(tr("Address and fields of the request"));
+    m_head->setReadOnly(true);
+    m_head->setTabChangesFocus(true);
+    m_head->setFrameShape(QFrame::NoFrame);
+    m_head->setFont(editorFont());
     m_text->setObjectName(u"previewText"_s);
     m_text->setAccessibleName(tr("Content in the preview"));
     m_notice->setObjectName(u"previewNotice"_s);
@@ -85,6 +91,7 @@ StageView::StageView(QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_caption);
+    layout->addWidget(m_head);
     layout->addWidget(m_text, 1);
     layout->addWidget(m_notice, 1);
     setNotice({});
@@ -94,6 +101,8 @@ void StageView::setNotice(const QString &text)
 {
     ++m_round;
     m_caption->hide();
+    m_head->hide();
+    m_head->clear();
     m_text->hide();
     m_text->setEmpty();
     m_notice->setText(text);
@@ -118,7 +127,7 @@ void StageView::showTarget()
 
 void StageView::setStage(const StageContent &stage, ContentType type,
                          const std::optional<Content> &input,
-                         const std::shared_ptr<const PatientMask> &mask)
+                         const std::shared_ptr<const PatientMask> &mask, const QStringList &head)
 {
     const auto hidden = [mask](const QString &text) { return mask ? mask->hidden(text) : text; };
     if (!stage.content) {
@@ -145,6 +154,10 @@ void StageView::setStage(const StageContent &stage, ContentType type,
         } else {
             setNotice(prepared.notice);
         }
+        const int lines = int(std::min<qsizetype>(head.size(), maxHeadLines));
+        m_head->setPlainText(head.join(u'\n'));
+        m_head->setFixedHeight(lines * m_head->fontMetrics().lineSpacing() + scaled(10, this));
+        m_head->setVisible(!head.isEmpty());
         QStringList parts = status + prepared.caption;
         parts.removeAll(QString());
         m_caption->setText(hidden(parts.join(u" · "_s)).simplified());

@@ -9,6 +9,7 @@
 #include <memory>
 
 class QLabel;
+class QPlainTextEdit;
 
 namespace millrace::ui {
 
@@ -28,9 +29,9 @@ public:
     explicit StageView(QWidget *parent = nullptr);
 
     /// Shows `stage`, compared with `input` if that is set. Patient data is hidden if `mask` is not
-    /// null.
+    /// null. The lines of `head` are shown above the content as they are; see requestHead().
     void setStage(const StageContent &stage, ContentType type, const std::optional<Content> &input,
-                  const std::shared_ptr<const PatientMask> &mask);
+                  const std::shared_ptr<const PatientMask> &mask, const QStringList &head = {});
     /// Shows `text` instead of content.
     void setNotice(const QString &text);
     /// Outlines what a row of a mapping table writes, in this and later Encoded content. An empty
@@ -46,6 +47,7 @@ private:
     bool m_isOutput = false;
     int m_round = 0; ///< Identifies stale background results.
     QLabel *m_caption;
+    QPlainTextEdit *m_head;
     ContentText *m_text;
     QLabel *m_notice;
 };
