@@ -285,6 +285,21 @@ Result<FolderSync::Pairs> FolderSync::readPairs(std::vector<FolderIssue> &strays
             strays.push_back(strayChannel(found, error));
     }
 
+    // While a group's file cannot be read, nothing says that the channels in it are gone.
+    const auto groups = pairs.find(FolderKey{FolderItemKind::Groups});
+    if (groups != pairs.end() && groups->second.found && !groups->second.found->item) {
+        for (auto &[key, pair] : pairs) {
+            const QString &path = pair.agreed.path;
+            if (key.kind == FolderItemKind::Channel && !pair.found && m_layout->isShared(path)
+                && m_tree.exists(path)) {
+                pair.found = FoundItem{.key = key,
+                                       .mainFile = path,
+                                       .path = path,
+                                       .item = groups->second.found->item.error()};
+            }
+        }
+    }
+
     for (const FolderKey &key : m_items.keys()) {
         if (!m_layout->holds(key.kind))
             continue;

@@ -474,6 +474,14 @@ private Q_SLOTS:
         files[index] = asMirthSyncWrites(group);
         Repository repo(files);
         QCOMPARE(repo.sync(), QStringList());
+        putContent(repo.file(index), "<channelGroup>"); // Its channels are unreadable, not deleted.
+        QVERIFY(!repo.sync().filter(u"issue channel:one: "_s + index).isEmpty());
+        const FolderStatus status = repo->folder().status();
+        for (const FolderIssue &issue : status.issues)
+            QCOMPARE(issue.kind, FolderIssue::Kind::Error);
+        putContent(repo.file(index), files[index]);
+        QCOMPARE(repo.sync(), QStringList(index));
+
         std::vector<ChannelGroup> groups = repo->configuration().channelGroups();
         groups[0].description = u"Both"_s;
         require(repo->configuration().saveChannelGroups(groups, Unconditional()));
