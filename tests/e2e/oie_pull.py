@@ -13,7 +13,7 @@ from driver import adt
 from fake_oie import THROW, FakeOie
 from harness import check, expect, main
 from oie_admin import OieAdmin
-from oie_sandbox import PASSWORD, REAL_URL, SCRIPT, STEP, OieSandbox
+from oie_sandbox import PASSWORD, REAL_URL, SCRIPT, STEP, OieSandbox, library_xml
 
 FAST = "--rate", 1000
 
@@ -438,10 +438,11 @@ def a_library_stays_disabled_for_a_channel(box):
     box.add_server()
     box.save_template("function ward() { return 1; }")
     box.do("pull", "--accept", "code-templates", *FAST)
-    session = box.serve().session
-    libraries = session.call("configuration.codeTemplateLibraries")
-    libraries[0] |= {"enabledChannels": [], "disabledChannels": [box.name]}
-    session.call("configuration.saveCodeTemplateLibraries", libraries, None)
+    library = library_xml("wards", "").replace(
+        "<disabledChannelIds/>",
+        f"<disabledChannelIds><string>{box.name}</string></disabledChannelIds>",
+    )
+    box.run("import", "--accept", "code-templates", "-", stdin=f"<list>{library}</list>".encode())
     expect(box.status()["compared"], "changed-here")
     assert "was disabled for channel" in box.do("pull", *FAST, code=None)
     expect(box.status()["compared"], "changed-here")
