@@ -6631,8 +6631,8 @@
         <translation>Die älteste Nachricht wartet seit %1</translation>
     </message>
     <message>
-        <source>Working again. It was: %1</source>
-        <translation>Funktioniert wieder. Zuvor: %1</translation>
+        <source>%1 (working again)</source>
+        <translation>%1 (funktioniert wieder)</translation>
     </message>
     <message>
         <source>Not delivered, and not tried again</source>
@@ -14395,6 +14395,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
+    <message>
+        <source>%1 refused: %2</source>
+        <translation>%1 hat abgelehnt: %2</translation>
+    </message>
+    <message>
+        <source>%1 may have it: %2</source>
+        <translation>%1 hat sie vielleicht: %2</translation>
+    </message>
     <message>
         <source>Source</source>
         <translation>Quelle</translation>

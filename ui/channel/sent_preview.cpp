@@ -225,7 +225,7 @@ void SentPreview::showResult()
     if (!own || !own->sent) {
         const ConnectorMessage *last = own ? own : findConnector(message, sourceMetaDataId);
         if (last && !last->processingError.isEmpty())
-            return showNotice(mask.sentence(errorSummary(last->processingError)).left(1000));
+            return showNotice(mask.sentence(errorReason(last->processingError)).left(1000));
         return showNotice(stageContent(message, run->channel, {m_destination, ContentType::Sent})
                               .maskedReason(mask.known().get()));
     }

@@ -183,8 +183,7 @@ QString AttentionList::whyText(const AttentionItem &item) const
     const ChannelSnapshot *channel = m_channels.find(item.channelId);
     const bool mayQuote = item.kind == ItemKind::Failing || item.kind == ItemKind::Failures
         || item.kind == ItemKind::Postprocessor;
-    const QString reason =
-        (mayQuote && isMaskOn() ? maskedError(item.reason) : item.reason).simplified();
+    const QString reason = (mayQuote ? shownReason(item.reason) : item.reason).simplified();
     const auto reasonOr = [&reason](const QString &text) {
         return reason.isEmpty() ? text : reason;
     };
@@ -201,9 +200,8 @@ QString AttentionList::whyText(const AttentionItem &item) const
     case ItemKind::Failing: return reasonOr(tr("The last attempt failed"));
     case ItemKind::Backlog: return tr("The oldest message has waited %1").arg(age(item.since, now));
     case ItemKind::Failures:
-        // This comes first because the end of a long reason is cut off.
         if (item.recovered > 0)
-            return tr("Working again. It was: %1").arg(reasonOr(tr("The last attempt failed")));
+            return tr("%1 (working again)").arg(reasonOr(tr("The last attempt failed")));
         return reasonOr(tr("Not delivered, and not tried again"));
     case ItemKind::Silence:
         return tr("No message for %1; the limit is %2")

@@ -2,6 +2,7 @@
 #include "ui/monitor/queues_panel.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/message_text.h"
 #include "ui/core/undelivered_feed.h"
@@ -177,7 +178,7 @@ void QueuesPanel::showQueues()
               queue.oldest > 0 ? grouped(queue.oldest) : QString(),
               isSource ? QString() : grouped(queue.attempts),
               nextAttemptText(queue, *connector, now),
-              m_isMasked ? maskedError(queue.lastError) : queue.lastError},
+              m_isMasked ? maskedError(queue.lastError) : errorReason(queue.lastError)},
              targetForMessages(queue.channelId,
                                isSource ? MessageStatus::Received : MessageStatus::Queued,
                                queue.metaDataId, connector->name)});

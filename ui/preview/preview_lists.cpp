@@ -42,7 +42,7 @@ std::vector<OtherError> otherErrors(const PreviewRun &run)
                   std::pair(ErrorKind::Response, connector.responseError)}) {
                 if (!text.isEmpty() && !connector.errorLocations.contains(kind))
                     errors.push_back({connectorLabel(connector.metaDataId, connector.connectorName),
-                                      errorSummary(text)});
+                                      errorReason(text)});
             }
         }
     }

@@ -501,7 +501,7 @@ void PreviewPane::showStage(Tab tab, const Message &message)
         const std::vector<PreviewScriptError> &errors = m_session->lastRun()->result.errors;
         m_stage->setNotice(!errors.empty() && error.contains(errors.front().text)
                                ? missingResultText()
-                               : currentMask().sentence(errorSummary(error)).left(1000));
+                               : currentMask().sentence(errorReason(error)).left(1000));
         return;
     }
     const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);

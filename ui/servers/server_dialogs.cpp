@@ -68,7 +68,7 @@ QString failureText(const ServerFailure &failure)
     else if (isMaskOn())
         parts += errorCategory(failure.error);
     else
-        parts << failure.controlId << failure.error;
+        parts << failure.controlId << errorReason(failure.error);
     parts.removeAll(QString());
     return parts.join(u" · "_s);
 }

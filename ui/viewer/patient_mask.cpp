@@ -6,6 +6,7 @@
 #include "engine/model/error_text.h"
 #include "ui/hl7/hl7_names.h"
 #include "ui/viewer/sent_properties.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QDate>
 #include <QRegularExpression>
@@ -185,6 +186,11 @@ QString maskedError(const QString &summary)
     const QString category = errorCategory(summary);
     const qsizetype kept = category.isEmpty() ? 0 : category.size() + 1; // With the colon.
     return summary.left(kept) + masked(summary.mid(kept));
+}
+
+QString shownReason(const QString &summary)
+{
+    return isMaskOn() ? maskedError(summary) : errorReason(summary);
 }
 
 PatientMask::PatientMask(const Message &message)

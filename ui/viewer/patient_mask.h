@@ -46,5 +46,8 @@ QString masked(const QString &text);
 
 /// Masks an errorSummary() except for its category, for use where the patient is not known.
 QString maskedError(const QString &summary);
+/// Returns the errorReason() of an errorSummary(), or its maskedError() while Mask is on. UI thread
+/// only.
+QString shownReason(const QString &summary);
 
 } // namespace millrace::ui

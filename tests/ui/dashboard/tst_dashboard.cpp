@@ -57,6 +57,7 @@ private Q_SLOTS:
     void filterHides();
     void reportsProblem();
     void showsStorageProblemWhileItLasts();
+    void attentionLeadsWithTheReason();
     void showsFailingSourceOnTheChannelRow();
     void actionsFitTheState();
     void groupsHoldTheirChannels();
@@ -374,6 +375,30 @@ void tst_Dashboard::reportsProblem()
     QTest::keyClick(list, Qt::Key_Return);
     waitFor(second, ChannelState::Started);
     QVERIFY(!showAttention()->isVisible());
+}
+
+// tst_message_table has the errors of the other connectors.
+void tst_Dashboard::attentionLeadsWithTheReason()
+{
+    const auto *list = m_page->findChild<QTreeWidget *>(u"dashboardAttention"_s);
+    const QString words = u"Patient 400294 is not known on ward North 3, nor on any other"_s;
+    AttentionItem item{.kind = AttentionItem::Kind::Failures};
+    item.channelId = u"gone"_s;
+    item.name = u"Results from the laboratory"_s;
+    item.metaDataId = 1;
+    item.connectorName = u"Patient portal"_s;
+    item.failed = 1234;
+    item.recovered = 1;
+    item.reason = u"HTTP Sender error: Received error response from HTTP server: HTTP/1.1 422 "
+                  "Unprocessable Entity: "_s
+        + words;
+    m_page->resize(1200, 640); // What the frame leaves of 1280 × 720.
+    m_page->showAttention({{}, {item}});
+    QCoreApplication::sendPostedEvents();
+    const QString shown = list->fontMetrics().elidedText(
+        list->topLevelItem(0)->text(AttentionList::Why), Qt::ElideRight,
+        list->columnWidth(AttentionList::Why) - 16);
+    QVERIFY2(shown.startsWith((u"422 "_s + words).left(40)), qPrintable(shown));
 }
 
 void tst_Dashboard::showsStorageProblemWhileItLasts()

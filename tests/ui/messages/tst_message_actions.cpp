@@ -406,7 +406,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QVERIFY(waitForIdle());
     QCOMPARE(
         model()->index(1, model()->columnOf(MessageTableModel::Column::Note)).data().toString(),
-        u"Pharmacy: May have arrived · It failed"_s);
+        u"Pharmacy may have it: It failed"_s);
     click("repair");
     QVERIFY(find<QRadioButton>("which1")->isChecked()); // The user has selected no row.
     QCOMPARE(find<QRadioButton>("which1")->text(), u"These 5"_s);

@@ -2,6 +2,7 @@
 // Tests the message table without an engine: keyset paging, live updates, sparse summaries and
 // filtering.
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "engine/search/message_filter.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -9,6 +10,7 @@
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/filter/filter_line.h"
+#include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
 #include <QAbstractItemModelTester>
@@ -55,9 +57,27 @@ public:
         message.connectors[0].receivedDate = message.receivedDate;
         if (destination == MessageStatus::Error) {
             message.connectors[1].errorCode = 1;
-            message.note = u"Archive: disk full"_s;
+            message.note = message.connectors[1].error = u"disk full"_s;
         }
         m_messages[id] = message;
+    }
+    void fail(MessageId id, MetaDataId connector, SendResult result, const QString &error)
+    {
+        ConnectorSummary &failed = m_messages.at(id).connectors[size_t(connector)];
+        failed.status = MessageStatus::Error;
+        failed.errorCode = 1;
+        failed.sendResult = result;
+        failed.error = error;
+        if (QString &note = m_messages.at(id).note; note.isEmpty())
+            note = error;
+    }
+    void failTransfer(MessageId id, const QString &error)
+    {
+        m_messages.at(id).continuations = {
+            {.kind = Continuation::Kind::Transfer,
+             .outcome = MessageOutcome::Failed,
+             .id = 1,
+             .place = {.kind = Continuation::Kind::Transfer, .error = error}}};
     }
     void remove(MessageId id) { m_messages.erase(id); }
 
@@ -165,6 +185,9 @@ class tst_MessageTable : public QObject
 private Q_SLOTS:
     void opensOnTheNewestAndPagesOlder();
     void formatsMessageRow();
+    void theNoteFollowsTheSearchedConnector();
+    void reasonsAreReadable_data();
+    void reasonsAreReadable();
     void newMessagesComeOnTop();
     void lateAndChangedAndRemovedRows();
     void aBurstIsTakenInWhole();
@@ -229,13 +252,88 @@ void tst_MessageTable::formatsMessageRow()
     QCOMPARE(text(Column::Source), u"Transformed"_s);
     QCOMPARE(text(Column::Destinations), u"Error, Sent | Filtered"_s);
     QCOMPARE(text(Column::Time), u"18\u202fms"_s);
-    QCOMPARE(text(Column::Note), u"Archive: Not sent · Archive: disk full"_s);
+    QCOMPARE(text(Column::Note), u"Archive: disk full"_s);
     QVERIFY(model.index(0, 0).data(MessageTableModel::IsErrorRole).toBool());
     const QModelIndex parent = model.index(0, 0);
     QCOMPARE(model.rowCount(parent), 4);
     QCOMPARE(text(Column::Destinations, parent, 2), u"Lab: Sent"_s);
     QCOMPARE(model.index(2, 0, parent).data(MessageTableModel::MetaDataIdRole).toInt(), 2);
     QCOMPARE(model.index(2, 0, parent).parent(), parent);
+}
+
+void tst_MessageTable::theNoteFollowsTheSearchedConnector()
+{
+    Rows rows;
+    rows.add(1, MessageStatus::Error);
+    rows.fail(1, 2, SendResult::Refused, u"no ward"_s);
+    MessageTableModel model(rows.loader(), columns);
+    const auto noteFor = [&model](const std::vector<MetaDataId> &connectors) {
+        MessageQuery searched = query();
+        searched.connectors = connectors;
+        model.setQuery(searched);
+        settle();
+        return model.index(0, model.columnOf(MessageTableModel::Column::Note)).data().toString();
+    };
+    QCOMPARE(noteFor({2}), u"Lab refused: no ward"_s);
+    QCOMPARE(noteFor({}), u"Archive: disk full"_s);
+}
+
+void tst_MessageTable::reasonsAreReadable_data()
+{
+    QTest::addColumn<QString>("error"); // As its connector stores it, with %1 for the reason.
+    const auto row = [](const char *name, const char *origin, const char *text) {
+        QTest::newRow(name) << u"%1 error\nERROR MESSAGE: %2"_s.arg(QLatin1String(origin),
+                                                                    QLatin1String(text));
+    };
+    QTest::newRow("MLLP") << u"NACK sent from receiver. (Error)\n%1\n\nMSA|AE"_s;
+    row("HTTP", "HTTP Sender",
+        "Received error response from HTTP server: HTTP/1.1 400 Bad Request\n{\"error\": \"%1\"}");
+    row("FHIR", "HTTP Sender",
+        "Received error response from HTTP server: HTTP/1.1 422 Unprocessable Entity: %1\n{}");
+    row("SOAP", "Web Service Sender", "Error invoking web service: %1");
+    row("SMTP", "SMTP Sender",
+        "Error sending email message: RCPT failed: 550 (the server replied: 550 %1)");
+    row("SQL", "Database Writer", "Error writing to database: %1");
+    QTest::newRow("AS4") << u"EBMS:0004 Other: %1"_s;
+    row("connection", "TCP Sender", "Error connecting to lab.hospital.test:6661: %1");
+    row("script", "Transformer", "Error: %1");
+}
+
+void tst_MessageTable::reasonsAreReadable()
+{
+    QFETCH(QString, error);
+    const QString words = u"Patient 400294 is not known on ward North 3, nor on any other ward"_s;
+    const QString summary = errorSummary(error.arg(words));
+    // A status code belongs to the reason.
+    const QString start = errorReason(summary).left(40);
+    QVERIFY2(start.contains(words.left(30)), qPrintable(start));
+    const auto isReadable = [&start](const QTreeView *view, const QModelIndex &cell) {
+        const int room = view->columnWidth(cell.column()) - scaled(16, view);
+        return view->fontMetrics()
+            .elidedText(cell.data().toString(), Qt::ElideRight, room)
+            .contains(start);
+    };
+
+    Rows rows;
+    rows.add(1);
+    if (error.startsWith(u"EBMS"))
+        rows.failTransfer(1, summary);
+    else
+        rows.fail(1, 1, SendResult::Refused, summary);
+    std::vector<MetaDataColumn> three = columns;
+    for (const QString &name : {u"SOURCE"_s, u"TYPE"_s})
+        three.push_back({name, MetaDataColumnType::String, name});
+    MessageTableModel model(rows.loader(), three);
+    MessageTableView view;
+    view.setModel(&model);
+    view.resetColumns();
+    view.resize(1000, 200); // What the rail and the outline leave of 1280 pixels.
+    view.show();
+    QVERIFY(QTest::qWaitForWindowExposed(&view));
+    model.setQuery(query());
+    settle();
+    QVERIFY(isReadable(&view, model.index(0, model.columnOf(MessageTableModel::Column::Note))));
+    QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
 }
 
 void tst_MessageTable::newMessagesComeOnTop()

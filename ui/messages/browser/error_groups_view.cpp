@@ -88,8 +88,7 @@ const ErrorGroup *ErrorGroupsView::currentGroup() const
 void ErrorGroupsView::showErrorTexts()
 {
     for (int row = 0; row < topLevelItemCount(); ++row) {
-        const QString &example = m_groups[size_t(row)].example;
-        const QString text = isMaskOn() ? maskedError(example) : example;
+        const QString text = shownReason(m_groups[size_t(row)].example);
         topLevelItem(row)->setText(Error, text);
         topLevelItem(row)->setToolTip(Error, text.toHtmlEscaped());
     }

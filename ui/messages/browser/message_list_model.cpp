@@ -2,6 +2,7 @@
 #include "ui/messages/browser/message_list_model.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"
@@ -222,8 +223,6 @@ QVariant MessageListModel::data(const QModelIndex &index, int role) const
             return int(outcomeToken(message->outcome()));
         if (kind == Column::Note && message->outcome() == MessageOutcome::Resolved)
             return int(Token::Text2);
-        if (kind == Column::Note && data(index, IsErrorRole).toBool())
-            return int(Token::Error);
         const bool isQuiet = kind == Column::Received || kind == Column::Size
             || data(index, Qt::DisplayRole).toString() == u"–"_s;
         return int(isQuiet ? Token::Text2 : Token::Text);
@@ -240,7 +239,7 @@ QVariant MessageListModel::messageText(int row, int column) const
     const MessageSummary &message = *m_rows[size_t(row)].summary;
     switch (kindOf(column)) {
     case Column::Id: return grouped(message.messageId);
-    case Column::Received: return shortTime(message.receivedDate);
+    case Column::Received: return shortTime(message.receivedDate).section(u'.', 0, 0);
     case Column::MetaData: {
         const auto value = message.metaData.constFind(
             m_metaDataColumns[size_t(column - m_firstMetaDataColumn)].name);
@@ -278,44 +277,76 @@ QVariant MessageListModel::messageText(int row, int column) const
     return {};
 }
 
-QString MessageListModel::noteText(int row) const
+void MessageListModel::setSearched(const std::vector<MessageQuery> &queries)
+{
+    m_searched.clear();
+    for (const MessageQuery &query : queries)
+        m_searched.insert(query.channelId, query);
+}
+
+const ConnectorSummary *MessageListModel::notedConnector(const QModelIndex &index) const
+{
+    const MessageSummary *message = summary(index);
+    if (!message || message->connectors.empty())
+        return nullptr;
+    const MessageQuery query = m_searched.value(channelAt(messageRowOf(index)));
+    const auto best = std::ranges::max_element(
+        message->connectors, {}, [&query](const ConnectorSummary &each) {
+            return std::tuple(each.errorCode != 0,
+                              std::ranges::count(query.connectors, each.metaDataId) > 0,
+                              query.causes.contains(each.cause), isOpenFailure(each));
+        });
+    return best->errorCode != 0 ? &*best : nullptr;
+}
+
+// Returns what has become of the message, with the reason as far in front as possible.
+QStringList MessageListModel::outcomeParts(int row) const
 {
     const MessageSummary &message = *m_rows[size_t(row)].summary;
+    const bool isShown = m_texts == Texts::Shown;
     QStringList parts;
-    if (message.importId)
-        parts += tr("Imported, originally %1").arg(grouped(*message.importId));
-    if (message.originalId)
-        parts += tr("Resent from %1").arg(grouped(*message.originalId));
-    parts += resolutionText(message);
-    parts += m_texts == Texts::Shown ? message.resolutionNote : masked(message.resolutionNote);
     // What has happened later on the path matters more than the errors that it has caused here.
     const MessageOutcome outcome = message.outcome();
     if (outcome == MessageOutcome::Unconfirmed)
         parts += doubtText(doubtOf(message.connectors, {}));
     const Continuation *next = decidingContinuation(outcome, message.continuations);
     if (next && std::ranges::none_of(message.connectors, isOpenFailure<ConnectorSummary>)) {
+        parts += isShown ? errorReason(next->place.error) : maskedError(next->place.error);
         parts += continuationText(*next);
-        parts += m_texts == Texts::Shown || next->place.error.isEmpty()
-            ? next->place.error
-            : maskedError(next->place.error);
-        if (outcome >= MessageOutcome::Waiting) {
-            parts.removeAll(QString());
-            return parts.join(u" · "_s);
-        }
+        if (outcome >= MessageOutcome::Waiting)
+            return parts;
     }
-    // The note is that of the first connector with an error.
-    const auto failed = std::ranges::find_if(message.connectors, &ConnectorSummary::errorCode);
-    if (failed != message.connectors.end() && failed->metaDataId != sourceMetaDataId
-        && failed->status != MessageStatus::Sent)
-        parts += u"%1: %2"_s.arg(failed->connectorName, sendResultLabel(failed->sendResult));
-    if (m_texts == Texts::Shown)
-        parts += messageNote(message);
-    else if (message.note.isEmpty())
-        parts += withoutWarnings(messageNote(message), message);
-    else
-        parts += std::pair(channelAt(row), message.messageId) == m_maskedMessage
-            ? m_mask.hidden(message.note)
-            : maskedError(message.note);
+    const ConnectorSummary *failed = notedConnector(index(row, 0));
+    const QString &error = failed && !failed->error.isEmpty() ? failed->error : message.note;
+    if (error.isEmpty())
+        return parts << (isShown ? messageNote(message)
+                                 : withoutWarnings(messageNote(message), message));
+    const bool hasMask = std::pair(channelAt(row), message.messageId) == m_maskedMessage;
+    const QString reason = isShown ? errorReason(error)
+        : hasMask                  ? errorReason(m_mask.hidden(error))
+                                   : maskedError(error);
+    if (!failed || failed->metaDataId == sourceMetaDataId)
+        return parts << reason;
+    const bool hasFailedToSend = failed->status != MessageStatus::Sent;
+    const QString form = hasFailedToSend && failed->sendResult == SendResult::Refused
+        ? tr("%1 refused: %2")
+        : hasFailedToSend && failed->sendResult == SendResult::MayHaveArrived
+        ? tr("%1 may have it: %2")
+        : u"%1: %2"_s;
+    return parts << form.arg(failed->connectorName, reason);
+}
+
+QString MessageListModel::noteText(int row) const
+{
+    const MessageSummary &message = *m_rows[size_t(row)].summary;
+    QStringList parts{resolutionText(message),
+                      m_texts == Texts::Shown ? message.resolutionNote
+                                              : masked(message.resolutionNote)};
+    parts += outcomeParts(row);
+    if (message.importId)
+        parts += tr("Imported, originally %1").arg(grouped(*message.importId));
+    if (message.originalId)
+        parts += tr("Resent from %1").arg(grouped(*message.originalId));
     parts.removeAll(QString());
     return parts.join(u" · "_s);
 }

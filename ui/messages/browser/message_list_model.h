@@ -87,6 +87,9 @@ public:
     const MessageSummary *summary(const QModelIndex &index) const;
     /// Returns the connector of a child row, or null for other rows.
     const ConnectorSummary *connector(const QModelIndex &index) const;
+    /// Returns the connector whose error a message's note shows: preferably one that the search
+    /// names, and then one whose failure is open. Returns null if none has an error.
+    const ConnectorSummary *notedConnector(const QModelIndex &index) const;
     /// Returns the row of a message, or an invalid index if it has none. A model of one channel
     /// ignores `channel`.
     QModelIndex indexOf(MessageId id, const ChannelId &channel = {}) const;
@@ -128,6 +131,8 @@ protected:
 
     /// Sets the columns during a reset. `kinds` has MetaData once, where those columns belong.
     void setColumns(std::vector<Column> kinds, std::vector<MetaDataColumn> metaData);
+    /// Tells notedConnector() what is searched for. Call it during a reset.
+    void setSearched(const std::vector<MessageQuery> &queries);
     /// Replaces the summary of a row.
     void updateRow(int row, MessageSummary message);
     /// Returns the row with this Row::key(), or -1.
@@ -143,6 +148,7 @@ private:
 
     int messageRowOf(const QModelIndex &index) const;
     QVariant messageText(int row, int column) const;
+    QStringList outcomeParts(int row) const;
     QString noteText(int row) const;
     QString metaDataTitle(int column) const;
     QVariant connectorText(const MessageSummary &message, const ConnectorSummary &connector,
@@ -152,6 +158,7 @@ private:
     std::vector<MetaDataColumn> m_metaDataColumns;
     int m_firstMetaDataColumn = 0;
     QHash<ChannelId, QString> m_channelNames;
+    QHash<ChannelId, MessageQuery> m_searched;
     Texts m_texts = Texts::Shown;
     std::pair<ChannelId, MessageId> m_maskedMessage;
     PatientMask m_mask;

@@ -78,6 +78,7 @@ void MessageTableModel::setQuery(const MessageQuery &query)
     cancel();
     beginResetModel();
     m_query = query;
+    setSearched({m_query});
     m_query.limit = pageSize;
     m_rows.clear();
     m_loadedCount = 0;

@@ -345,7 +345,7 @@ int MessageTableView::preferredWidth(int column) const
     const int title = text(m_messages->headerData(column, Qt::Horizontal).toString());
     switch (m_messages->kindOf(column)) {
     case Column::Id: return text(grouped(888888));
-    case Column::Received: return text(u"00-00 00:00:00.000"_s);
+    case Column::Received: return text(u"00-00 00:00:00"_s);
     case Column::MetaData: return std::max(title, text(u"MMMMMMMM"_s));
     case Column::Source: break;
     case Column::Destinations: {
@@ -373,9 +373,31 @@ int MessageTableView::preferredWidth(int column) const
             widest = std::max(widest, text(outcomeLabel(outcome)));
         return widest;
     }
-    case Column::Note: return std::max(scaled(200, this), viewport()->width() * 3 / 10);
+    case Column::Note: return std::max(leastNoteWidth(), viewport()->width() * 3 / 10);
     }
     return title;
+}
+
+// Returns a width at which the start of each reason in view can be read.
+int MessageTableView::leastNoteWidth() const
+{
+    constexpr int reasonLength = 42; // Eliding takes two of them.
+    int widest = scaled(200, this);
+    for (int row = firstVisibleRow(), end = std::min(row + 50, m_messages->rowCount()); row < end;
+         ++row) {
+        const QModelIndex note = m_messages->index(row, m_messages->columnOf(Column::Note));
+        if (!note.data(MessageListModel::IsErrorRole).toBool())
+            continue;
+        const QString text = note.data().toString();
+        const ConnectorSummary *failed = m_messages->notedConnector(note);
+        const qsizetype start = failed && text.startsWith(failed->connectorName)
+            ? text.indexOf(u": ", failed->connectorName.size()) + 2
+            : 0;
+        widest = std::max(widest,
+                          fontMetrics().horizontalAdvance(text.left(start + reasonLength))
+                              + scaled(18, this));
+    }
+    return widest;
 }
 
 // The note and the channel's name get their width first. The other columns give way in turn.
@@ -393,9 +415,10 @@ void MessageTableView::applyMetrics()
             + (header()->visualIndex(column) == 0 ? indentation() : 0);
         lacking += widths[column];
     }
-    const std::pair<Column, int> narrowest[] = {{Column::MetaData, 76}, {Column::Destinations, 100},
-                                                {Column::Note, 200},    {Column::MetaData, 24},
-                                                {Column::Note, 100},    {Column::Channel, 80}};
+    const std::pair<Column, int> narrowest[] = {
+        {Column::MetaData, scaled(76, this)}, {Column::Destinations, scaled(100, this)},
+        {Column::Note, leastNoteWidth()},     {Column::MetaData, scaled(24, this)},
+        {Column::Note, scaled(100, this)},    {Column::Channel, scaled(80, this)}};
     for (const auto &[kind, least] : narrowest) {
         const auto isOfKind = [this, wanted = kind](const auto &entry) {
             return m_messages->kindOf(entry.first) == wanted;
@@ -404,8 +427,7 @@ void MessageTableView::applyMetrics()
         for (auto &entry : widths) {
             if (!isOfKind(entry) || lacking <= 0)
                 continue;
-            const int given = std::min(lacking / remaining--,
-                                       std::max(0, entry.second - scaled(least, this)));
+            const int given = std::min(lacking / remaining--, std::max(0, entry.second - least));
             entry.second -= given;
             lacking -= given;
         }
@@ -599,11 +621,8 @@ std::vector<MessageTableView::CellFilter> MessageTableView::filtersFor(
         return {};
     const Column kind = m_messages->kindOf(index.column());
     if (kind == Column::Note) {
-        const auto failed = std::ranges::find_if_not(message->connectors, &QString::isEmpty,
-                                                     &ConnectorSummary::cause);
-        const QString cause = connector           ? connector->cause
-            : failed == message->connectors.end() ? QString()
-                                                  : failed->cause;
+        const ConnectorSummary *failed = connector ? connector : m_messages->notedConnector(index);
+        const QString cause = failed ? failed->cause : QString();
         if (!cause.isEmpty())
             return {{tr("Only with this error"), causeTerm(cause, Present)},
                     {tr("Exclude this error"), causeTerm(cause, Absent), Absent}};

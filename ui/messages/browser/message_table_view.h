@@ -93,6 +93,7 @@ private:
     void addRuleActions(QMenu *menu, const QModelIndex &index);
     bool isStretched(int column) const;
     int preferredWidth(int column) const;
+    int leastNoteWidth() const;
     void applyMetrics();
     void setDelegates();
 

@@ -65,6 +65,7 @@ void SearchResultsModel::setQueries(const std::vector<MessageQuery> &queries)
 {
     beginResetModel();
     m_rows.clear();
+    setSearched(queries);
     m_search = std::make_unique<MessageSearch>(m_service, queries);
     m_wanted = 0;
     m_outdated.clear();

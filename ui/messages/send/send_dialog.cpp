@@ -62,7 +62,7 @@ QString firstFailure(const Message &message)
             errors << connector.response->error << connector.response->statusMessage;
         errors.removeAll(QString());
         return connectorLabel(connector.metaDataId, connector.connectorName) + u": "_s
-            + errorSummary(errors.value(0, messageStatusLabel(connector.status)));
+            + errorReason(errors.value(0, messageStatusLabel(connector.status)));
     }
     return {};
 }
@@ -72,8 +72,8 @@ QString explanationOf(const Message &message)
 {
     const Continuation *next = decidingContinuation(message.outcome(), message.continuations);
     if (next && std::ranges::none_of(message.connectorMessages, isOpenFailure<ConnectorMessage>)) {
-        const QString &error = next->place.error;
-        return continuationText(*next) + (error.isEmpty() ? QString() : u" · "_s + error);
+        const QString reason = errorReason(next->place.error);
+        return (reason.isEmpty() ? QString() : reason + u" · "_s) + continuationText(*next);
     }
     if (const QString failure = firstFailure(message); !failure.isEmpty())
         return failure;
