@@ -176,6 +176,8 @@ void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &cha
         const int right = rect.left() + scaled(x + chainWidth(chain.size()), font) - 1;
         painter->setPen(QPen(tokens[Token::Control], 1));
         for (auto [line, end] : {std::pair(left, left + tick), std::pair(right, right - tick)}) {
+            if (chain.size() == 1) // There is nothing to group.
+                break;
             painter->drawLine(line, bracketTop, line, bracketTop + bracketHeight);
             painter->drawLine(line, bracketTop, end, bracketTop);
             painter->drawLine(line, bracketTop + bracketHeight, end, bracketTop + bracketHeight);

@@ -2,6 +2,7 @@
 #include "ui/viewer/content_pane.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
@@ -39,13 +40,6 @@ QString emptyNoticeOf(ContentType type)
     }
 }
 
-void colorAsError(QLabel *label)
-{
-    QPalette ink; // Only this role is set: all others follow the application.
-    ink.setColor(QPalette::WindowText, Tokens::of(label->parentWidget()->palette())[Token::Error]);
-    label->setPalette(ink);
-}
-
 } // namespace
 
 ContentPane::ContentPane(QWidget *parent) : QFrame(parent), m_header(new ContentHeader(this))
@@ -57,7 +51,6 @@ ContentPane::ContentPane(QWidget *parent) : QFrame(parent), m_header(new Content
     buildBody();
     layout->addWidget(m_header);
     layout->addWidget(m_settings);
-    layout->addWidget(m_responseError);
     layout->addWidget(m_bar);
     layout->addWidget(m_views, 1);
     setNotice({});
@@ -72,11 +65,6 @@ void ContentPane::buildBody()
         action->setCheckable(true);
         m_header->addAction(action);
     }
-    m_responseError = new ElidedLabel(this);
-    m_responseError->setForegroundRole(QPalette::WindowText);
-    m_responseError->setContentsMargins(scaled(4, this), 0, scaled(4, this), 0);
-    m_responseError->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    colorAsError(m_responseError);
     m_bar = new MessageBar(this);
     m_bar->setRole(MessageBar::Role::Content);
     m_views = new ContentViews(*m_bar, this);
@@ -155,7 +143,10 @@ void ContentPane::updateHeader()
     group->setEnabled(!m_views->showsNotice() || m_views->canShow(View::Table));
     m_header->setSavable(!bytes().isEmpty());
     const std::optional<FhirCheck> &fhir = m_views->fhirCheck();
-    m_header->setVerdict(fhir ? fhir->summary() : QString(),
+    // The title of a response has room only for its code.
+    const bool hasVerdict = fhir
+        && (m_stage.type != ContentType::Response || !fhir->problems.empty());
+    m_header->setVerdict(hasVerdict ? fhir->summary() : QString(),
                          fhir && !fhir->problems.empty() ? Token::Error : Token::Text2);
     if (m_views->isCleared())
         return m_header->setType({});
@@ -176,8 +167,6 @@ void ContentPane::clearDetails()
     m_showsSettings->setVisible(false);
     m_showsXml->setVisible(false);
     m_settings->hide();
-    m_responseError->hide();
-    m_responseError->clear();
     m_payload.reset();
     m_views->noticePage()->setLinks(NoticePage::StorageLink::Hidden, {});
 }
@@ -281,15 +270,21 @@ void ContentPane::showSource()
 
 void ContentPane::showResponse(const Response &response)
 {
-    // A reason phrase is the peer's own text.
-    const QString line = m_source.httpHead
-        ? m_source.httpHead->startLine.section(u' ', 0, m_mask ? 0 : -1)
-        : hidden(response.statusMessage);
-    m_header->setDetail(line, response.status);
-    const QString error = hidden(response.error).left(4000);
-    m_responseError->setText(error.left(300).simplified());
-    m_responseError->setToolTip(Qt::convertFromPlainText(error, Qt::WhiteSpaceNormal));
-    m_responseError->setVisible(!response.error.isEmpty());
+    if (m_source.httpHead) { // A reason phrase is the peer's own text.
+        return m_header->setDetail(m_source.httpHead->startLine.section(u' ', 0, m_mask ? 0 : -1),
+                                   response.status);
+    }
+    if (response.error.isEmpty())
+        return m_header->setDetail(hidden(response.statusMessage), response.status);
+    // The reason is stated once: by the response itself, in place of an empty one, or in the title.
+    constexpr qsizetype searchedBytes = 1 << 16;
+    const QString reason = errorReason(response.error).left(1000);
+    const bool isEmpty = m_source.content.data.isEmpty();
+    if (isEmpty)
+        m_source.emptyNotice = hidden(reason);
+    const bool isStated = isEmpty
+        || m_source.content.data.left(searchedBytes).contains(reason.toUtf8());
+    m_header->setDetail(isStated ? QString() : hidden(reason), response.status);
 }
 
 // A subject, file name or query can also identify the patient.
@@ -350,13 +345,6 @@ void ContentPane::saveAs(const QString &fileName)
     if (path.isEmpty())
         return;
     saveContent(isDicomFile ? authoring::dicomFileOf(bytes()) : bytes(), path, *m_bar);
-}
-
-void ContentPane::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange && m_responseError)
-        colorAsError(m_responseError);
 }
 
 void ContentPane::paintEvent(QPaintEvent *)

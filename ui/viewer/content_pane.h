@@ -8,8 +8,6 @@
 
 #include <memory>
 
-class QLabel;
-
 namespace millrace::ui {
 
 class MessageBar;
@@ -114,7 +112,6 @@ Q_SIGNALS:
 
 protected:
     void paintEvent(QPaintEvent *event) override;
-    void changeEvent(QEvent *event) override;
 
 private:
     void buildBody();
@@ -142,7 +139,6 @@ private:
     QAction *m_showsSettings = nullptr;
     QAction *m_showsXml = nullptr; ///< Shows all of the Sent content instead of its payload.
     SentSettings *m_settings = nullptr;
-    QLabel *m_responseError = nullptr;
     MessageBar *m_bar = nullptr;
     ContentViews *m_views = nullptr;
 };

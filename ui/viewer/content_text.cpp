@@ -627,11 +627,11 @@ void ContentText::paintDifferences(QPainter &painter, Layer layer)
 void ContentText::paintHits(QPainter &painter, Layer layer)
 {
     const Tokens &tokens = Tokens::of(palette());
-    painter.setPen(tokens[Token::Warning]);
+    painter.setPen(tokens[Token::Accent]); // Changes are amber.
     painter.setBrush(Qt::NoBrush);
     for (const QRectF &rect : visibleRects(m_hits)) {
         if (layer == Layer::BelowText)
-            painter.fillRect(rect, tokens[Token::WarningFill]);
+            painter.fillRect(rect, tokens[Token::QuietSelection]);
         else
             painter.drawRect(
                 QRectF(rect.left() - 0.5, rect.top() - 0.5, rect.width(), rect.height() + 1));

@@ -26,6 +26,7 @@
 #include <QHeaderView>
 #include <QMenu>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QTextBlock>
@@ -310,6 +311,18 @@ void MessageDetails::fillErrors()
         cursor.insertText(shownError(m_mask ? m_mask->hidden(attempt.reason) : attempt.reason),
                           quiet);
     }
+    // Wrapping would move the caret away from the place that it marks in the line above.
+    static const QRegularExpression caret(uR"(^[\s|]*\^+$)"_s);
+    QTextBlockFormat unwrapped;
+    unwrapped.setNonBreakableLines(true);
+    for (QTextBlock line = m_errors->document()->begin().next(); line.isValid();
+         line = line.next()) {
+        if (line.text().contains(caret)) {
+            QTextCursor(line).mergeBlockFormat(unwrapped);
+            QTextCursor(line.previous()).mergeBlockFormat(unwrapped);
+        }
+    }
+    m_errors->moveCursor(QTextCursor::Start);
     m_tabs->setTabData(int(Page::Errors), m_errorCount > 0);
     m_tabs->setAccessibleTabName(int(Page::Errors), tr("Errors, %1").arg(m_errorCount));
 }

@@ -198,17 +198,21 @@ void MessagePanes::revealErrors()
         return;
     const std::vector<ConnectorMessage> &connectors = m_message->connectorMessages;
     const auto failed = std::ranges::find_if(connectors, hasFailed);
-    if (failed == connectors.end()) {
+    // The Response pane has the reason of a refusal, so Changes is of more use then.
+    const bool needsErrors = failed != connectors.end()
+        && !(failed->sendResult == SendResult::Refused && failed->response
+             && failed->responseError.isEmpty());
+    if (!needsErrors) {
         const std::optional<int> before = std::exchange(m_pageBeforeErrors, std::nullopt);
         if (before && m_details->page() == Page::Errors)
             m_details->setPage(Page(*before));
-        return;
-    }
-    // From one failed message to the next, the page stays as the user has left it.
-    if (!m_pageBeforeErrors) {
+    } else if (!m_pageBeforeErrors) {
+        // From one failed message to the next, the page stays as the user has left it.
         m_pageBeforeErrors = int(m_details->page());
         m_details->setPage(Page::Errors);
     }
+    if (failed == connectors.end())
+        return;
     const ConnectorMessage *shown = findConnector(*m_message, destination());
     if (!m_isDestinationChosen && !failed->isSource() && !(shown && hasFailed(*shown)))
         follow(failed->metaDataId);
@@ -379,7 +383,7 @@ void MessagePanes::fillPane(ContentPane *pane)
     if (m_awaitsMask)
         return pane->setNotice(tr("Masking…"));
     if (!m_message)
-        return pane->setNotice(m_notice);
+        return pane->setNotice(pane == this->pane(1) ? m_notice : QString());
     StageContent stage = stageContent(*m_message, m_channel, pane->stage());
     // "Same as Encoded" reads as "same as pane 3", which may show that of another connector.
     const ContentType type = earlierType(pane->stage().type);

@@ -4,6 +4,7 @@
 #include "engine/authoring/content/dicom_view.h"
 #include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/status_chip.h"
 #include "ui/viewer/patient_mask.h"
@@ -140,9 +141,9 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
         return StageContentTr::tr("Not sent yet: the message is in the queue.");
     if (comesAfterSending(type) && !connector.responseError.isEmpty())
         return StageContentTr::tr("Not available: response processing failed. %1")
-            .arg(firstLine(connector.responseError));
+            .arg(errorReason(connector.responseError));
     if (comesAfterSending(type) && !connector.processingError.isEmpty())
-        return StageContentTr::tr("No response: %1").arg(firstLine(connector.processingError));
+        return StageContentTr::tr("No response: %1").arg(errorReason(connector.processingError));
     if (type == ContentType::Response)
         return isSource ? StageContentTr::tr("No response was returned to the sender.")
                         : StageContentTr::tr("No response was stored.");
@@ -387,8 +388,10 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
     else
         stage.reason = notMadeReason(message, *connector, config, key.type);
     for (const QString &error : {connector->processingError, connector->responseError}) {
-        if (const QString line = firstLine(error); !line.isEmpty() && stage.reason.endsWith(line))
-            stage.quotedError = line;
+        for (const QString &quote : {firstLine(error), errorReason(error)}) {
+            if (quote.size() > stage.quotedError.size() && stage.reason.endsWith(quote))
+                stage.quotedError = quote;
+        }
     }
     return stage;
 }

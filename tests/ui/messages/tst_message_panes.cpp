@@ -255,9 +255,17 @@ void tst_MessagePanes::responsePanel()
             labels += label->text();
     }
     QCOMPARE(m_panes->pane(5)->findChild<ChipLabel *>()->accessibleName(), u"Error"_s);
-    for (const char *wanted : {"NACK", "Unknown patient 000123"})
-        QVERIFY2(labels.contains(QString::fromLatin1(wanted)),
-                 qPrintable(labels.join(QLatin1Char('|'))));
+    const QString reason = u"Unknown patient 000123"_s;
+    QCOMPARE(labels.filter(reason).size() + shownText(m_panes->pane(5)).count(reason), 1);
+
+    Message unsent = message();
+    unsent.connectorMessages.back().response = Response{
+        MessageStatus::Error,
+        {},
+        u"Error connecting to a:1: Connection refused"_s,
+        u"TCP Sender error\nERROR MESSAGE: Error connecting to a:1: Connection refused"_s};
+    m_panes->setMessage(unsent);
+    QCOMPARE(m_panes->pane(5)->notice(), u"Connection refused"_s);
 }
 
 void tst_MessagePanes::emptyContentKeepsNoOtherNotice()
@@ -433,6 +441,9 @@ void tst_MessagePanes::revealsErrors()
     m_panes->setDestination(1);
     QCOMPARE(show(message()), Page::Errors);
     QCOMPARE(m_panes->destination(), 1); // The user has chosen it.
+    Message refused = message();
+    refused.connectorMessages.back().sendResult = SendResult::Refused;
+    QCOMPARE(show(refused), Page::Info); // The Response pane has its reason.
 }
 
 void tst_MessagePanes::namesTheRejectingRule()
