@@ -11045,6 +11045,22 @@
 <context>
     <name>millrace::ui::FieldsView</name>
     <message>
+        <source>New object</source>
+        <translation>Neues Objekt</translation>
+    </message>
+    <message>
+        <source>Missing object</source>
+        <translation>Fehlendes Objekt</translation>
+    </message>
+    <message>
+        <source>New element</source>
+        <translation>Neues Element</translation>
+    </message>
+    <message>
+        <source>Missing element</source>
+        <translation>Fehlendes Element</translation>
+    </message>
+    <message>
         <source>%1 %</source>
         <translation>%1 %</translation>
     </message>

@@ -124,7 +124,12 @@ QString changeName(const FieldChange &change)
         return FieldsView::tr("Less frequent");
     switch (change.part) {
     case MessageType: return isNew ? FieldsView::tr("New type") : FieldsView::tr("Missing type");
-    case Segment: return isNew ? FieldsView::tr("New segment") : FieldsView::tr("Missing segment");
+    case Segment:
+        if (change.path.startsWith(u'$'))
+            return isNew ? FieldsView::tr("New object") : FieldsView::tr("Missing object");
+        if (change.path.startsWith(u'/'))
+            return isNew ? FieldsView::tr("New element") : FieldsView::tr("Missing element");
+        return isNew ? FieldsView::tr("New segment") : FieldsView::tr("Missing segment");
     case Field: return isNew ? FieldsView::tr("New field") : FieldsView::tr("Missing field");
     case Value: break;
     }
