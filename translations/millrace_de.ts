@@ -17523,6 +17523,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::ScriptMarks</name>
     <message>
+        <source>(removed)</source>
+        <translation>(entfernt)</translation>
+    </message>
+    <message>
         <source>… %1 times</source>
         <translation>… %1-mal</translation>
     </message>

@@ -230,17 +230,18 @@ OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &
     }
     QString text;
     QString only;
-    const auto add = [&](const QString &name, const QString &value) {
+    const auto add = [&](const QString &name, const std::optional<QString> &value) {
         if (text.size() >= maxNoteLength)
             return only.clear();
-        const QString shown = value.isEmpty() ? u"''"_s
-                                              : mask.value(value.left(maxNoteLength).simplified());
+        const QString shown = !value ? ScriptMarks::tr("(removed)")
+            : value->isEmpty()       ? u"''"_s
+                                     : mask.value(value->left(maxNoteLength).simplified());
         only = text.isEmpty() ? shown : QString();
         text += (text.isEmpty() ? QString() : u", "_s)
             + (name.isEmpty() ? shown : name + u" = "_s + shown);
     };
     for (const ContentChange &change : run.changes[index])
-        add(change.name, change.after);
+        add(change.name, change.range ? std::optional(change.after) : std::nullopt);
     for (const MapChange &change : outcome.mapChanges)
         add(mask.name(change.key), change.value.value_or(u"null"_s));
     return {u"check"_s, Token::Good, text, only};

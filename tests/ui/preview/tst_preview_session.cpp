@@ -7,8 +7,10 @@
 #include "tests/ui/preview_channel.h"
 #include "ui/code/line_shift.h"
 #include "ui/document/channel_documents.h"
+#include "ui/preview/content_changes.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/script_marks.h"
 #include "ui/problems/problem_list.h"
 #include "ui/viewer/stack_frames.h"
 
@@ -356,6 +358,19 @@ private Q_SLOTS:
             QCOMPARE(frames[at].location, locations[at]);
             QCOMPARE(error.mid(frames[at].start, frames[at].length), locations[at].toString());
         }
+    }
+
+    void aRemovedItemIsNotShownAsEmpty()
+    {
+        const auto resultOf = [](const QByteArray &after) {
+            PreviewRun run;
+            run.result.elements.emplace_back();
+            run.changes.push_back(contentChanges(preparedContent({"{\"a\":[\"x\",\"y\"]}", {}}),
+                                                 preparedContent({after, {}})));
+            return outcomeText(run, 0, {false, nullptr}).text;
+        };
+        QVERIFY(resultOf("{\"a\":[\"x\"]}").endsWith(u"= (removed)"_s));
+        QVERIFY(resultOf("{\"a\":[\"x\",\"\"]}").endsWith(u"= ''"_s));
     }
 };
 
