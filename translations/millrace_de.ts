@@ -14890,10 +14890,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichten</translation>
     </message>
     <message>
-        <source>received since the statistics were cleared</source>
-        <translation>empfangen seit dem Zurücksetzen der Statistik</translation>
-    </message>
-    <message>
         <source>Tests</source>
         <translation>Tests</translation>
     </message>

@@ -102,12 +102,8 @@ std::vector<OutlineRow> outlineRows(const EditedChannel &edited, const ChannelLi
          0,
          countDetail(size_t(texts.size() - std::ranges::count_if(texts, isEmptyScript)))});
     const ChannelSnapshot *snapshot = edited.snapshot();
-    const QString received = grouped(snapshot ? snapshot->statistics.current.received : 0);
-    rows.push_back({.text = OutlineTr::tr("Messages"),
-                    .target = {PageId::Messages, id},
-                    .detail = received,
-                    .longDetail = OutlineTr::tr("received since the statistics were cleared"),
-                    .startsGroup = true});
+    rows.push_back(
+        {.text = OutlineTr::tr("Messages"), .target = {PageId::Messages, id}, .startsGroup = true});
     rows.push_back({OutlineTr::tr("Tests"), {PageId::Tests, id}});
     rows.push_back({OutlineTr::tr("Revisions"),
                     {PageId::History, id},

@@ -500,6 +500,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY(!deploy->isEnabled());
         QCOMPARE(described(u"Scripts"_s), u"Scripts, 1, 1 error"_s);
+        QCOMPARE(described(u"Messages"_s), u"Messages"_s); // No counter says how many are stored.
         QVERIFY(described(u"Destinations"_s).contains(u"error"_s));
         document()->undoStack()->undo();
         QVERIFY(waitForIdle());
