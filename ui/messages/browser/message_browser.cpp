@@ -348,12 +348,10 @@ std::optional<MessageQuery> MessageBrowser::sameCauseQuery() const
             return std::nullopt;
         query = *searched;
         query.causes = {group->cause};
-    } else if (const MessageSummary *message = m_model->summary(m_table->currentIndex());
-               message && view() == View::List) {
-        for (const ConnectorSummary &connector : message->connectors) {
-            if (query.causes.isEmpty() && isOpenFailure(connector) && !connector.cause.isEmpty())
-                query.causes = {connector.cause};
-        }
+    } else if (const ConnectorSummary *noted = m_model->notedConnector(m_table->currentIndex());
+               noted && view() == View::List) {
+        if (isOpenFailure(*noted) && !noted->cause.isEmpty())
+            query.causes = {noted->cause};
     }
     query.outcomes = {MessageOutcome::Failed};
     return query.causes.isEmpty() ? std::nullopt : std::optional(query);
