@@ -14487,6 +14487,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>With attachments</source>
         <translation>Mit Anhängen</translation>
     </message>
+    <message>
+        <source>Edited and resent from %1</source>
+        <translation>Bearbeitet und erneut gesendet von %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageLoader</name>

@@ -728,6 +728,7 @@ Result<DispatchResult> ReprocessJobs::sendEdited(const ChannelId &id, RawMessage
         return step.error();
     // The maps of skipped destinations are left out too: it may be another patient's message now.
     removeRunRecords(edited.sourceMap);
+    edited.sourceMap.insert(editedFromKey, Value(qint64(edited.reprocessing->messageId)));
     if (step) {
         edited.destinationIds = step->input.destinationIds;
         edited.reprocessing = step->input.reprocessing;

@@ -160,6 +160,7 @@ struct MessageSummary
     QString resolutionNote = {}; ///< What the user who resolved its failures has written.
     std::optional<MessageId> importId = {}; ///< See Message::importId.
     bool hasAttachments = false;
+    bool isEdited = false; ///< Whether it is an edited copy of `originalId`.
 
     MessageOutcome outcome() const { return outcomeOf(connectors, processed, continuations); }
 };

@@ -12,6 +12,10 @@ namespace millrace {
 /// The error of a connector whose failure stays open because its repair was filtered.
 inline const QString filteredRepairError = u"The repair was filtered, and has sent nothing."_s;
 
+/// The key of the source map under which an edited copy has the ID of its original. A plain copy of
+/// that message inherits the entry, so compare it with Message::originalId.
+inline const QString editedFromKey = u"editedFrom"_s;
+
 /// Returns the connectors that the entry `key` of a source map lists, in its order.
 std::vector<MetaDataId> listedConnectors(const ValueMap &sourceMap, const QString &key);
 /// Returns whether that entry lists the connector `id`.

@@ -372,7 +372,7 @@ STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, se
        errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings, resolvedBy, error,
        cause, errorLocation, sendResult, doubt, routes);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
-       originalId, origin, continuations, resolutionNote, importId, hasAttachments);
+       originalId, origin, continuations, resolutionNote, importId, hasAttachments, isEdited);
 STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
 STRUCT(NumberRange, from, to);
 STRUCT(ContentCondition, text, kind, types, wanted, field);

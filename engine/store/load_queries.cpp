@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/content_type.h"
 #include "engine/model/error_text.h"
+#include "engine/model/repair_records.h"
 #include "engine/store/content_codec.h"
 #include "engine/store/message_paths.h"
 #include "engine/store/message_rows.h"
@@ -106,6 +107,32 @@ Result<void> markAttachments(const ChannelRows &channel, const QString &ids, Sum
     while (owners.next()) {
         if (const auto row = rows.find(owners.value(0).toLongLong()); row != rows.end())
             row->second.hasAttachments = true;
+    }
+    return {};
+}
+
+Result<void> markEditedCopies(const ChannelRows &channel, Summaries &rows)
+{
+    std::vector<MessageId> copies;
+    for (const auto &[id, row] : rows) {
+        if (row.originalId)
+            copies.push_back(id);
+    }
+    if (copies.empty())
+        return {};
+    ASSIGN_OR_RETURN(QSqlQuery found,
+                     channel.connection.query(
+                         u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND metadata_id = 0"
+                         " AND content_type = %4"_s.arg(
+                             contentColumns, QString::number(channel.local), sqlList(copies),
+                             QString::number(int(ContentType::SourceMap)))));
+    while (found.next()) {
+        const Result<QByteArray> content = contentOf(channel, found);
+        if (!content || !content->contains(editedFromKey.toUtf8()))
+            continue;
+        MessageSummary &row = rows.at(found.value(0).toLongLong());
+        const Result<ValueMap> map = mapFromStored(*content);
+        row.isEdited = map && map->value(editedFromKey).toText().toLongLong() == row.originalId;
     }
     return {};
 }
@@ -438,7 +465,7 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     // A damaged page of content must not hide the list. load() reports it for each message.
     for (const Result<void> &added :
          {addRawSizes(channel, ids, rows), addErrors(channel, rows), addRemarks(channel, ids, rows),
-          markAttachments(channel, ids, rows)}) {
+          markAttachments(channel, ids, rows), markEditedCopies(channel, rows)}) {
         if (!added && added.error().code != ErrorCode::Corrupt)
             return added.error();
     }

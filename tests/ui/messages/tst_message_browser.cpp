@@ -54,6 +54,7 @@ private Q_SLOTS:
     void showsEmptyChannelNotice();
     void newMessagesAppearAndCanBeRead();
     void liveOff();
+    void marksEditedCopies();
     void marksAttachments();
     void filters();
     void highlightsSearchMatches();
@@ -146,6 +147,20 @@ void tst_MessageBrowser::marksAttachments()
     };
     QCOMPARE(note(0), u"With attachments"_s);
     QCOMPARE(note(1), QString());
+}
+
+void tst_MessageBrowser::marksEditedCopies()
+{
+    send(1, 1);
+    RawMessage edited;
+    edited.content = adt(2);
+    edited.reprocessing = Reprocessing{.messageId = 1};
+    QVERIFY(await(m_engine->messages().send(m_channel, edited)).ok());
+    open();
+    QVERIFY(waitForIdle());
+    const QModelIndex note = model()->index(0, model()->columnOf(MessageListModel::Column::Note));
+    QVERIFY2(note.data().toString().startsWith(u"Edited and resent from 1"_s),
+             qPrintable(note.data().toString()));
 }
 
 void tst_MessageBrowser::liveOff()

@@ -346,7 +346,8 @@ QString MessageListModel::noteText(int row) const
     if (message.importId)
         parts += tr("Imported, originally %1").arg(grouped(*message.importId));
     if (message.originalId)
-        parts += tr("Resent from %1").arg(grouped(*message.originalId));
+        parts += (message.isEdited ? tr("Edited and resent from %1") : tr("Resent from %1"))
+                     .arg(grouped(*message.originalId));
     parts.removeAll(QString());
     return parts.join(u" · "_s);
 }
