@@ -260,7 +260,7 @@ class Oracle:
         """Returns whether a default repair may leave a failure of this destination alone."""
         number = channel.destinations.index(link) + 1
         if self.kills and any(
-            row.send_result(number) == "may-have-arrived"
+            "may-have-arrived" in row.send_results(number)
             for row in self.rows_of(channel, message_id).values()
         ):
             return True

@@ -70,6 +70,11 @@ class StoredMessage:
     def send_result(self, number):
         return self.connectors.get(number, {}).get("sendResult")
 
+    def send_results(self, number):
+        """Returns the results of all attempts that the message shows for a connector."""
+        earlier = [each for each in self.earlier_attempts if each["metaDataId"] == number]
+        return [each.get("sendResult") for each in earlier] + [self.send_result(number)]
+
     def attempt(self, number):
         """Returns a value that changes whenever the connector works on the message."""
         fields = "status", "sendAttempts", "receivedDate", "sendDate", "responseDate"
