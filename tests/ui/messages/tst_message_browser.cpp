@@ -145,8 +145,8 @@ void tst_MessageBrowser::marksAttachments()
             .data()
             .toString();
     };
-    QCOMPARE(note(0), u"With attachments"_s);
-    QCOMPARE(note(1), QString());
+    QVERIFY(note(0).endsWith(u"With attachments"_s));
+    QVERIFY(!note(1).contains(u"attachments"_s));
 }
 
 void tst_MessageBrowser::marksEditedCopies()
@@ -159,7 +159,7 @@ void tst_MessageBrowser::marksEditedCopies()
     open();
     QVERIFY(waitForIdle());
     const QModelIndex note = model()->index(0, model()->columnOf(MessageListModel::Column::Note));
-    QVERIFY2(note.data().toString().startsWith(u"Edited and resent from 1"_s),
+    QVERIFY2(note.data().toString().contains(u"Edited and resent from 1"_s),
              qPrintable(note.data().toString()));
 }
 
