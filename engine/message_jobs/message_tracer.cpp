@@ -102,10 +102,30 @@ private:
         return sender.summary.receivedDate <= target.summary.receivedDate;
     }
 
+    // A resent copy has come the same way as its original.
+    Result<void> inheritOrigin(TracedMessage &copy)
+    {
+        const auto channel = m_repository.find(copy.channelId);
+        MessageSummary earlier = copy.summary;
+        while (channel && !earlier.origin && earlier.originalId
+               && *earlier.originalId < earlier.messageId) {
+            ASSIGN_OR_RETURN(const auto found, findById(*channel, *earlier.originalId));
+            if (found.empty())
+                break;
+            earlier = found.front().summary;
+        }
+        copy.summary.origin = earlier.origin;
+        return {};
+    }
+
     Result<void> addSenders()
     {
         std::vector<TracedMessage> &messages = m_trace.messages;
-        while (const std::optional<MessageOrigin> origin = messages.back().summary.origin) {
+        for (;;) {
+            RETURN_IF_ERROR(inheritOrigin(messages.back()));
+            const std::optional<MessageOrigin> origin = messages.back().summary.origin;
+            if (!origin)
+                break;
             const auto channel = m_repository.find(origin->channelId);
             const auto found = channel ? findById(*channel, origin->messageId)
                                        : Result(std::vector<TracedMessage>());

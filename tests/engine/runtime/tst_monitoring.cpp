@@ -88,6 +88,19 @@ private Q_SLOTS:
         QCOMPARE(traced.gaps.at(0).kind, TraceGap::Kind::TooMany);
     }
 
+    void traceOfAResentCopyHasTheSenderOfItsOriginal()
+    {
+        deploy({.name = "end"});
+        deploy({.name = "in", .targets = {"end"}});
+        send(u"in"_s);
+        RawMessage copy;
+        copy.content = "again";
+        copy.reprocessing = Reprocessing{1};
+        QVERIFY(m_engine->messages().send(u"end"_s, copy).result());
+        QCOMPARE(links(trace(u"end"_s, 2)),
+                 (QStringList{u"end 1 < in 1/1"_s, u"end 2 < in 1/1"_s, u"in 1"_s}));
+    }
+
     void traceQuotesNoMessage()
     {
         deploy({.name = "in", .step = "throw new TypeError(msg);"});
