@@ -212,10 +212,17 @@ void updateOptionalElements(const ConnectorTypeInfo &type, PropertyTree &propert
                 return each.path == element.path
                     && conditionHolds(type, properties, each.whenKey, each.whenValues);
             });
-        if (active != type.optionalElements.end())
+        if (active != type.optionalElements.end()) {
             completeOptionalElement(type, *active, properties);
-        else if (element.whenKey == changedKey)
-            removeSetting(properties, element.path);
+        } else if (element.whenKey == changedKey) {
+            // An element stays if its switch would vanish with it, and could not be turned on
+            // again.
+            PropertyTree without = properties;
+            removeSetting(without, element.path);
+            const PropertySpec *spec = specByKey(type, changedKey);
+            if (!spec || isInUse(*spec, type, without) || !isInUse(*spec, type, properties))
+                properties = std::move(without);
+        }
     }
 }
 

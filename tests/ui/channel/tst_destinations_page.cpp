@@ -491,6 +491,22 @@ private Q_SLOTS:
         QCOMPARE(header->count() - header->hiddenSectionCount(), int(allStorageModes.size()));
     }
 
+    void tlsManagerCanBeTurnedOnAgain()
+    {
+        const QByteArray plugin =
+            "pluginProperties/"
+            "org.openintegrationengine.tlsmanager.shared.properties.TLSConnectorProperties/";
+        const QByteArray key = plugin + "isTlsManagerEnabled";
+        const ConnectorTypeInfo &type = typeNamed(u"HTTP Sender"_s);
+        PropertyTree properties;
+        properties.set(key, "false");
+        properties.set(QByteArray(plugin + "serverCertificateAlias"), "lab");
+        updateOptionalElements(type, properties, key);
+        QCOMPARE(properties.value(QByteArray(plugin + "serverCertificateAlias")), "lab");
+        QVERIFY(isInUse(*std::ranges::find(type.properties, key, &PropertySpec::key), type,
+                        properties));
+    }
+
     void theSentenceFollowsTheOptions()
     {
         ChannelConfig channel;
