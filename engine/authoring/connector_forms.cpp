@@ -44,6 +44,8 @@ bool isFolded(const PropertySpec &spec, const ConnectorTypeInfo &type)
     if (type.mode == ConnectorMode::Source || spec.group == PropertyGroup::Authentication
         || spec.group == PropertyGroup::Tls)
         return false;
+    if (spec.key == "outputAppend") // If it is off, each message can overwrite the last one.
+        return false;
     return spec.kind == PropertyKind::Duration || spec.kind == PropertyKind::Encoding
         || (spec.kind == PropertyKind::Flag && !revealsField(spec, type.properties));
 }

@@ -147,8 +147,7 @@ std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs)
     std::vector<std::pair<OrderedGroup, const PropertySpec *>> placed;
     for (const PropertySpec &spec : specs)
         placed.emplace_back(connectorGroupOf(spec, specs), &spec);
-    // A template comes after the short settings of its group, because it takes the remaining
-    // height.
+    // A template comes after the short settings of its group, because it grows with its text.
     std::ranges::stable_sort(placed, {}, [](const auto &each) {
         return std::pair(each.first.order,
                          isEditorKind(each.second->kind) && !isCode(*each.second));

@@ -24,7 +24,6 @@ constexpr double moreLineHeight = 22;
 constexpr double labelGap = 12;
 constexpr double maxLabelWidth = 176;
 constexpr double arrowWidth = 16;
-constexpr double minTemplateHeight = 64;
 constexpr double minCodeHeight = 120;
 } // namespace
 
@@ -123,10 +122,9 @@ void FormRow::fillHeight()
     m_field->fillHeight();
     // The editor's own size hint would make the form scroll.
     m_field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_field->setMinimumHeight(scaled(isCode(spec()) ? minCodeHeight : minTemplateHeight, this));
-    const int row = isCode(spec()) ? 1 : 0;
-    m_grid->setRowMinimumHeight(row, m_field->minimumHeight());
-    m_grid->setRowStretch(row, 1);
+    m_field->setMinimumHeight(scaled(minCodeHeight, this));
+    m_grid->setRowMinimumHeight(1, m_field->minimumHeight());
+    m_grid->setRowStretch(1, 1);
 }
 
 void FormRow::setProblem(const QString &sentence)

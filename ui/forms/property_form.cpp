@@ -110,7 +110,7 @@ void PropertyForm::addRows(FormSection &section, const FormGroup &group)
         shown.insert(shown.end(), keys.begin(), keys.end());
         auto *row = new FormRow(field, &section);
         section.addRow(row);
-        if (m_fillsHeight && isEditorKind(spec.kind) && !section.isRare(*row)
+        if (m_fillsHeight && isCode(spec) && !section.isRare(*row)
             && group.column == FormColumn::Left) {
             row->fillHeight();
             static_cast<QBoxLayout *>(section.layout())->setStretchFactor(row, 1);
@@ -242,7 +242,7 @@ void PropertyForm::updateVisibility()
     shareHeight();
 }
 
-// The spare height of the left column goes to its editors, or else below its last row.
+// The spare height of the left column goes to its scripts and SQL, or else below its last row.
 void PropertyForm::shareHeight()
 {
     QVBoxLayout *left = m_columns[int(FormColumn::Left)];
@@ -250,7 +250,7 @@ void PropertyForm::shareHeight()
     for (FormSection *section : m_sections) {
         const bool takes = m_fillsHeight && section->column() == FormColumn::Left
             && std::ranges::any_of(section->rows(), [section](const FormRow *row) {
-                               return row->isWanted() && isEditorKind(row->spec().kind)
+                               return row->isWanted() && isCode(row->spec())
                                    && !section->isRare(*row);
                            });
         isTaken = (left->setStretchFactor(section, takes ? 1 : 0) && takes) || isTaken;

@@ -72,7 +72,7 @@ public:
     /// Starts the form with a heading and a row for `field`, which show() keeps. A group with the
     /// same title continues below them. Takes ownership of `field`. Call it once, before show().
     void setLead(const QString &title, const QString &label, QWidget *field);
-    /// Lets the editors in the left column share the spare height, from the next show() on.
+    /// Lets the code in the left column share the spare height, from the next show() on.
     void fillHeight() { m_fillsHeight = true; }
     /// Forces a single column at any width.
     void setSingleColumn(bool isSingle);

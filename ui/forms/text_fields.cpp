@@ -209,7 +209,10 @@ void MultiLineField::fitHeight()
 {
     if (m_text->sizePolicy().verticalPolicy() != QSizePolicy::Fixed)
         return; // See fillHeight().
-    const int lines = std::clamp(m_text->blockCount(), minVisibleLines, maxVisibleLines);
+    constexpr int typicalColumns = 40; // Long lines wrap.
+    const int needed = std::max(m_text->blockCount(),
+                                m_text->document()->characterCount() / typicalColumns);
+    const int lines = std::clamp(needed, minVisibleLines, maxVisibleLines);
     m_text->setFixedHeight(m_text->fontMetrics().lineSpacing() * lines + scaled(16, this));
 }
 
