@@ -245,11 +245,13 @@ void DestinationsView::edit(const QString &text, const std::function<void(Proper
 void DestinationsView::add(const ConnectorTypeInfo &type)
 {
     MetaDataId id = -1;
-    const QString name = freeDestinationName(m_document.channel(), tr("Destination"));
-    edit(tr("Add destination"),
-         [&](PropertyTree &document) { id = addDestination(document, name, type); });
+    edit(tr("Add destination"), [&](PropertyTree &document) {
+        id = addDestination(document, {}, type);
+        const QString name = freeDestinationName(m_document.channel(), tr("Destination"), id);
+        connectorElement(document, id)->set("name", name.toUtf8());
+    });
     select(id);
-    m_pane->focusForm();
+    m_pane->form()->startFilling();
 }
 
 void DestinationsView::duplicate()

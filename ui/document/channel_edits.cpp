@@ -342,14 +342,14 @@ void setAttachmentHandler(PropertyTree &document, const AttachmentHandlerConfig 
              {{"string", {}, it.key().toUtf8(), {}}, {"string", {}, it.value().toUtf8(), {}}}});
 }
 
-QString freeDestinationName(const ChannelConfig &channel, const QString &base)
+QString freeDestinationName(const ChannelConfig &channel, const QString &base, MetaDataId id)
 {
     const auto isTaken = [&](const QString &name) {
         return std::any_of(
             channel.destinations.begin(), channel.destinations.end(),
             [&](const ConnectorConfig &destination) { return destination.name == name; });
     };
-    for (int number = 1;; ++number) {
+    for (int number = id;; ++number) {
         const QString name = u"%1 %2"_s.arg(base).arg(number);
         if (!isTaken(name))
             return name;

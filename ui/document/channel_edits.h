@@ -51,8 +51,8 @@ void setDependencies(PropertyTree &document, const std::vector<ChannelId> &ids);
 /// earlier properties are used instead; see TypeMemory.
 void setAttachmentHandler(PropertyTree &document, const AttachmentHandlerConfig &handler);
 
-/// Returns an unused destination name derived from `base`, such as "Destination 2".
-QString freeDestinationName(const ChannelConfig &channel, const QString &base);
+/// Returns an unused name for the destination `id`, such as "Destination 2" for D2.
+QString freeDestinationName(const ChannelConfig &channel, const QString &base, MetaDataId id);
 
 /// The OIE version that newly created elements declare.
 inline constexpr char fileVersion[] = "4.5.2";

@@ -77,6 +77,7 @@ void PropertyForm::show(const std::vector<FormGroup> &groups, Locate locate, con
     m_edited = nullptr;
     m_refused = nullptr;
     m_specs.clear();
+    m_unvisited.clear();
     m_rows.clear();
     for (FormSection *section : m_sections)
         delete section;
@@ -123,6 +124,7 @@ void PropertyForm::addRows(FormSection &section, const FormGroup &group)
         });
         connect(field, &PropertyField::left, this, [this, row] {
             m_document.endMerging();
+            std::erase(m_unvisited, row);
             check(*row);
         });
     }
@@ -166,7 +168,7 @@ void PropertyForm::check(FormRow &row)
     const PropertyTree *tree = properties();
     if (!tree)
         return;
-    if (&row == m_refused)
+    if (&row == m_refused || std::ranges::count(m_unvisited, &row) > 0)
         return;
     if (const auto problem = propertyProblem(row.spec(), *tree)) {
         row.setProblem(*problem);
@@ -304,6 +306,18 @@ bool PropertyForm::goToFirstField()
     const auto first = std::ranges::find_if(
         m_rows, [this](const FormRow *row) { return row->isVisibleTo(this); });
     return first != m_rows.end() && goTo((*first)->spec().key);
+}
+
+void PropertyForm::startFilling()
+{
+    m_unvisited = m_rows;
+    for (FormRow *row : m_rows)
+        row->setProblem({});
+    const auto first = std::ranges::find_if(m_rows, [this](const FormRow *row) {
+        return row->isVisibleTo(this) && qobject_cast<QLineEdit *>(row->field()->editor());
+    });
+    if (first == m_rows.end() || !goTo((*first)->spec().key))
+        goToFirstField();
 }
 
 FormRow *PropertyForm::rowOf(const QByteArray &key) const

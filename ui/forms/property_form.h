@@ -65,6 +65,9 @@ public:
     using Applies = std::function<bool(const PropertyTree &properties, const PropertySpec &spec)>;
     /// Hides the fields that do not apply, unless they have an error or the focus.
     void setApplies(Applies applies) { m_applies = std::move(applies); }
+    /// For settings that have just been created: focuses the first line of text, and shows a
+    /// field's error only once the user has left that field, or after the next show().
+    void startFilling();
     /// Sets error messages by property key, shown at fields that pass the form's own validation.
     void setExternalProblems(std::map<QByteArray, QString> sentences);
     /// Shows warnings by property key, until their field is edited or show() is called.
@@ -109,6 +112,7 @@ private:
     std::vector<PropertySpec> m_specs;
     std::vector<FormSection *> m_sections;
     std::vector<FormRow *> m_rows;
+    std::vector<FormRow *> m_unvisited; ///< See startFilling().
     PropertyField *m_current = nullptr;
     FormRow *m_edited = nullptr; ///< The row whose edit is being applied.
     FormRow *m_refused = nullptr; ///< The row whose edit the document rejected.

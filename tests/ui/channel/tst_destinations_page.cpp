@@ -20,6 +20,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -505,6 +506,24 @@ private Q_SLOTS:
         QCOMPARE(properties.value(QByteArray(plugin + "serverCertificateAlias")), "lab");
         QVERIFY(isInUse(*std::ranges::find(type.properties, key, &PropertySpec::key), type,
                         properties));
+    }
+
+    void aNewDestinationIsNamedByItsIdAndNotRed()
+    {
+        QVERIFY(start(u"TCP Sender"_s));
+        for (QAction *action :
+             window().page()->findChild<QMenu *>(u"addDestinationMenu"_s)->actions()) {
+            if (action->text() == u"File Writer")
+                action->trigger();
+        }
+        QVERIFY(waitForIdle());
+        const ConnectorConfig added = document()->channel().destinations.back();
+        QCOMPARE(added.name, u"Destination %1"_s.arg(added.metaDataId));
+        QVERIFY(window().find("field.properties/host")->hasFocus());
+        QVERIFY(isInSight(u"field.properties/outputAppend"_s));
+        QVERIFY(!window().find("problem.properties/host"));
+        window().find("field.properties/outputPattern")->setFocus();
+        QVERIFY(waitForIdle() && window().find("problem.properties/host"));
     }
 
     void theSentenceFollowsTheOptions()
