@@ -10196,8 +10196,12 @@
         <translation>Kette</translation>
     </message>
     <message>
-        <source>Chains run in parallel. A checked destination waits for the previous one.</source>
-        <translation>Ketten laufen parallel. Ein angehaktes Ziel wartet auf das vorherige.</translation>
+        <source>parallel</source>
+        <translation>parallel</translation>
+    </message>
+    <message>
+        <source>after D%1</source>
+        <translation>nach D%1</translation>
     </message>
 </context>
 <context>

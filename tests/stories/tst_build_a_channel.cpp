@@ -157,14 +157,14 @@ void tst_BuildAChannel::chainTwoDestinations(quint16 labPort)
         QCOMPARE(table->model()->index(row, DestinationTableModel::Name).data().toString(),
                  QLatin1String(name));
     }
-    // A new one waits for the one before; the tick on the bracket lets it go, and takes it back.
+    // A new one waits for the one before; the switch in its row lets it go, and takes it back.
     const auto waits = [table] {
         return table->model()->index(1, 0).data(DestinationTableModel::WaitsRole).toBool();
     };
     QVERIFY(waits());
-    QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->tickRect(1).center());
+    QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->orderRect(1).center());
     QVERIFY(!waits());
-    QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->tickRect(1).center());
+    QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->orderRect(1).center());
     QVERIFY(waits());
     m_person->keepScreen("build-8-chain");
     QVERIFY(m_person->click("saveAndDeploy"));

@@ -114,7 +114,7 @@ void tst_FortyEdits::editTheDestinations()
     QVERIFY(isStep(
         m_person->click("field.properties/destinationConnectorProperties/queueEnabled.onFailure")));
     const int last = table()->model()->rowCount() - 1;
-    QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(last).center());
+    QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->orderRect(last).center());
     QVERIFY(isStep(true));
     QVERIFY(
         m_person->clickItem(table(), table()->model()->index(last, DestinationTableModel::Name)));

@@ -26,9 +26,8 @@ using Column = DestinationTableModel::Column;
 
 constexpr double rowLength = 22;
 constexpr double headerLength = 24;
-constexpr double tickSide = 16;
-constexpr double tickLeft = 42;
-constexpr double bracketLeft = 28;
+constexpr double orderLeft = 36;
+constexpr double bracketLeft = 24;
 
 // A click with Shift or Ctrl selects rows, wherever it lands.
 bool isSelectingClick(const QEvent *event)
@@ -37,10 +36,13 @@ bool isSelectingClick(const QEvent *event)
     return mouse && mouse->modifiers() != Qt::NoModifier;
 }
 
-QRect tickIn(const QRect &cell, const QFont &font)
+// Returns the box of the switch that says "after D1" or "parallel".
+QRect orderIn(const QRect &cell, const QFont &font, const QModelIndex &index)
 {
-    const int side = scaled(tickSide, font);
-    return {cell.left() + scaled(tickLeft, font), cell.center().y() - side / 2 + 1, side, side};
+    const QString text = index.data(DestinationTableModel::OrderRole).toString();
+    const int height = scaled(18, font);
+    return {cell.left() + scaled(orderLeft, font), cell.center().y() - height / 2 + 1,
+            QFontMetrics(counterFont(font)).horizontalAdvance(text) + scaled(12, font), height};
 }
 
 class ChainDelegate : public TextDelegate
@@ -80,14 +82,15 @@ public:
             painter->drawLine(x, top, x + corner, top);
         if (ends)
             painter->drawLine(x, bottom, x + corner, bottom);
-        if (const QVariant waits = index.data(DestinationTableModel::WaitsRole); waits.isValid()) {
-            QStyleOptionButton box;
-            box.rect = tickIn(cell, font);
-            box.palette = option.palette;
-            box.state = QStyle::State_Enabled
-                | (waits.toBool() ? QStyle::State_On : QStyle::State_Off);
-            QApplication::style()->drawPrimitive(QStyle::PE_IndicatorCheckBox, &box, painter,
-                                                 option.widget);
+        if (const QVariant order = index.data(DestinationTableModel::OrderRole); order.isValid()) {
+            const QRect box = orderIn(cell, font, index);
+            painter->setRenderHint(QPainter::Antialiasing);
+            painter->setPen(tokens[Token::Control]);
+            painter->setBrush(tokens[Token::Base]);
+            painter->drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
+            painter->setFont(counterFont(font));
+            painter->setPen(tokens[Token::Text]);
+            painter->drawText(box, Qt::AlignCenter, order.toString());
         }
         painter->restore();
     }
@@ -100,7 +103,7 @@ public:
             && !isSelectingClick(event)) {
             const auto *mouse = static_cast<QMouseEvent *>(event);
             if (mouse->button() == Qt::LeftButton
-                && tickIn(option.rect, option.font).contains(mouse->position().toPoint())) {
+                && orderIn(option.rect, option.font, index).contains(mouse->position().toPoint())) {
                 static_cast<DestinationTableModel *>(model)->setWaits(index.row(), !waits.toBool());
                 return true;
             }
@@ -215,8 +218,10 @@ void DestinationTable::fitColumns()
     initViewItemOption(&option);
     for (int column = 0; column < Column::columnCountValue; ++column) {
         int &width = widths[size_t(column)];
-        width = titledColumnWidth(column == Column::Chain ? tickLeft + tickSide + 6 : 36,
-                                  horizontalHeader(), column);
+        width = titledColumnWidth(36, horizontalHeader(), column);
+        for (int row = 1; column == Column::Chain && row < m_model.rowCount(); ++row)
+            width = std::max(
+                width, orderIn({}, font(), m_model.index(row, column)).right() + scaled(6, this));
         for (int row = 0; column > Column::On && row < m_model.rowCount(); ++row) {
             const QModelIndex index = m_model.index(row, column);
             const bool hasMark = column == Column::Name
@@ -275,11 +280,11 @@ void DestinationTable::initViewItemOption(QStyleOptionViewItem *option) const
     option->state |= QStyle::State_Active; // Keep the selection visible without the focus.
 }
 
-QRect DestinationTable::tickRect(int row) const
+QRect DestinationTable::orderRect(int row) const
 {
     const QModelIndex index = m_model.index(row, Column::Chain);
     return index.data(DestinationTableModel::WaitsRole).isValid()
-        ? tickIn(visualRect(index), font())
+        ? orderIn(visualRect(index), font(), index)
         : QRect();
 }
 
@@ -305,7 +310,7 @@ void DestinationTable::mouseMoveEvent(QMouseEvent *event)
 {
     const QPoint at = event->position().toPoint();
     const bool isDragging = event->buttons().testFlag(Qt::LeftButton) && m_pressedRow >= 0
-        && selectionModel()->isRowSelected(m_pressedRow) // A check box does not select its row.
+        && selectionModel()->isRowSelected(m_pressedRow) // A switch does not select its row.
         && (m_gap >= 0 || std::abs(at.y() - m_pressedAt.y()) >= QApplication::startDragDistance());
     if (!isDragging) {
         if (m_pressedRow < 0) // Otherwise a slip of the mouse would change the selection.

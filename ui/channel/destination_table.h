@@ -9,7 +9,7 @@ class DestinationTableModel;
 class LinkButton;
 
 /// The view of a DestinationTableModel, which must outlive it. Draws each chain as a bracket with a
-/// "Wait for previous destination" check box, and the filter and transformer as links. The columns
+/// switch for "Wait for previous destination", and the filter and transformer as links. The columns
 /// share the width by their contents. Dragging the selected rows emits moveRequested(). No
 /// operation fails. UI thread only.
 class DestinationTable : public QTableView
@@ -19,8 +19,8 @@ class DestinationTable : public QTableView
 public:
     DestinationTable(DestinationTableModel &model, QWidget *parent = nullptr);
 
-    /// Returns the viewport rectangle of a row's chain check box, or an empty one if it has none.
-    QRect tickRect(int row) const;
+    /// Returns the viewport rectangle of a row's chain switch, or an empty one if it has none.
+    QRect orderRect(int row) const;
     /// Returns the height at which `rows` rows are visible.
     int heightForRows(int rows) const;
     /// Returns the link at the end of the header, which the owner connects.

@@ -94,8 +94,6 @@ int DestinationTableModel::columnCount(const QModelIndex &parent) const
 
 QVariant DestinationTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    if (orientation == Qt::Horizontal && role == Qt::ToolTipRole && section == Chain)
-        return tr("Chains run in parallel. A checked destination waits for the previous one.");
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
     const QString titles[] = {tr("Chain"), tr("On"),     tr("ID"),
@@ -130,6 +128,10 @@ QVariant DestinationTableModel::chainData(int row, int role) const
     case EndsChainRole:
         return size_t(row) + 1 == m_chains.size() || m_chains[size_t(row) + 1] != chain;
     case WaitsRole: return row == 0 ? QVariant() : QVariant(!begins);
+    case OrderRole:
+        if (row == 0)
+            return {};
+        return begins ? tr("parallel") : tr("after D%1").arg(idAt(row - 1));
     case Qt::AccessibleTextRole:
         return begins ? tr("Chain %1").arg(chain)
                       : tr("Chain %1, waits for previous destination").arg(chain);

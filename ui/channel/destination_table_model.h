@@ -38,6 +38,7 @@ public:
         BeginsChainRole, ///< bool: first in its chain.
         EndsChainRole, ///< bool: last in its chain.
         WaitsRole, ///< bool: waits for the previous one. Invalid in row 0.
+        OrderRole, ///< WaitsRole in words, such as "after D1". Invalid in row 0.
         ProblemsRole
     };
 

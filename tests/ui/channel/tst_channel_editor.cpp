@@ -569,10 +569,14 @@ private Q_SLOTS:
         const DestinationSettings settings = DestinationSettings::from(
             channel().connector(sender)->properties);
         QVERIFY(settings.queueEnabled && settings.sendFirst);
-        // Clearing the tick on the bracket splits the chain.
-        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
+        // The switch beside the bracket splits the chain.
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->orderRect(1).center());
         QVERIFY(!channel().destinations[1].waitForPrevious);
-        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
+        const QModelIndex chain = table()->model()->index(1, DestinationTableModel::Chain);
+        QCOMPARE(chain.data(DestinationTableModel::OrderRole).toString(), u"parallel"_s);
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->orderRect(1).center());
+        QCOMPARE(chain.data(DestinationTableModel::OrderRole).toString(),
+                 u"after D%1"_s.arg(channel().destinations[0].metaDataId));
         QVERIFY(channel().destinations[1].waitForPrevious);
     }
 
@@ -682,7 +686,7 @@ private Q_SLOTS:
         openTab(u"Destinations"_s);
         clickCell(0, DestinationTableModel::Name);
         const int revision = m_workspace->engine().channels().channelConfig(m_id)->revision;
-        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->orderRect(1).center());
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QSignalSpy reported(m_commands.get(), &ChannelCommands::deployed);
         QTest::mouseClick(deploy, Qt::LeftButton);
@@ -694,7 +698,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(m_page->findChild<QAbstractButton *>(u"channelState"_s)->text(), u"Started"_s);
         // Saved again, another revision runs than the one that is saved.
-        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->orderRect(1).center());
         QSignalSpy saved(document().get(), &ChannelDocument::saved);
         m_page->save();
         QVERIFY(saved.wait(10000));

@@ -132,7 +132,7 @@ private:
     {
         const QRect cell = table()->visualRect(table()->model()->index(row, column));
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, modifiers,
-                          column == Column::Chain ? table()->tickRect(row).center()
+                          column == Column::Chain ? table()->orderRect(row).center()
                                                   : cell.topLeft() + QPoint(10, cell.height() / 2));
     }
     // Types as a keyboard does: an open list gets the keys first.
