@@ -20500,10 +20500,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>≈ %1</translation>
     </message>
     <message>
-        <source>%1 per day × %2</source>
-        <translation>%1 am Tag × %2</translation>
-    </message>
-    <message>
         <source>%1 per message</source>
         <translation>%1 je Nachricht</translation>
     </message>
@@ -20516,16 +20512,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 am Tag</translation>
     </message>
     <message>
-        <source>%1 per 1000 messages</source>
-        <translation>%1 je 1000 Nachrichten</translation>
-    </message>
-    <message>
         <source>%1 per day written, %2 kept</source>
         <translation>%1 am Tag, solange offen, %2 bleiben</translation>
-    </message>
-    <message>
-        <source>%1 per 1000 messages written, %2 kept</source>
-        <translation>%1 je 1000 Nachrichten, solange offen, %2 bleiben</translation>
     </message>
     <message>
         <source>Encrypt</source>
@@ -20554,6 +20542,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Details</source>
         <translation>Details</translation>
+    </message>
+    <message>
+        <source>%1 per message written, %2 kept</source>
+        <translation>%1 je Nachricht geschrieben, %2 behalten</translation>
     </message>
 </context>
 <context>

@@ -108,7 +108,8 @@ public:
     }
 };
 
-// Extends the highlight of the selected mode's column into the header.
+// Names the stops of the slider. While the table is open, it continues the highlight of the
+// selected mode's column.
 class StorageHeader : public QHeaderView
 {
 public:
@@ -126,10 +127,13 @@ protected:
         const bool isChosen = section == StorageTableModel::firstMode + modeIndex(m_model.mode());
         const bool isMode = section >= StorageTableModel::firstMode
             && section < StorageTableModel::costColumn;
+        const bool hasRows = !isSectionHidden(0);
         painter->save();
-        painter->fillRect(rect, tokens[isChosen ? Token::Selection : Token::Header]);
-        painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1), tokens[Token::Line]);
-        if (isChosen) {
+        painter->fillRect(rect, tokens[hasRows && isChosen ? Token::Selection : Token::Base]);
+        if (hasRows)
+            painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1),
+                              tokens[Token::Line]);
+        if (hasRows && isChosen) {
             painter->fillRect(QRect(rect.left(), rect.top(), 1, rect.height()),
                               tokens[Token::Accent]);
             painter->fillRect(QRect(rect.right(), rect.top(), 1, rect.height()),
@@ -192,7 +196,7 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
       m_less(quietLabel(tr("writes less"), this)),
       m_slider(new StopSlider(int(allStorageModes.size()), this)), m_table(new QTableView(this)),
       m_fold(new QToolButton(this)), m_sentence(new QLabel(this)), m_bar(new MessageBar(this)),
-      m_rate(quietLabel({}, this)), m_total(new QLabel(this))
+      m_total(new QLabel(this))
 {
     auto *title = new QLabel(tr("Message storage"), this);
     title->setFont(semibold(font()));
@@ -221,7 +225,7 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     m_bar->setObjectName(u"storageBar"_s);
     m_bar->setDismissable(false);
     m_bar->setRole(MessageBar::Role::Content);
-    m_total->setFont(semibold(font()));
+    m_total->setObjectName(u"storageCost"_s);
     auto *layout = new QVBoxLayout(this);
     const int edge = scaled(16, this);
     layout->setContentsMargins(edge, scaled(8, this), edge, scaled(8, this));
@@ -237,7 +241,6 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     layout->addLayout(makeCompletionRow());
     layout->addSpacing(scaled(4, this));
     layout->addLayout(makeEncryptionRow());
-    layout->addStretch();
 
     connect(m_slider, &QSlider::valueChanged, this, [this](int stop) {
         if (!m_isFollowing)
@@ -250,7 +253,10 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
             m_slider->setValue(stop);
     });
     connect(m_fold, &QToolButton::toggled, this, &StorageView::applyFolding);
-    connect(m_fold, &QToolButton::clicked, this, [this] { m_isFoldingChosen = true; });
+    connect(m_fold, &QToolButton::clicked, this, [this] {
+        m_isFoldingChosen = true;
+        Q_EMIT foldingChosen();
+    });
     connect(m_meter, &StorageMeter::measured, this, &StorageView::showCost);
     connect(&document, &ChannelDocument::changed, this, &StorageView::syncWithDocument);
     syncWithDocument();
@@ -263,11 +269,17 @@ void StorageView::suggestFolded(bool isFolded)
         m_fold->setChecked(!isFolded);
 }
 
+bool StorageView::isFolded() const
+{
+    return !m_fold->isChecked();
+}
+
 // The headers of the modes stay, because they label the stops of the slider.
 void StorageView::applyFolding()
 {
     const bool isOpen = m_fold->isChecked();
     m_fold->setIcon(icon(isOpen ? u"chevron-down"_s : u"chevron-right"_s));
+    m_table->setMinimumWidth((isOpen ? scaled(minLabelWidth, this) : 0) + modesWidth(this));
     m_table->setFixedHeight((isOpen ? scaled(storageRowHeight, this) * storageRowCount : 0)
                             + m_table->horizontalHeader()->sizeHint().height()
                             + 2 * m_table->frameWidth());
@@ -281,6 +293,7 @@ void StorageView::makeTable()
     m_table->setHorizontalHeader(new StorageHeader(*m_model, m_table));
     m_table->setModel(m_model);
     m_table->setItemDelegate(new StorageDelegate(m_table));
+    m_table->setFrameShape(QFrame::NoFrame);
     m_table->setShowGrid(false);
     m_table->setSelectionMode(QAbstractItemView::NoSelection);
     m_table->setFocusPolicy(Qt::NoFocus); // The slider handles the keyboard.
@@ -291,17 +304,12 @@ void StorageView::makeTable()
     m_table->verticalHeader()->setDefaultSectionSize(scaled(storageRowHeight, this));
     m_table->horizontalHeader()->setMinimumSectionSize(scaled(48, this));
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->setMinimumWidth(scaled(minLabelWidth, this) + modesWidth(this));
 }
 
 QLayout *StorageView::makeCompletionRow()
 {
     auto *title = new QLabel(tr("Remove on completion"), this);
     title->setFont(semibold(font()));
-    auto *cost = new QHBoxLayout;
-    cost->addWidget(m_rate);
-    cost->addStretch();
-    cost->addWidget(m_total);
     auto *lower = new QHBoxLayout;
     lower->setSpacing(scaled(16, this));
     const QString texts[] = {tr("Content"), tr("Attachments"), tr("Only filtered messages")};
@@ -322,7 +330,7 @@ QLayout *StorageView::makeCompletionRow()
     lower->addStretch();
     auto *rows = new QVBoxLayout;
     rows->setSpacing(scaled(4, this));
-    rows->addLayout(cost);
+    rows->addWidget(m_total);
     rows->addSpacing(scaled(8, this));
     rows->addWidget(title);
     rows->addLayout(lower);
@@ -462,22 +470,20 @@ void StorageView::showCost()
         m_measured->setText(tr("Cost measured on the last %n messages of this channel", nullptr,
                                cost.measuredMessages));
     const double total = m_model->totalBytes();
-    const QString size =
-        (m_model->isEstimated() ? tr("≈ %1") : u"%1"_s).arg(byteSize(qint64(total)));
     const double left = m_model->bytesAfter();
     const bool hasRate = cost.messagesPerDay > 0;
-    const double count = hasRate ? cost.messagesPerDay : 1000;
-    m_rate->setText(hasRate ? tr("%1 per day × %2").arg(grouped(qint64(cost.messagesPerDay)), size)
-                            : tr("%1 per message").arg(size));
-    const QString all = byteSize(qint64(total * count));
-    const QString kept = byteSize(qint64(left * count));
+    const auto size = [&](double bytes) {
+        return (m_model->isEstimated() ? tr("≈ %1") : u"%1"_s)
+            .arg(byteSize(qint64(bytes * (hasRate ? cost.messagesPerDay : 1))));
+    };
     if (total <= 0)
         m_total->setText(tr("Nothing is written"));
     else if (left == total)
-        m_total->setText(hasRate ? tr("%1 per day").arg(all) : tr("%1 per 1000 messages").arg(all));
+        m_total->setText((hasRate ? tr("%1 per day") : tr("%1 per message")).arg(size(total)));
     else
-        m_total->setText(hasRate ? tr("%1 per day written, %2 kept").arg(all, kept)
-                                 : tr("%1 per 1000 messages written, %2 kept").arg(all, kept));
+        m_total->setText(
+            (hasRate ? tr("%1 per day written, %2 kept") : tr("%1 per message written, %2 kept"))
+                .arg(size(total), size(left)));
 }
 
 int StorageView::preferredWidth() const

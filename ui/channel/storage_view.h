@@ -35,6 +35,7 @@ public:
     void focusSlider();
     /// Folds or unfolds the table, unless the user has done so.
     void suggestFolded(bool isFolded);
+    bool isFolded() const;
     /// Returns the width from which the table's labels are readable.
     int preferredWidth() const;
     /// Refreshes the cost asynchronously.
@@ -43,6 +44,7 @@ public:
 
 Q_SIGNALS:
     void settingRequested(const millrace::ui::ConnectorPlace &place); ///< Asks to go there.
+    void foldingChosen(); ///< The user has folded or unfolded the table.
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -72,7 +74,6 @@ private:
     QLabel *m_sentence;
     MessageBar *m_bar;
     QCheckBox *m_removals[3]; ///< Content, attachments, filtered only.
-    QLabel *m_rate;
     QLabel *m_total;
     bool m_isFollowing = false;
 };

@@ -145,7 +145,7 @@ SummaryView::SummaryView(ChannelDocument &document, MessageService &messageServi
     m_halves = new QHBoxLayout(content);
     m_halves->setContentsMargins(0, 0, 0, 0);
     m_halves->setSpacing(0);
-    m_halves->addWidget(m_storage, 1);
+    m_halves->addWidget(makeStorage(), 1);
     m_halves->addWidget(m_left);
 
     m_scroll = new QScrollArea(this);
@@ -160,6 +160,7 @@ SummaryView::SummaryView(ChannelDocument &document, MessageService &messageServi
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_scroll);
+    connect(m_storage, &StorageView::foldingChosen, this, &SummaryView::arrange);
     connect(&document, &ChannelDocument::changed, this, &SummaryView::syncWithDocument);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &SummaryView::showTags);
@@ -197,6 +198,36 @@ QWidget *SummaryView::makeRow(const QString &label, QWidget *field)
     return row;
 }
 
+QWidget *SummaryView::makeForm(const std::vector<FormGroup> &groups)
+{
+    auto *form = new PropertyForm(m_document, m_channels, this);
+    form->layout()->setContentsMargins(0, 0, 0, 0);
+    form->setSingleColumn(true);
+    form->show(groups, [](PropertyTree &document) { return &document; }, u"channel"_s);
+    m_forms.push_back(form);
+    return form;
+}
+
+// What is stored, and for how long.
+QWidget *SummaryView::makeStorage()
+{
+    auto *part = new QWidget(this);
+    m_pruningWarning = new ColorLabel(Token::Warning, part);
+    m_pruningWarning->setWordWrap(true);
+    m_pruningWarning->hide();
+    auto *below = new QVBoxLayout;
+    below->setContentsMargins(scaled(16, this), 0, scaled(16, this), 0);
+    below->addWidget(makeForm(pruningGroups()));
+    below->addWidget(m_pruningWarning);
+    auto *layout = new QVBoxLayout(part);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_storage);
+    layout->addLayout(below);
+    layout->addStretch(1);
+    return part;
+}
+
 QWidget *SummaryView::makeLeft()
 {
     auto *left = new QWidget(this);
@@ -204,15 +235,7 @@ QWidget *SummaryView::makeLeft()
     const int edge = scaled(16, this);
     layout->setContentsMargins(edge, scaled(8, this), edge, edge);
     layout->setSpacing(scaled(4, this));
-    const auto addForm = [&](const std::vector<FormGroup> &groups) {
-        auto *form = new PropertyForm(m_document, m_channels, left);
-        form->layout()->setContentsMargins(0, 0, 0, 0);
-        form->setSingleColumn(true);
-        form->show(groups, [](PropertyTree &document) { return &document; }, u"channel"_s);
-        layout->addWidget(form);
-        m_forms.push_back(form);
-    };
-    addForm(channelGroups());
+    layout->addWidget(makeForm(channelGroups()));
     addVersionRows(*layout);
 
     auto *types = new QWidget(left);
@@ -256,12 +279,6 @@ QWidget *SummaryView::makeLeft()
     columnsNote->hide();
     layout->addWidget(columnsNote);
     connect(m_columns, &MetaDataColumnsTable::edited, columnsNote, &QWidget::show);
-    layout->addSpacing(scaled(8, this));
-    addForm(pruningGroups());
-    m_pruningWarning = new ColorLabel(Token::Warning, left);
-    m_pruningWarning->setWordWrap(true);
-    m_pruningWarning->hide();
-    layout->addWidget(m_pruningWarning);
     layout->addStretch();
     connect(m_columns, &MetaDataColumnsTable::edited, this, [this] {
         const std::vector<MetaDataColumn> columns = m_columns->columns();
@@ -514,7 +531,7 @@ void SummaryView::goTo(const QString &item)
 {
     if (item == QLatin1String("storage")) {
         m_storage->focusSlider();
-        m_scroll->verticalScrollBar()->setValue(m_storage->y());
+        m_scroll->verticalScrollBar()->setValue(0);
         return;
     }
     if (item == QLatin1String("dataTypes")) {
@@ -545,12 +562,22 @@ void SummaryView::goTo(const QString &item)
 void SummaryView::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    // Put the storage slider above the fields if both do not fit side by side.
+    arrange();
+}
+
+// The table of storage modes is folded first. If that is not enough, or the user wants the table,
+// the storage goes above the other fields.
+void SummaryView::arrange()
+{
     const int available = width() - m_scroll->verticalScrollBar()->sizeHint().width();
     const int left = std::max(scaled(leftWidth, this), m_left->minimumSizeHint().width());
-    const bool isSideBySide = available >= left + m_storage->preferredWidth();
+    const int open = m_storage->preferredWidth();
+    m_storage->suggestFolded(available < left + open);
+    m_storage->layout()->activate(); // Its minimum width may just have changed.
+    const int storage = std::max(m_storage->isFolded() ? 0 : open,
+                                 m_storage->parentWidget()->minimumSizeHint().width());
+    const bool isSideBySide = available >= left + storage;
     m_halves->setDirection(isSideBySide ? QBoxLayout::RightToLeft : QBoxLayout::TopToBottom);
-    m_storage->suggestFolded(!isSideBySide);
     m_left->setMinimumWidth(isSideBySide ? left : 0);
     m_left->setMaximumWidth(isSideBySide ? left : std::max(left, scaled(stackedWidth, this)));
 }

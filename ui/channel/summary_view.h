@@ -21,6 +21,7 @@ class ChipRow;
 class MetaDataColumnsTable;
 class PropertyForm;
 class StorageView;
+struct FormGroup;
 
 /// The Summary: ID, name, initial state, data types, attachments, tags, dependencies, code
 /// template libraries, Java, resources, metadata columns, pruning and storage. Tags and libraries
@@ -51,6 +52,9 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void arrange();
+    QWidget *makeForm(const std::vector<FormGroup> &groups);
+    QWidget *makeStorage();
     QWidget *makeLeft();
     QWidget *makeRow(const QString &label, QWidget *field);
     void addJavaRows(QBoxLayout &layout);

@@ -482,7 +482,9 @@ private Q_SLOTS:
         QVERIFY(window().press(Qt::Key_Return));
         keepScreen(*window(), u"new-channel-"_s + language);
         QCOMPARE(QApplication::focusWidget()->objectName(), u"field.name"_s);
-        for (const QString &name : {u"storageSlider"_s, u"storageSentence"_s, u"field.name"_s})
+        for (const QString &name :
+             {u"storageSlider"_s, u"storageSentence"_s, u"field.name"_s, u"setDataTypes"_s,
+              u"field.exportData/metadata/pruningSettings/pruneContentDays"_s})
             QVERIFY2(isInSight(name), qPrintable(name));
         QVERIFY(window().page()->statusText().isEmpty());
         auto *details = window().find<QAbstractButton>("storageDetails");
