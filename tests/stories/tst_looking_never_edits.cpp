@@ -5,6 +5,7 @@
 #include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/window_fixture.h"
+#include "ui/channel/destination_table_model.h"
 #include "ui/code/script_editor.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
@@ -112,8 +113,8 @@ class LookingNeverEditsTest : public QObject
             || qobject_cast<const QTabBar *>(widget);
     }
 
-    // Returns a point on a row or tab. A check box and a rule's AND or OR are controls that edit on
-    // purpose, so the start of a cell that has them is avoided.
+    // Returns a point on a row or tab. A check box, a chain's switch and a rule's AND or OR are
+    // controls that edit on purpose, so the start of a cell that has them is avoided.
     std::optional<QPoint> anyPointIn(const QWidget *list)
     {
         if (const auto *tabs = qobject_cast<const QTabBar *>(list)) {
@@ -126,7 +127,9 @@ class LookingNeverEditsTest : public QObject
             const QPoint point(m_random.bounded(size.width()), m_random.bounded(size.height()));
             const QModelIndex index = view->indexAt(point);
             const bool isOnBox = (index.data(Qt::CheckStateRole).isValid()
-                                  || index.flags() & Qt::ItemIsUserCheckable)
+                                  || index.flags() & Qt::ItemIsUserCheckable
+                                  || (qobject_cast<const DestinationTableModel *>(index.model())
+                                      && index.column() == DestinationTableModel::Chain))
                 && point.x() < view->visualRect(index).left() + 110;
             if (index.isValid() && !isOnBox)
                 return point;
