@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Builds mappings with the mouse and keyboard in a window of 1280 by 720, and runs messages through
 // them that differ from the sample. The count of actions starts on the Transformer page.
+#include "engine/authoring/connector_types.h"
 #include "tests/stories/mapping_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "ui/document/channel_documents.h"
+#include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
 #include "ui/widgets/message_bar.h"
 
@@ -300,6 +302,14 @@ private Q_SLOTS:
         QCOMPARE(output(twoOrders), bundle + ",'entry':[" + observations + "]}");
         QCOMPARE(output(resultHeader + "OBR|1||A1\r"), bundle + '}');
         QCOMPARE(problems(), QStringList());
+
+        PropertyTree sending = document()->tree();
+        const MetaDataId sender = addDestination(sending, u"Server"_s,
+                                                 *findConnectorType(authoring::connectorTypes(),
+                                                                    u"HTTP Sender"_s,
+                                                                    ConnectorMode::Destination));
+        QCOMPARE(connectorElement(sending, sender)->value("properties/contentType"),
+                 "application/fhir+json");
 
         // A resource that is added later is not one of the loop's, and outlasts the loop.
         QVERIFY(user->chooseFromMenu("outboundType",

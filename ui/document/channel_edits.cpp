@@ -2,6 +2,8 @@
 #include "ui/document/channel_edits.h"
 
 #include "engine/authoring/built_in_channels.h"
+#include "engine/authoring/fhir_output.h"
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/model/java_settings.h"
 #include "engine/settings/property_values.h"
@@ -173,6 +175,18 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
     return properties;
 }
 
+void followFhirSource(PropertyTree &document, MetaDataId metaDataId)
+{
+    using authoring::mapping::outboundTemplateOf;
+    const PropertyTree *source = document.find("sourceConnector/transformer");
+    PropertyTree *connector = connectorElement(document, metaDataId);
+    const PropertyTree *own = connector ? connector->child("transformer") : nullptr;
+    if (source && own && own->trimmed("outboundDataType") == u"JSON"
+        && outboundTemplateOf(*own).isEmpty()
+        && !fhir::resourceTypeOf(outboundTemplateOf(*source)).isEmpty())
+        authoring::useFhirContentType(*connector);
+}
+
 void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type,
                       const ConnectorTypeInfo *before, std::optional<int> port)
 {
@@ -196,6 +210,7 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
     remember(document, *connector, "unedited", *properties);
     *connector->child("properties") = std::move(*properties);
     connector->set("transportName", name);
+    followFhirSource(document, metaDataId);
 }
 
 void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
@@ -266,6 +281,7 @@ MetaDataId addDestination(PropertyTree &document, const QString &name,
     if (!document.child("destinationConnectors"))
         document.set("destinationConnectors", {});
     document.child("destinationConnectors")->children.push_back(std::move(connector));
+    followFhirSource(document, id);
     return id;
 }
 
