@@ -87,8 +87,12 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
         PreviewInput input = inputOf(name.arg(grouped(sample.message.messageId)), source.raw->data);
         input.message.sourceMap = source.sourceMap;
         input.message.sourceMap.remove(MapKey::destinationSet); // The run decides that again.
-        if (const auto original = sample.message.importId)
-            input.message.reprocessing = Reprocessing{*original};
+        // The stored replies acknowledge its own ID. A batch that is yet to be split has none.
+        const bool isUnsplit = !source.sourceMap.contains(MapKey::batchId)
+            && channel.source.properties.flag("sourceConnectorProperties/processBatch", false);
+        if (sample.message.importId || !isUnsplit)
+            input.message.reprocessing = Reprocessing{
+                sample.message.importId.value_or(sample.message.messageId)};
         return input;
     }
     for (const MetaDataId id :

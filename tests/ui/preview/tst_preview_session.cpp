@@ -217,14 +217,23 @@ private Q_SLOTS:
                  u"Message 2 without attachments"_s);
     }
 
-    void importedMessageKeepsItsOriginalId()
+    void storedMessageKeepsItsId_data()
     {
+        QTest::addColumn<bool>("isImported");
+        QTest::newRow("received") << false;
+        QTest::newRow("imported") << true;
+    }
+    void storedMessageKeepsItsId()
+    {
+        QFETCH(bool, isImported);
         savePreviewChannel(engine(),
                            previewChannel({scriptStep(
                                "A", "$c('id', 'ID ' + connectorMessage.getMessageId());")}));
         PreviewSample sample;
         sample.kind = PreviewSample::Kind::Stored;
-        sample.message.importId = 4711;
+        sample.message.messageId = isImported ? 8 : 4711;
+        if (isImported)
+            sample.message.importId = 4711;
         ConnectorMessage &source = sample.message.connectorMessages.emplace_back();
         source.metaDataId = sourceMetaDataId;
         source.raw.emplace().data = "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\r";
