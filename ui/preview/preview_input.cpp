@@ -2,6 +2,7 @@
 #include "ui/preview/preview_input.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/base/regular_file.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/message_text.h"
 #include "ui/document/channel_edits.h"
@@ -12,6 +13,7 @@
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -70,6 +72,16 @@ bool PreviewSample::lacksAttachments() const
         && findConnector(message, sourceMetaDataId)->raw->data.contains("${ATTACH:");
 }
 
+Result<PreviewSample> readSampleFile(const QString &path)
+{
+    constexpr qint64 maxBytes = qint64(1) << 30;
+    ASSIGN_OR_RETURN(const QByteArray content, readRegularFile(path, maxBytes));
+    return PreviewSample{.kind = PreviewSample::Kind::Content,
+                         .name = QFileInfo(path).fileName(),
+                         .content = content,
+                         .file = path};
+}
+
 std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const PreviewSample &sample,
                                          MetaDataId edited)
 {
@@ -77,6 +89,10 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
         PreviewInput input = inputOf(sample.name, sample.content);
         if (!isReadableText(startOfText(sample.content, 4096)))
             input.message.form = ContentForm::Binary;
+        if (sample.test)
+            input.message.sourceMap = sample.test->sourceMap;
+        if (!sample.file.isEmpty() && channel.source.transportName == u"File Reader")
+            input.message.sourceMap.insert(u"originalFilename"_s, Value(sample.name));
         return input;
     }
     if (sample.kind == PreviewSample::Kind::Stored) {

@@ -3,8 +3,9 @@
 
 /// \file
 /// Turns the user's choice of sample and replies into a PreviewRequest. The functions are for the
-/// UI thread and cannot fail.
+/// UI thread.
 
+#include "engine/model/channel_test.h"
 #include "engine/model/preview.h"
 
 namespace millrace::ui {
@@ -20,10 +21,15 @@ struct PreviewSample
     QString name = {}; ///< For Content.
     QByteArray content = {}; ///< For Content.
     Message message = {}; ///< For Stored. Its source must have Raw content.
+    QString file = {}; ///< For Content that was read from a file, its path.
+    std::optional<ChannelTest> test = {}; ///< For Content that is the input of a saved test.
 
     /// Returns whether it is a stored message whose Raw content still refers to attachments.
     bool lacksAttachments() const;
 };
+
+/// Reads a sample from a file. Fails if it is not a regular file that can be read.
+Result<PreviewSample> readSampleFile(const QString &path);
 
 /// The reply that the user wants a destination to get.
 struct ReplyChoice

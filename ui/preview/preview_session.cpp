@@ -8,6 +8,8 @@
 #include "ui/viewer/stage_content.h"
 #include "ui/widgets/text.h"
 
+#include <QSettings>
+
 #include <algorithm>
 
 namespace millrace::ui {
@@ -23,6 +25,23 @@ SimulatedReply simulated(const ReplyChoice &reply)
     case ReplyChoice::Kind::Timeout: return {SimulatedReply::Kind::Timeout};
     default: return {SimulatedReply::Kind::Text, reply.text};
     }
+}
+
+// The path is remembered, but never the content.
+QString sampleFileKey(const ChannelId &channel)
+{
+    return u"preview/sampleFile/"_s + channel;
+}
+
+// Gives `setup` the clock and the global maps with which `test` runs.
+void useSurroundings(PreviewSetup &setup, const ChannelTest &test)
+{
+    if (const auto clock = readTestClock(test.clock, test.timeZone))
+        setup.clock = *clock;
+    setup.timeZone = test.timeZone;
+    setup.maps = PreviewMaps::Empty;
+    setup.globalMap = test.globalMap;
+    setup.globalChannelMap = test.globalChannelMap;
 }
 
 } // namespace
@@ -88,8 +107,13 @@ void PreviewSession::watch(ChannelDocument &document)
 void PreviewSession::addView()
 {
     ++m_views;
-    if (m_hasDefaultSample && !m_isLoadingSample && m_state != State::Debugging)
-        loadLatestMessage();
+    if (m_hasDefaultSample && !m_isLoadingSample && m_state != State::Debugging) {
+        const QString file = QSettings().value(sampleFileKey(m_channelId)).toString();
+        if (const Result<PreviewSample> sample = readSampleFile(file))
+            setSample(*sample);
+        else
+            loadLatestMessage();
+    }
     schedule(0);
 }
 
@@ -171,6 +195,10 @@ void PreviewSession::setSample(PreviewSample sample)
     m_hasDefaultSample = false;
     m_isLoadingSample = false;
     m_sample = std::move(sample);
+    if (m_sample.file.isEmpty())
+        QSettings().remove(sampleFileKey(m_channelId));
+    else
+        QSettings().setValue(sampleFileKey(m_channelId), m_sample.file);
     m_storedErrors = errorFramesOf(m_sample.message);
     m_lastRun.reset(); // It must not pass for the result of the new sample.
     m_blocked.clear();
@@ -325,6 +353,8 @@ std::optional<PreviewRequest> PreviewSession::prepare()
     for (const ConnectorConfig &destination : setup.channel.destinations)
         setup.replies[destination.metaDataId] = simulated(reply(destination));
     setup.allowed = m_allowed;
+    if (m_sample.test)
+        useSurroundings(setup, *m_sample.test);
     return previewRequest(std::move(setup), *in, m_connector);
 }
 
@@ -457,8 +487,16 @@ ChannelTest PreviewSession::draftTest() const
     if (const std::optional<PreviewInput> in = previewInput(channel, m_sample, m_connector)) {
         const RawMessage &message = in->message;
         test.name = in->name;
+        if (m_sample.kind == PreviewSample::Kind::Content) // A stored one may have credentials.
+            test.sourceMap = message.sourceMap;
         test.input = message.form == ContentForm::Binary ? message.content.toBase64()
                                                          : message.content;
+    }
+    if (const std::optional<ChannelTest> &origin = m_sample.test) {
+        test.clock = origin->clock;
+        test.timeZone = origin->timeZone;
+        test.globalMap = origin->globalMap;
+        test.globalChannelMap = origin->globalChannelMap;
     }
     for (const ConnectorConfig &destination : channel.destinations)
         test.replies[destination.metaDataId] = simulated(reply(destination));

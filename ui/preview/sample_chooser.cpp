@@ -99,10 +99,7 @@ void SampleChooser::fillMenu()
     connect(m_menu, &SampleMenu::messageChosen, this,
             [this](MessageId id) { m_session->loadSample(id); });
     connect(m_menu, &SampleMenu::contentChosen, this,
-            [this](const QString &name, const QByteArray &content) {
-                m_session->setSample(
-                    {.kind = PreviewSample::Kind::Content, .name = name, .content = content});
-            });
+            [this](const PreviewSample &sample) { m_session->setSample(sample); });
     connect(m_menu, &SampleMenu::readFailed, this,
             [this](const QString &fileName, const QString &reason) {
                 m_session->fail(tr("%1 can't be read: %2").arg(fileName, reason));

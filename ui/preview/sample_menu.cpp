@@ -9,9 +9,7 @@
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
-#include <QFile>
 #include <QFileDialog>
-#include <QFileInfo>
 
 namespace millrace::ui {
 
@@ -59,8 +57,10 @@ void SampleMenu::setChannel(const ChannelId &channel, const QString &dataType)
     m_synthetic->clear();
     for (const SampleMessage &sample : syntheticSamples(dataType)) {
         const QString label = syntheticSampleLabel(sample.name);
-        m_synthetic->addAction(label, this,
-                               [=, this] { Q_EMIT contentChosen(label, sample.content); });
+        m_synthetic->addAction(label, this, [=, this] {
+            Q_EMIT contentChosen(
+                {.kind = PreviewSample::Kind::Content, .name = label, .content = sample.content});
+        });
     }
     m_synthetic->setEnabled(!m_synthetic->isEmpty());
 }
@@ -81,7 +81,10 @@ void SampleMenu::fillTestMenu()
                   for (const ChannelTest &test : *tests) {
                       QString name = isMaskOn() ? masked(test.name) : test.name;
                       m_tests->addAction(name.replace(u'&', u"&&"_s), this, [this, test] {
-                          Q_EMIT contentChosen(test.name, test.input);
+                          Q_EMIT contentChosen({.kind = PreviewSample::Kind::Content,
+                                                .name = test.name,
+                                                .content = test.input,
+                                                .test = test});
                       });
                   }
               });
@@ -122,11 +125,10 @@ void SampleMenu::openFile()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &fileName) {
-        QFile file(fileName);
-        if (file.open(QIODevice::ReadOnly))
-            Q_EMIT contentChosen(QFileInfo(fileName).fileName(), file.readAll());
+        if (const Result<PreviewSample> sample = readSampleFile(fileName))
+            Q_EMIT contentChosen(*sample);
         else
-            Q_EMIT readFailed(fileName, file.errorString());
+            Q_EMIT readFailed(fileName, sample.error().message);
     });
     dialog->open();
 }

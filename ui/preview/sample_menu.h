@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/ids.h"
+#include "ui/preview/preview_input.h"
 
 #include <QMenu>
 
@@ -29,8 +29,8 @@ public:
 
 Q_SIGNALS:
     void messageChosen(millrace::MessageId message);
-    /// `name` is that of the test, the synthetic message, or the file without its folder.
-    void contentChosen(const QString &name, const QByteArray &content);
+    /// The sample is of the kind Content: a test, a synthetic message or a file.
+    void contentChosen(const millrace::ui::PreviewSample &sample);
     void readFailed(const QString &fileName, const QString &reason);
 
 private:

@@ -375,10 +375,9 @@ void SamplePane::fillTemplateMenu()
         connect(m_menu, &QMenu::aboutToShow, entry,
                 [this, entry] { entry->setVisible(fhir::resourceTypeOf(content()) == u"Bundle"); });
         connect(m_menu, &SampleMenu::messageChosen, this, &SamplePane::takeStored);
-        connect(m_menu, &SampleMenu::contentChosen, this,
-                [this](const QString &name, const QByteArray &bytes) {
-                    takeMessage(bytes, tr("Load %1 as the template").arg(name));
-                });
+        connect(m_menu, &SampleMenu::contentChosen, this, [this](const PreviewSample &sample) {
+            takeMessage(sample.content, tr("Load %1 as the template").arg(sample.name));
+        });
         connect(m_menu, &SampleMenu::readFailed, this,
                 [this](const QString &fileName, const QString &reason) {
                     m_notice->show(MessageBar::Kind::Error, tr("%1 can't be read.").arg(fileName),

@@ -246,6 +246,40 @@ private Q_SLOTS:
         QCOMPARE(message.connectorMessages.at(0).channelMap.value(u"id"_s).toText(), u"ID 4711"_s);
     }
 
+    void aTestBringsItsSurroundings()
+    {
+        ChannelTest test{.input = "x", .clock = u"2026-01-02T03:04:05Z"_s};
+        test.sourceMap.insert(u"from"_s, Value(u"lab"_s));
+        test.globalMap.insert(u"site"_s, Value(u"north"_s));
+        session().setSample(
+            {.kind = PreviewSample::Kind::Content, .content = test.input, .test = test});
+        session().run();
+        QVERIFY(waitForIdle());
+        const PreviewRequest &request = m_service->requests.back();
+        QCOMPARE(request.setup.clock.value_or(0), Timestamp(1767323045000));
+        QCOMPARE(request.setup.globalMap.value(u"site"_s).toText(), u"north"_s);
+        QCOMPARE(request.inputs.at(0).sourceMap.value(u"from"_s).toText(), u"lab"_s);
+    }
+
+    void aFileKeepsItsNameAndOutlastsARestart()
+    {
+        const PreviewSample sample = need(readSampleFile(m_workspace->file(u"labs.csv"_s, "a,b")));
+        ChannelConfig reader;
+        reader.source.transportName = u"File Reader"_s;
+        QCOMPARE(previewInput(reader, sample, sourceMetaDataId)
+                     ->message.sourceMap.value(u"originalFilename"_s)
+                     .toText(),
+                 u"labs.csv"_s);
+        session().setSample(sample);
+        PreviewSession restarted(*m_previews, m_id);
+        restarted.addView();
+        QCOMPARE(restarted.sample().content, "a,b");
+        restarted.setSample({});
+        PreviewSession again(*m_previews, m_id);
+        again.addView();
+        QVERIFY(waitForIdle() && again.sample().content.isEmpty());
+    }
+
     void importedChannelRunsOnlyWithConsent()
     {
         session().setAllowed(SideEffect::Network); // Given for the user's own version.
