@@ -17364,6 +17364,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Choose a sample that begins with the header row first.</source>
         <translation>Zuerst ein Beispiel wählen, das mit der Kopfzeile beginnt.</translation>
     </message>
+    <message>
+        <source>While the debugger runs, the message is among its values.</source>
+        <translation>Solange der Debugger läuft, steht die Nachricht bei seinen Werten.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SampleTreeModel</name>

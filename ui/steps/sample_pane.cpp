@@ -521,6 +521,13 @@ void SamplePane::setPreviewed(const QByteArray &content)
     showValues();
 }
 
+void SamplePane::setDebugging(bool isDebugging)
+{
+    if (std::exchange(m_isDebugging, isDebugging) != isDebugging
+        && treeContent().trimmed().isEmpty())
+        parse();
+}
+
 void SamplePane::setRowFields(const std::vector<mapping::Path> &paths)
 {
     if (std::exchange(m_rowFields, paths) != paths)
@@ -716,10 +723,11 @@ void SamplePane::parse()
     const int round = ++m_round;
     if (bytes.trimmed().isEmpty()) {
         m_treeWarning->dismiss();
-        showState(
-            m_side == TemplateSide::Inbound
-                ? tr("The sample has not reached this connector, and there is no inbound template.")
-                : m_addTemplate->toolTip());
+        showState(m_side == TemplateSide::Outbound ? m_addTemplate->toolTip()
+                      : m_isDebugging
+                      ? tr("While the debugger runs, the message is among its values.")
+                      : tr("The sample has not reached this connector, and there is no inbound "
+                           "template."));
         return;
     }
     struct Parsed

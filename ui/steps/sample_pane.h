@@ -94,6 +94,9 @@ public:
     /// Describes the selected field for the status bar.
     QString fieldText() const;
 
+    /// While the debugger runs, a missing message does not mean that none arrives.
+    void setDebugging(bool isDebugging);
+
     /// Returns the content of `message` that suits the given template, or an empty array if it has
     /// none.
     static QByteArray contentFor(const Message &message, const StepList &list, TemplateSide side);
@@ -170,6 +173,7 @@ private:
     QList<QAction *> m_fieldCommands;
     QSet<QString> m_expanded; ///< The paths of the rows that are expanded, also in the next tree.
     bool m_isEmpty = false;
+    bool m_isDebugging = false;
     std::vector<mapping::Path> m_rowFields;
     QMap<QString, QString> m_variables;
     int m_csvRow = 0;

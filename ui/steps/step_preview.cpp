@@ -198,6 +198,7 @@ void StepPreview::offerFields()
     // A stored message has been split off its batch already.
     const bool isUnsplit = sample && m_session.sample().kind != PreviewSample::Kind::Stored;
     m_trees.inbound()->setUnsplitSample(isUnsplit ? sample->message.content : QByteArray());
+    m_trees.inbound()->setDebugging(m_session.state() == PreviewSession::State::Debugging);
     m_trees.inbound()->setPreviewed(input);
     m_trees.outbound()->setPreviewed(previewed(TemplateSide::Outbound));
     if (input.isEmpty())
