@@ -468,6 +468,7 @@ private Q_SLOTS:
     void mapsX12AndXml()
     {
         start(u"EDI/X12"_s, "ST*270*1~NM1*IL*1*Doe~NM1*PR*2*A&B~SE*4*1~");
+        QCOMPARE(m_user->content().trimmed().count(u'\n'), 3);
         QVERIFY(m_user->chooseFromMenu("outboundType", {u"XML"_s}));
         QVERIFY(document()->edit({}, [](PropertyTree &tree) {
             setMessageTemplate(tree, {}, TemplateSide::Outbound,

@@ -28,7 +28,7 @@ PreparedText preparedContent(const Content &content)
 {
     TextFormat format = authoring::textKindOf(content.data, content.dataType);
     format.dataType.name = content.dataType;
-    return PreparedText::of(displayText(foldBase64(content.data), format.kind, Indent::On), format);
+    return PreparedText::of(displayText(foldBase64(content.data), format, Indent::On), format);
 }
 
 } // namespace millrace::ui
