@@ -157,6 +157,15 @@ private Q_SLOTS:
         QCOMPARE(timesShown(m_person->editor()->problems().front().text), 1);
     }
 
+    void aLongErrorIsShownWhole()
+    {
+        start(threeSteps("throw new Error('" + QByteArray("no such ward, ").repeated(12)
+                         + "sorry');"));
+        const auto *status = m_person->see<QLabel>("previewStatus");
+        QVERIFY(status->text().contains(u"sorry") && status->wordWrap());
+        QCOMPARE_GE(status->height(), status->heightForWidth(status->width()));
+    }
+
     void treesAppearWhenNeededAndCollapse()
     {
         start(threeSteps("tmp.birthDate = '1944-02-11';"));

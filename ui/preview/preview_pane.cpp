@@ -334,6 +334,10 @@ void PreviewPane::showState()
     m_run->setVisible(m_session && !m_session->runsAutomatically());
     m_debug->setVisible(!m_tabBeforeDebugging); // The Debugger tab has its own buttons.
     const auto [text, color] = status();
+    // A reason gets the lines that it needs, unless it is long enough to displace the output.
+    constexpr qsizetype maxWrappedLength = 400;
+    m_status->setWordWrap((color == Token::Error || color == Token::Warning) && !m_pages->isHidden()
+                          && text.size() <= maxWrappedLength);
     m_status->setText(text.simplified());
     QPalette colors;
     colors.setColor(QPalette::WindowText, Tokens::of(palette())[color]);
