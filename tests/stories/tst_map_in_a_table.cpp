@@ -465,6 +465,27 @@ private Q_SLOTS:
         QVERIFY(!document()->isModified());
     }
 
+    void treesOpenOnWhatIsMapped()
+    {
+        start(u"HL7V2"_s, twoOrders);
+        MappingUser *user = m_user.get();
+        QVERIFY(!user->inbound()->isExpanded(user->field(user->inbound(), u"MSH"_s)));
+        QVERIFY(!user->field(user->inbound(), u"PID.19"_s).isValid());
+        QVERIFY(user->write("sampleFilter", u"PID-19"_s) && waitForIdle());
+        QVERIFY(user->field(user->inbound(), u"PID.19"_s).isValid());
+
+        QVERIFY(user->chooseFromMenu("outboundTake", {u"A FHIR R4 resource…"_s}));
+        QVERIFY(user->confirm("fhirResourceDialog", u"Bundle"_s));
+        QVERIFY(user->confirm("fhirResourceDialog", u"Observation"_s));
+        const int before = user->actions();
+        QVERIFY(user->field(user->outbound(), u"['entry'][0]['resource']['status']"_s).isValid());
+        QCOMPARE(user->actions(), before); // Nothing had to be expanded.
+        QVERIFY(!user->outbound()->isExpanded(user->field(user->outbound(), u"signature"_s)));
+        QVERIFY(user->write("outboundFilter", u"code.text"_s) && waitForIdle());
+        QVERIFY(user->field(user->outbound(), u"['resource']['code']['text']"_s).isValid());
+        QVERIFY(!user->field(user->outbound(), u"['resource']['status']"_s).isValid());
+    }
+
     void mapsX12AndXml()
     {
         start(u"EDI/X12"_s, "ST*270*1~NM1*IL*1*Doe~NM1*PR*2*A&B~SE*4*1~");

@@ -93,6 +93,40 @@ namespace {
 constexpr int textDelay = 250; // Milliseconds after the last keystroke.
 constexpr int parseDelay = 200; // Milliseconds after the last change.
 
+// Without a text, it hides the inbound fields that the message lacks. With one, it also finds paths
+// such as "code.text".
+class FieldFilter : public QSortFilterProxyModel
+{
+public:
+    FieldFilter(TemplateSide side, QObject *parent) : QSortFilterProxyModel(parent), m_side(side) {}
+
+protected:
+    bool filterAcceptsRow(int row, const QModelIndex &parent) const override
+    {
+        const QModelIndex index = sourceModel()->index(row, 0, parent);
+        const QRegularExpression filter = filterRegularExpression();
+        if (filter.pattern().isEmpty())
+            return m_side == TemplateSide::Outbound
+                || !index.data(SampleTreeModel::AbsentRole).toBool();
+        return QSortFilterProxyModel::filterAcceptsRow(row, parent)
+            || (filter.pattern().contains(u'.') && hasPath(index, filter));
+    }
+
+private:
+    static bool hasPath(QModelIndex index, const QRegularExpression &filter)
+    {
+        static const QRegularExpression number(uR"(\[\d+\])"_s);
+        QString path;
+        for (; index.isValid(); index = index.parent()) {
+            const QString name = index.data(SampleTreeModel::NameRole).toString();
+            path.prepend(name.startsWith(u'[') ? name : QString(u'.' + name));
+        }
+        return path.contains(filter) || path.remove(number).contains(filter);
+    }
+
+    const TemplateSide m_side;
+};
+
 // Converts the step list's notation "PID-5.1" to the tree's "PID.5.1".
 QString asInTheTree(QString filter)
 {
@@ -105,7 +139,7 @@ QString asInTheTree(QString filter)
 SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &document,
                        QWidget *parent)
     : QWidget(parent), m_side(side), m_previews(previews), m_document(document),
-      m_model(new SampleTreeModel(this)), m_proxy(new QSortFilterProxyModel(this)),
+      m_model(new SampleTreeModel(this)), m_proxy(new FieldFilter(side, this)),
       m_text(new QPlainTextEdit(this)), m_splitter(new QSplitter(Qt::Vertical, this)),
       m_notice(new MessageBar(this)), m_treeWarning(new MessageBar(this))
 {
@@ -419,7 +453,6 @@ QWidget *SamplePane::makeTree()
                                                               : tr("Outbound fields"));
     m_proxy->setSourceModel(m_model);
     m_proxy->setRecursiveFilteringEnabled(true);
-    m_proxy->setAutoAcceptChildRows(true);
     m_proxy->setFilterKeyColumn(-1);
     m_proxy->setFilterCaseSensitivity(Qt::CaseInsensitive);
     m_tree->setModel(m_proxy);
@@ -466,6 +499,7 @@ QWidget *SamplePane::makeTree()
     layout->addWidget(m_state, 1);
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_proxy->setFilterFixedString(asInTheTree(text));
+        m_proxy->setAutoAcceptChildRows(!text.isEmpty());
         if (!text.isEmpty())
             return expandMatches({});
         const QSet<QString> expanded = m_expanded;
@@ -800,18 +834,31 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
     m_state->hide();
     m_tree->show();
     m_filter->setEnabled(true);
-    const auto present = std::ranges::count(tree.facts, false, &NodeFacts::isAbsent);
-    const bool isHl7Template = m_side == TemplateSide::Outbound
-        && tree.kind == mapping::Format::Kind::Hl7;
-    const bool isSmall = present <= 400 && tree.nodes.front().children.size() < 12
-        && !isHl7Template;
-    if ((isSmall && m_model->rowCount() == 0 && m_expanded.isEmpty())
-        || tree.kind == mapping::Format::Kind::Csv) {
-        for (const int child : tree.nodes.front().children)
-            m_expanded.insert(tree.paths[size_t(child)]);
-    }
+    expandNewRows(tree);
     m_parsed = std::move(tree);
     showTree();
+}
+
+// Opens the rows that lead to what is usually mapped. HL7 has too many fields for that. Each row is
+// opened once, so that it stays closed if the user closes it.
+void SamplePane::expandNewRows(const SampleTree &tree)
+{
+    using Kind = mapping::Format::Kind;
+    const auto present = std::ranges::count(tree.facts, false, &NodeFacts::isAbsent);
+    const bool isSmall = present <= 400 && tree.kind != Kind::Hl7
+        && std::ranges::count_if(tree.nodes.front().children,
+                                 [&tree](int child) { return !tree.facts[size_t(child)].isAbsent; })
+            < 12;
+    const bool isSkeleton = isSmall && present <= 20 && tree.kind == Kind::Json;
+    for (size_t at = 1; at < tree.nodes.size(); ++at) {
+        const QString &path = tree.paths[at];
+        const bool isTop = tree.nodes[at].parent == 0;
+        const bool isNew = !tree.facts[at].isAbsent && !m_opened.contains(path);
+        if ((isTop && tree.kind == Kind::Csv) || (isNew && (isTop ? isSmall : isSkeleton))) {
+            m_expanded.insert(path);
+            m_opened.insert(path);
+        }
+    }
 }
 
 void SamplePane::showTree()

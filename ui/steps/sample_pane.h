@@ -138,6 +138,7 @@ private:
     QString typeLabel() const;
     TreeOptions treeOptions() const;
     bool turnPage(const QModelIndex &row, int direction);
+    void expandNewRows(const SampleTree &tree);
     void showTree();
     void expandMatches(const QModelIndex &parent);
     QString nameOf(const char *part) const;
@@ -172,6 +173,7 @@ private:
     QByteArray m_previewed;
     QList<QAction *> m_fieldCommands;
     QSet<QString> m_expanded; ///< The paths of the rows that are expanded, also in the next tree.
+    QSet<QString> m_opened; ///< Those that expandNewRows() has expanded.
     bool m_isEmpty = false;
     bool m_isDebugging = false;
     std::vector<mapping::Path> m_rowFields;
