@@ -473,6 +473,11 @@ private Q_SLOTS:
         QVERIFY(!user->field(user->inbound(), u"PID.19"_s).isValid());
         QVERIFY(user->write("sampleFilter", u"PID-19"_s) && waitForIdle());
         QVERIFY(user->field(user->inbound(), u"PID.19"_s).isValid());
+        QVERIFY(user->write("sampleFilter", u"OBR"_s) && waitForIdle());
+        const auto height = [user](const QString &name) {
+            return user->inbound()->visualRect(user->field(user->inbound(), name)).height();
+        };
+        QCOMPARE_GT(height(u"OBR.22"_s), height(u"OBR.1"_s)); // Its name wraps.
 
         QVERIFY(user->chooseFromMenu("outboundTake", {u"A FHIR R4 resource…"_s}));
         QVERIFY(user->confirm("fhirResourceDialog", u"Bundle"_s));

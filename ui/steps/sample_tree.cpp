@@ -17,6 +17,7 @@
 #include <QPainter>
 #include <QRegularExpression>
 #include <QSet>
+#include <QTreeView>
 
 #include <algorithm>
 
@@ -668,8 +669,11 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
         rect.setRight(rect.right() - metrics.horizontalAdvance(value) - gap);
     const bool isAbsent = index.data(SampleTreeModel::AbsentRole).toBool();
     painter->setPen(tokens[isAbsent ? Token::Text2 : Token::Text]);
-    painter->drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
-                      metrics.elidedText(caption, Qt::ElideRight, rect.width()));
+    const QRect wrapped = metrics.boundingRect(rect, Qt::TextWordWrap, caption);
+    const bool wraps = wrapped.height() <= rect.height() && wrapped.width() <= rect.width();
+    painter->drawText(
+        rect, Qt::AlignLeft | Qt::AlignVCenter | (wraps ? Qt::TextWordWrap : Qt::TextSingleLine),
+        wraps ? caption : metrics.elidedText(caption, Qt::ElideRight, rect.width()));
     painter->restore();
 }
 
@@ -684,9 +688,26 @@ QWidget *SampleDelegate::createEditor(QWidget *parent, const QStyleOptionViewIte
     return editor;
 }
 
-QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const
+// A caption of several words that does not fit beside the marks and a value gets more lines.
+QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    return {scaled(100, option.font), scaled(22, option.font)};
+    QSize size(scaled(100, option.font), scaled(22, option.font));
+    const auto *view = qobject_cast<const QTreeView *>(option.widget);
+    const QString caption = index.data(SampleTreeModel::CaptionRole).toString();
+    if (!view || !view->isVisible() || !caption.contains(u' '))
+        return size;
+    const bool hasValue = !index.model()->hasChildren(index)
+        && !index.siblingAtColumn(1).data().toString().isEmpty();
+    int room = view->viewport()->width() - scaled(hasValue ? 58 : 18, option.font);
+    for (QModelIndex outer = index; outer.isValid(); outer = outer.parent())
+        room -= view->indentation();
+    const QFontMetrics metrics(secondaryFont(option.font));
+    const int height = metrics
+                           .boundingRect(QRect(0, 0, std::max(room, size.width() / 2), 0),
+                                         Qt::TextWordWrap, caption)
+                           .height();
+    size.rheight() += std::max(0, height - metrics.height());
+    return size;
 }
 
 } // namespace millrace::ui
