@@ -8,6 +8,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
+#include "ui/steps/step_delegate.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
@@ -94,6 +95,31 @@ class TestMapInATable : public QObject
         for (const TextRange &range : m_user->see<ContentText>("previewText")->hits())
             marked << text.mid(range.start, range.end - range.start);
         return marked;
+    }
+    // Returns the last names of targets, and the first 20 characters of results, that do not fit.
+    QStringList cutTexts(const QModelIndex &parent = {}) const
+    {
+        const QTreeView *view = m_user->table();
+        QStringList cut;
+        const auto check = [&](const QModelIndex &cell, const QString &text) {
+            QStyleOptionViewItem option;
+            option.initFrom(view);
+            option.font = view->font();
+            option.rect = view->visualRect(cell) & view->viewport()->rect();
+            if (view->fontMetrics().horizontalAdvance(text + u'…')
+                > StepDelegate::textRect(option, cell).width())
+                cut << text;
+        };
+        for (int at = 0; at < view->model()->rowCount(parent); ++at) {
+            const QModelIndex row = view->model()->index(at, 0, parent);
+            if (row.data(TargetRole).isValid() && !row.data(LoopRole).toBool()) {
+                check(row, row.data(TargetRole).toString().section(u'.', -1));
+                const QModelIndex result = row.siblingAtColumn(ResultColumn);
+                check(result, result.data().toString().left(20));
+            }
+            cut += cutTexts(row);
+        }
+        return cut;
     }
     bool typeTarget(const QString &text)
     {
@@ -244,6 +270,7 @@ private Q_SLOTS:
         QVERIFY(user->acceptDefault());
         qInfo("%d actions", user->actions());
         user->keepScreen("table-7-text");
+        QCOMPARE(cutTexts(), QStringList());
         const QString bundle = QString::fromUtf8(output(results));
         VERIFY_CONTAINS(bundle,
                         uR"('No evidence of\nmalignancy','note':[{'text':'a'},{'text':'b'}])"_s);
@@ -287,6 +314,9 @@ private Q_SLOTS:
         qInfo("%d actions", user->actions());
         VERIFY_CONTAINS(user->status(), u"Valid FHIR"_s);
         user->keepScreen("table-4-bundle");
+        QVERIFY(user->inbound() && user->outbound()
+                && user->cellOf(u"valueQuantity.value"_s, SourceColumn).isValid());
+        QCOMPARE(cutTexts(), QStringList());
         const auto entry = [](const char *code, const char *status, const char *value,
                               const char *order) {
             return u"{'resource':{'resourceType':'Observation','code':{'text':'%1'},'status':'%2',"

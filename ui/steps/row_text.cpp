@@ -418,6 +418,9 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
     if (assignment->target.empty()) {
         cells.target = u"${%1}"_s.arg(assignment->variable);
         cells.label = assignment->map == u"channelMap" ? QString() : assignment->map;
+    } else if (use == CellUse::Display && assignment->target.front().name == u"entry"
+               && cells.target.startsWith(u"resource.")) {
+        cells.target = cells.target.section(u'.', 1); // All rows in the loop of a Bundle have it.
     } else if (table.targetFormat().kind == FormatKind::Hl7) {
         const QStringList parts = assignment->target.back().name.split(u'.');
         cells.label = Hl7Names()

@@ -33,18 +33,6 @@ QRect iconRect(const QStyleOptionViewItem &option)
     return StepDelegate::tickRect(option).translated(scaled(24, option.font), 0);
 }
 
-QRect textRect(const QStyleOptionViewItem &option, const QModelIndex &index)
-{
-    QRect rect = option.rect.adjusted(0, 0, -scaled(10, option.font), 0);
-    if (index.column() > 0)
-        return option.rect.adjusted(scaled(8, option.font), 0, -scaled(4, option.font), 0);
-    const QRect before = index.data(JoinRole).isValid() ? StepDelegate::joinRect(option)
-        : index.data(TargetRole).isValid()              ? StepDelegate::tickRect(option)
-                                                        : iconRect(option);
-    rect.setLeft(before.right() + scaled(8, option.font));
-    return rect;
-}
-
 void paintJoin(QPainter *painter, const QStyleOptionViewItem &option, RuleJoin join,
                const Tokens &tokens)
 {
@@ -92,7 +80,7 @@ void paintCell(QPainter *painter, const QStyleOptionViewItem &option, const QMod
             isLoop ? StepDelegate::tr("Only if…") : StepDelegate::tr("Convert…"), Token::Text2);
     QFont font = option.font;
     font.setBold(isLoop && index.column() < ConversionColumn);
-    QRect free = textRect(option, index);
+    QRect free = StepDelegate::textRect(option, index);
     const auto draw = [&](const QString &part, Token color, Qt::TextElideMode mode) {
         const QString shown = painter->fontMetrics().elidedText(part, mode, free.width());
         painter->setPen(tokens[color]);
@@ -119,6 +107,18 @@ QRect StepDelegate::tickRect(const QStyleOptionViewItem &option)
     const int side = scaled(16, option.font);
     return {option.rect.left() + scaled(10, option.font),
             option.rect.top() + (option.rect.height() - side) / 2, side, side};
+}
+
+QRect StepDelegate::textRect(const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    QRect rect = option.rect.adjusted(0, 0, -scaled(4, option.font), 0);
+    if (index.column() > 0)
+        return rect.adjusted(scaled(8, option.font), 0, 0, 0);
+    const QRect before = index.data(JoinRole).isValid() ? joinRect(option)
+        : index.data(TargetRole).isValid()              ? tickRect(option)
+                                                        : iconRect(option);
+    rect.setLeft(before.right() + scaled(8, option.font));
+    return rect;
 }
 
 QRect StepDelegate::joinRect(const QStyleOptionViewItem &option)

@@ -35,6 +35,8 @@ public:
     static QRect tickRect(const QStyleOptionViewItem &option);
     /// Returns the clickable area of the AND/OR operator.
     static QRect joinRect(const QStyleOptionViewItem &option);
+    /// Returns the part of a cell that is left for its text.
+    static QRect textRect(const QStyleOptionViewItem &option, const QModelIndex &index);
 
 private:
     int m_editedRole = Qt::EditRole;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_view.h"
 
+#include "engine/base/literals.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/steps/step_list_model.h"
 #include "ui/theme/fonts.h"
@@ -9,6 +10,8 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 
+#include <numeric>
+
 namespace millrace::ui {
 
 StepView::StepView(QWidget *parent) : QTreeView(parent), m_delegate(new StepDelegate(this))
@@ -16,7 +19,7 @@ StepView::StepView(QWidget *parent) : QTreeView(parent), m_delegate(new StepDele
     setItemDelegate(m_delegate);
     setRootIsDecorated(false);
     setItemsExpandable(false);
-    setIndentation(scaled(20, this));
+    setIndentation(scaled(16, this));
     setUniformRowHeights(true);
     setFrameShape(QFrame::NoFrame);
     setSelectionMode(ExtendedSelection);
@@ -33,8 +36,7 @@ void StepView::arrangeRows(const QModelIndex &revealed)
     m_rowCount = 0;
     expandAll();
     arrangeRowsIn({}, revealed);
-    if (std::exchange(m_columnCount, model()->columnCount()) != model()->columnCount())
-        fitColumns();
+    fitColumns();
 }
 
 void StepView::arrangeRowsIn(const QModelIndex &parent, const QModelIndex &revealed)
@@ -97,13 +99,70 @@ void StepView::resizeEvent(QResizeEvent *event)
         fitColumns();
 }
 
+void StepView::measureRows(const QModelIndex &parent, int indent, Widths &least,
+                           Widths &wanted) const
+{
+    QStyleOptionViewItem option;
+    initViewItemOption(&option);
+    option.rect = viewport()->rect();
+    for (int row = 0; row < model()->rowCount(parent); ++row) {
+        const QModelIndex first = model()->index(row, 0, parent);
+        measureRows(first, indent + indentation(), least, wanted);
+        if (!first.data(TargetRole).isValid())
+            continue;
+        const auto widthOf = [&](int column, const QString &text) {
+            QFont cellFont = font();
+            cellFont.setBold(first.data(LoopRole).toBool());
+            const QRect room = StepDelegate::textRect(option, first.siblingAtColumn(column));
+            return option.rect.width() - room.width()
+                + QFontMetrics(cellFont).horizontalAdvance(text) + 2
+                + (column == TargetColumn ? indent : 0);
+        };
+        const auto widen = [](int &width, int needed) { width = std::max(width, needed); };
+        const QString target = first.data(TargetRole).toString();
+        const QString label = first.data(TargetLabelRole).toString();
+        const qsizetype lastName = std::max(target.lastIndexOf(u'.'), target.lastIndexOf(u'/'));
+        widen(least[TargetColumn],
+              widthOf(TargetColumn, lastName < 0 ? target : QString(u'…' + target.mid(lastName))));
+        widen(wanted[TargetColumn],
+              widthOf(TargetColumn, label.isEmpty() ? target : QString(target + u"   "_s + label)));
+        for (const int column : {SourceColumn, ConversionColumn})
+            widen(wanted[size_t(column)],
+                  widthOf(column, first.siblingAtColumn(column).data().toString()));
+    }
+}
+
+// The titles and the last name of each target come first, then the start of the result. The other
+// texts share what is left.
 void StepView::fitColumns()
 {
     if (!model() || model()->columnCount() == 1)
         return;
-    int column = 0;
-    for (const int percent : {37, 22, 21})
-        setColumnWidth(column++, viewport()->width() * percent / 100);
+    Widths widths;
+    for (size_t column = 0; column < widths.size(); ++column) {
+        const QString title = model()->headerData(int(column), Qt::Horizontal).toString();
+        widths[column] = header()->fontMetrics().horizontalAdvance(title) + scaled(16, this);
+    }
+    Widths wanted = widths;
+    measureRows({}, 0, widths, wanted);
+    const int whole = viewport()->width();
+    widths[TargetColumn] = std::min(widths[TargetColumn], whole * 2 / 5);
+    constexpr int shownResultLength = 20;
+    const int result = fontMetrics().horizontalAdvance(QString(shownResultLength, u'n'))
+        + scaled(12, this);
+    int spare = whole - result - std::accumulate(widths.begin(), widths.end(), 0);
+    for (int before = -1; spare > 0 && spare != before;) {
+        before = spare;
+        for (size_t column = 0; column < widths.size() && spare > 0; ++column) {
+            if (widths[column] < wanted[column]) {
+                ++widths[column];
+                --spare;
+            }
+        }
+    }
+    const int share = std::max(0, spare) / 5;
+    for (size_t column = 0; column < widths.size(); ++column)
+        setColumnWidth(int(column), widths[column] + (column == ConversionColumn ? 0 : share));
     setColumnWidth(ResultColumn, header()->minimumSectionSize()); // It takes the rest.
 }
 

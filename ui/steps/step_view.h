@@ -3,6 +3,8 @@
 
 #include <QTreeView>
 
+#include <array>
+
 class QLineEdit;
 
 namespace millrace::ui {
@@ -33,12 +35,14 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    using Widths = std::array<int, 3>; ///< Of the columns before the result.
+
     void arrangeRowsIn(const QModelIndex &parent, const QModelIndex &revealed);
     void fitColumns();
+    void measureRows(const QModelIndex &parent, int indent, Widths &least, Widths &wanted) const;
 
     StepDelegate *m_delegate;
     int m_rowCount = 0;
-    int m_columnCount = 0;
 };
 
 } // namespace millrace::ui

@@ -240,6 +240,11 @@ QString StepsPage::treesWidthKey() const
     return u"steps/treesWidth%1"_s.arg(m_trees->openTrees());
 }
 
+int StepsPage::pairedTreeWidth() const
+{
+    return std::clamp(width() * 21 / 100, scaled(215, this), scaled(360, this));
+}
+
 void StepsPage::arrangePanes()
 {
     // In half of a small window, the step needs all of the width.
@@ -247,7 +252,9 @@ void StepsPage::arrangePanes()
     m_treesButton->setVisible(m_showTrees->isEnabled() && !m_showTrees->isChecked());
     m_trees->setVisible(m_showTrees->isEnabled() && m_showTrees->isChecked()
                         && !m_preview->workbench()->isScriptMaximized());
-    const int tree = std::clamp(width() * 24 / 100, scaled(250, this), scaled(360, this));
+    const int tree = m_trees->openTrees() == 1
+        ? std::clamp(width() * 24 / 100, scaled(250, this), scaled(360, this))
+        : pairedTreeWidth();
     // The first column has the stretch factor, so it takes what is left.
     m_columns->setSizes(
         {1, QSettings().value(treesWidthKey(), tree * m_trees->openTrees()).toInt()});

@@ -69,6 +69,7 @@ private:
     void showStep();
     void arrangePanes();
     QString treesWidthKey() const;
+    int pairedTreeWidth() const; ///< Of each of two trees that are side by side.
     void fitList();
     int listHeightLimit() const;
     void setList(const StepList &list);
