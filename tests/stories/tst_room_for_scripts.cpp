@@ -176,16 +176,16 @@ private Q_SLOTS:
                                          {u"A synthetic message"_s, u"FHIR Patient"_s}));
         QVERIFY(m_person->see("outboundTree") && m_person->see("sampleTree"));
         m_person->keepScreen("room-4-trees");
-        const int narrow = m_person->editor()->width();
+        QCOMPARE(m_person->editor()->width(), wide); // One tree is above the other.
+        QCOMPARE_GE(textArea().width(), 80);
         QVERIFY(m_person->click("sampleCollapse"));
         QVERIFY(m_person->see("outboundTree") && !m_person->find("sampleTree"));
-        QVERIFY(narrow < wide);
         QCOMPARE(m_person->editor()->width(), wide);
         m_person->keepScreen("room-4-collapsed");
         QVERIFY(m_person->click("outboundCollapse"));
         QCOMPARE(m_person->editor()->width(), m_person->page()->width());
         QVERIFY(m_person->click("stepsShowTrees") && m_person->click("sampleCollapse"));
-        QCOMPARE(m_person->editor()->width(), narrow);
+        QVERIFY(m_person->see("outboundTree") && m_person->see("sampleTree"));
 
         // A filter has no other tree, and no editor until it has a rule.
         QVERIFY(m_person->click("sampleCollapse"));

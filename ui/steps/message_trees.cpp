@@ -44,9 +44,15 @@ void MessageTrees::setList(const StepList &list)
     arrange();
 }
 
+void MessageTrees::setOrientation(Qt::Orientation orientation)
+{
+    if (std::exchange(m_orientation, orientation) != orientation)
+        arrange();
+}
+
 void MessageTrees::toggleCollapsed(const SamplePane *pane)
 {
-    if (pane->isOpen() && m_openTrees == 1) {
+    if (pane->isOpen() && m_inbound->isOpen() != m_outbound->isOpen()) {
         Q_EMIT hideRequested();
         return;
     }
@@ -60,7 +66,9 @@ void MessageTrees::arrange()
     m_outbound->setOpen(m_list.part != StepPart::Filter && !m_outbound->isEmpty()
                         && collapsed != m_outbound->objectName());
     m_inbound->setOpen(!m_outbound->isOpen() || collapsed != m_inbound->objectName());
-    const int count = int(m_inbound->isOpen()) + int(m_outbound->isOpen());
+    const int count = m_inbound->isOpen() && m_outbound->isOpen() && m_orientation == Qt::Horizontal
+        ? 2
+        : 1;
     m_sides->setDirection(count == 2 ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     for (SamplePane *pane : {m_inbound, m_outbound})
         m_sides->setStretchFactor(pane, pane->isOpen() ? 1 : 0);

@@ -26,6 +26,8 @@ public:
     void setList(const StepList &list);
     SamplePane *inbound() const { return m_inbound; }
     SamplePane *outbound() const { return m_outbound; }
+    /// Sets where the outbound tree is if both are open.
+    void setOrientation(Qt::Orientation orientation);
     /// Returns the number of trees that are side by side, 1 or 2.
     int openTrees() const { return m_openTrees; }
 
@@ -45,6 +47,7 @@ private:
     SamplePane *m_inbound;
     SamplePane *m_outbound;
     QBoxLayout *m_sides;
+    Qt::Orientation m_orientation = Qt::Horizontal;
     int m_openTrees = 0;
 };
 

@@ -182,6 +182,7 @@ void StepsPage::connectPanes()
             Q_EMIT moved();
         }
     });
+    connect(m_steps, &StepListPane::tableChanged, this, &StepsPage::orientTrees);
     connect(m_steps, &StepListPane::contentHeightChanged, this, &StepsPage::fitList);
     connect(m_step, &StepPane::editorChanged, this, &StepsPage::fitList);
     connect(m_steps, &StepListPane::editRequested, m_step, &StepPane::focusForm);
@@ -245,8 +246,21 @@ int StepsPage::pairedTreeWidth() const
     return std::clamp(width() * 21 / 100, scaled(215, this), scaled(360, this));
 }
 
+// A script needs 80 columns. This depends on the list and not on the selected step, so that the
+// trees stay in place while the user looks at the steps.
+void StepsPage::orientTrees()
+{
+    const bool hasScript = std::ranges::any_of(m_steps->table().rows, [](const mapping::Row &row) {
+        return std::holds_alternative<mapping::Script>(row.content)
+            && stepKind(row.step.name) == StepKind::JavaScript;
+    });
+    const bool isNarrow = width() - 2 * pairedTreeWidth() < scaled(780, this);
+    m_trees->setOrientation(hasScript && isNarrow ? Qt::Vertical : Qt::Horizontal);
+}
+
 void StepsPage::arrangePanes()
 {
+    orientTrees();
     // In half of a small window, the step needs all of the width.
     m_showTrees->setEnabled(width() >= m_side->minimumWidth() + m_trees->minimumSizeHint().width());
     m_treesButton->setVisible(m_showTrees->isEnabled() && !m_showTrees->isChecked());

@@ -69,6 +69,7 @@ private:
     void showStep();
     void arrangePanes();
     QString treesWidthKey() const;
+    void orientTrees();
     int pairedTreeWidth() const; ///< Of each of two trees that are side by side.
     void fitList();
     int listHeightLimit() const;
