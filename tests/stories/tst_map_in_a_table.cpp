@@ -8,6 +8,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
+#include "ui/document/step_text.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/widgets/message_bar.h"
 
@@ -314,6 +315,7 @@ private Q_SLOTS:
         qInfo("%d actions", user->actions());
         VERIFY_CONTAINS(user->status(), u"Valid FHIR"_s);
         user->keepScreen("table-4-bundle");
+        QCOMPARE(listedStepCount(document()->channel().source.transformer), 7u);
         QVERIFY(user->inbound() && user->outbound()
                 && user->cellOf(u"valueQuantity.value"_s, SourceColumn).isValid());
         QCOMPARE(cutTexts(), QStringList());

@@ -67,6 +67,19 @@ QString conditionText(const PropertyTree &step)
     return condition;
 }
 
+// The hidden first step of a generated loop does not count.
+size_t listedRows(const PropertyTree &step)
+{
+    size_t count = step.value("name") == "Next item" && step.value("script").contains("inItem")
+        ? 0
+        : 1;
+    if (const PropertyTree *inner = step.find("properties/children")) {
+        for (const PropertyTree &child : inner->children)
+            count += listedRows(child);
+    }
+    return count;
+}
+
 QString destinationsText(const PropertyTree &step, const ChannelConfig &channel)
 {
     QStringList names;
@@ -200,9 +213,11 @@ QString stepTitle(const PropertyTree &step, const ChannelConfig &channel)
 
 size_t listedStepCount(const TransformerConfig &transformer)
 {
-    return transformer.steps.size()
-        - size_t(std::ranges::count_if(transformer.steps, authoring::mapping::isHelperStep,
-                                       &ScriptElement::properties));
+    size_t count = 0;
+    for (const ScriptElement &step : transformer.steps)
+        count += authoring::mapping::isHelperStep(step.properties) ? 0
+                                                                   : listedRows(step.properties);
+    return count;
 }
 
 QString stepSummary(const PropertyTree &step, const ChannelConfig &channel)

@@ -21,7 +21,7 @@ QString stepSummary(const PropertyTree &step, const ChannelConfig &channel);
 /// Returns the name that the user gave the step. Without one, returns the first line of a script,
 /// or else stepSummary().
 QString stepTitle(const PropertyTree &step, const ChannelConfig &channel);
-/// Returns the number of top-level steps that the editor lists.
+/// Returns the number of steps that the editor lists, including those in loops.
 size_t listedStepCount(const TransformerConfig &transformer);
 
 } // namespace millrace::ui
