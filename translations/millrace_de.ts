@@ -20009,6 +20009,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Source or value, or &quot;&quot; to clear it</source>
         <translation>Quelle oder Wert, oder &quot;&quot; zum Leeren</translation>
     </message>
+    <message>
+        <source>OIE step</source>
+        <translation>OIE-Schritt</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepPane</name>

@@ -108,7 +108,8 @@ StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
     : QWidget(parent), m_document(document), m_model(new StepListModel(this)),
       m_view(new StepView(this)), m_target(new QLineEdit(this)), m_targetSpace(new QWidget(this)),
       m_header(new PaneHeader(tr("Steps"), this)), m_emptyText(new QLabel(m_view->viewport())),
-      m_notice(new MessageBar(this)), m_addMenu(new QMenu(this))
+      m_notice(new MessageBar(this)), m_addMenu(new QMenu(this)),
+      m_oieMenu(new QMenu(tr("OIE step"), m_addMenu))
 {
     makeView();
     makeTargetEdit();
@@ -386,16 +387,20 @@ int StepListPane::contentHeight() const
 void StepListPane::fillAddMenu()
 {
     m_addMenu->clear();
-    if (m_list.part != StepPart::Filter) {
+    m_oieMenu->clear();
+    const bool isFilter = m_list.part == StepPart::Filter;
+    if (!isFilter) {
         m_addMenu->addAction(tr("Field"), this, [this] { startTarget({}); });
         m_addMenu->addAction(tr("Loop"), this, [this] { startTarget(loopWords() + u' '); });
-        m_addMenu->addSeparator();
     }
     for (const StepKind kind : stepKinds(m_list.part, m_list.connector)) {
-        QAction *action = m_addMenu->addAction(icon(stepKindIcon(kind)), stepKindName(kind), this,
-                                               [this, kind] { add(kind); });
+        QMenu *menu = isFilter || kind == StepKind::JavaScript ? m_addMenu : m_oieMenu;
+        QAction *action = menu->addAction(icon(stepKindIcon(kind)), stepKindName(kind), this,
+                                          [this, kind] { add(kind); });
         action->setObjectName(u"steps.add.%1"_s.arg(int(kind)));
     }
+    if (!isFilter)
+        m_addMenu->addMenu(m_oieMenu);
 }
 
 void StepListPane::setList(const StepList &list)

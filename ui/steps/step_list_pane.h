@@ -167,6 +167,7 @@ private:
     QLabel *m_emptyText;
     MessageBar *m_notice;
     QMenu *m_addMenu;
+    QMenu *m_oieMenu; ///< The kinds of steps that have a form.
     QList<QAction *> m_commands;
     QList<QAction *> m_stepCommands;
     QAction *m_moveUp = nullptr;

@@ -344,7 +344,7 @@ private Q_SLOTS:
         QVERIFY(find("stepsEmpty")->isVisible());
         QVERIFY(!m_page->findChild<StepPane *>()->isVisible());
         QAction *mapper = nullptr;
-        for (QAction *action : find<QMenu>("stepsAddMenu")->actions()) {
+        for (QAction *action : find<QMenu>("stepsAddMenu")->actions().last()->menu()->actions()) {
             if (action->text() == u"Mapper"_s)
                 mapper = action;
         }
