@@ -5434,6 +5434,10 @@
         <source>For each %1</source>
         <translation>Für jedes %1</translation>
     </message>
+    <message>
+        <source>%1: each value needs its own row</source>
+        <translation>%1: Jeder Wert braucht eine eigene Zeile</translation>
+    </message>
 </context>
 <context>
     <name>TagColours</name>

@@ -46,6 +46,17 @@ QString valuesText(const PropertyTree &step)
     return values.isEmpty() ? u"''"_s : values.join(StepTextTr::tr(" or "));
 }
 
+// In `field == 'A04', 'A08'`, the value is not what the field is compared with.
+bool hasLooseValue(const PropertyTree &step)
+{
+    static const QRegularExpression enclosed(
+        uR"re('(?:[^'\\]|\\.)*+'|"(?:[^"\\]|\\.)*+"|[(\[](?:(?R)|[^()\[\]])*+[)\]])re"_s);
+    const PropertyTree *values = step.child("values");
+    return values && std::ranges::any_of(values->children, [](const PropertyTree &value) {
+               return QString::fromUtf8(value.text).remove(enclosed).contains(u',');
+           });
+}
+
 QString conditionText(const PropertyTree &step)
 {
     const QString field = expressionAt(step, "field");
@@ -56,6 +67,8 @@ QString conditionText(const PropertyTree &step)
         return StepTextTr::tr("%1 exists").arg(field);
     if (condition == QLatin1String("NOT_EXIST"))
         return StepTextTr::tr("%1 does not exist").arg(field);
+    if (condition.contains(u"EQUAL") && hasLooseValue(step))
+        return StepTextTr::tr("%1: each value needs its own row").arg(field);
     if (condition == QLatin1String("EQUALS"))
         return StepTextTr::tr("%1 is %2").arg(field, valuesText(step));
     if (condition == QLatin1String("NOT_EQUAL"))

@@ -279,13 +279,17 @@ void StepForm::setProblems(std::vector<ChannelProblem> problems)
     }
 }
 
+bool StepForm::isAtField(const ChannelProblem &problem, const StepField &field) const
+{
+    return problem.location.field == field.path && isIn(problem.location, m_list)
+        && stepPathOf(m_document.tree(), m_list, problem.location.item) == m_path;
+}
+
 std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 {
     std::set<int> entries;
     for (const ChannelProblem &problem : m_problems) {
-        if (problem.kind == ProblemKind::Word && problem.location.field == field.path
-            && isIn(problem.location, m_list)
-            && stepPathOf(m_document.tree(), m_list, problem.location.item) == m_path)
+        if (problem.kind == ProblemKind::Word && isAtField(problem, field))
             entries.insert(problem.location.line);
     }
     return entries;
@@ -296,12 +300,19 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
     const std::set<int> entries = isShown(row.input->field(), step)
         ? entriesWithUndefinedNames(row.input->field())
         : std::set<int>();
-    if (entries.empty())
+    const auto other = std::ranges::find_if(m_problems, [&](const ChannelProblem &problem) {
+        return problem.kind != ProblemKind::Word && !problem.text.isEmpty()
+            && isAtField(problem, row.input->field());
+    });
+    if (entries.empty() && other == m_problems.end())
         return;
     row.help->hide();
-    row.problem->setKind(ErrorLine::Kind::Warning);
-    row.problem->setText(tr("%1 contains an undefined name. Literal text needs quotes.")
-                             .arg(entryText(row.input->field(), step, *entries.begin())));
+    row.problem->setKind(entries.empty() && other->isError() ? ErrorLine::Kind::Error
+                                                             : ErrorLine::Kind::Warning);
+    row.problem->setText(entries.empty()
+                             ? QString(other->text.at(0).toUpper() + other->text.mid(1))
+                             : tr("%1 contains an undefined name. Literal text needs quotes.")
+                                   .arg(entryText(row.input->field(), step, *entries.begin())));
     row.problem->show();
     offerQuotes(row, step, entries);
 }

@@ -91,6 +91,7 @@ private:
     void showWarning(Row &row, const PropertyTree &step);
     void offerQuotes(Row &row, const PropertyTree &step, std::set<int> entries);
     void putInQuotes(Row &row);
+    bool isAtField(const ChannelProblem &problem, const StepField &field) const;
     std::set<int> entriesWithUndefinedNames(const StepField &field) const;
     /// Discards the problems found in the field's previous value.
     void forgetProblems(const StepField &field);

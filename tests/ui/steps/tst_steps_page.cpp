@@ -648,6 +648,24 @@ private Q_SLOTS:
         QCOMPARE(element(sourceFilter, {0}).string("field"), data->text());
     }
 
+    void twoValuesInOneRowAreNoCondition()
+    {
+        PropertyTree rule = step(StepKind::RuleBuilder, StepPart::Filter,
+                                 {{"field", "msg['MSH']['MSH.9']['MSH.9.2'].toString()"},
+                                  {"condition", "EQUALS"},
+                                  {"values/string", "'A04', 'A08'"}});
+        setSteps(sourceFilter, {rule});
+        open(sourceFilter);
+        QVERIFY(waitForIdle());
+        QCOMPARE(rows(), u"MSH-9.2: each value needs its own row"_s);
+        const QWidget *problem = find("step.values.problem");
+        QVERIFY(problem->isVisible()
+                && problem->accessibleName().contains(u"Give each value a row"));
+        rule.set("values/string", "f('A,04', [1, 2])");
+        setSteps(sourceFilter, {rule});
+        QVERIFY(rows().startsWith(u"MSH-9.2 is "));
+    }
+
     void fieldsOfTheOutboundTemplate()
     {
         setSteps(sourceTransformer, {});
