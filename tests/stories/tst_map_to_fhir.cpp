@@ -9,11 +9,13 @@
 #include "ui/messages/browser/messages_page.h"
 #include "ui/viewer/message_panes.h"
 
+#include <QClipboard>
 #include <QDialog>
+#include <QFileInfo>
 #include <QLabel>
+#include <QLineEdit>
 #include <QSqlDatabase>
 #include <QSqlQuery>
-#include <QTableWidget>
 #include <QTreeView>
 
 namespace tst_map_to_fhir {
@@ -60,6 +62,51 @@ class TestMapToFhir : public QObject
     std::unique_ptr<MappingUser> m_user;
 
 private Q_SLOTS:
+    // A filter, four rows in place, two MLLP destinations and a file. Version 1.1.0 took 63
+    // actions.
+    void routesAdmissions()
+    {
+        Workspace workspace;
+        m_user = std::make_unique<MappingUser>(workspace.engine());
+        const auto closeWindow = qScopeGuard([this] { m_user.reset(); });
+        MappingUser *user = m_user.get();
+        QVERIFY(counted(1, user->click("template3"))
+                && counted(1, user->write("templateName", u"ADT\n"_s)) && user->see("channelPage"));
+        QVERIFY(open({u"Source"_s})
+                && counted(2, user->choose("connectorType", u"TCP Listener"_s)));
+        QVERIFY(write("field.properties/listenerConnectorProperties/port",
+                      QString::number(freePort())));
+        QVERIFY(open({u"Source"_s, u"Filter"_s}) && dragToSteps(u"['MSH.9.2']"_s));
+        QVERIFY(user->enter(u"'A01'\n"_s) && user->enter(u"'A08'\n"_s));
+
+        QVERIFY(open({u"Source"_s, u"Transformer"_s}) && counted(1, user->click("stepTarget")));
+        for (const char *text :
+             {"MSH-5.1", "LAB", "MSH-6.1", "NORTH", "PID-5.1", "PID-5.1", "PID-8", "PID-8"})
+            QVERIFY2(user->enter(QString::fromLatin1(text) + u'\n'), text);
+        QVERIFY(user->open(u"PID-5.1"_s, ConversionColumn) && user->answer(u"Upper case"_s));
+        QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
+        QApplication::clipboard()->setText(u"F\t2\nM\t1\n"_s);
+        user->press(Qt::Key_V, Qt::ControlModifier);
+        QVERIFY(counted(2, user->click("conversionOk")) && user->activate());
+        VERIFY_CONTAINS(user->content(), u"|LAB|NORTH|"_s);
+        VERIFY_CONTAINS(user->content(), u"|SAMPLESON^Robin^M||19440211|1|"_s);
+
+        QVERIFY(open({u"Destinations"_s}));
+        for (const QString &host : {u"127.0.0.2"_s, u"127.0.0.3"_s}) {
+            QVERIFY(counted(2, user->chooseFromMenu("addDestination", {u"TCP Sender"_s})));
+            QVERIFY(user->enter(host)
+                    && write("field.properties/remotePort", QString::number(freePort())));
+            QCOMPARE(user->see<QLineEdit>("field.properties/remoteAddress")->text(), host);
+        }
+        QVERIFY(counted(2, user->chooseFromMenu("addDestination", {u"File Writer"_s})));
+        QVERIFY(user->enter(QFileInfo(workspace.file(u"adt.hl7"_s, {})).path()));
+        QVERIFY(write("field.properties/outputPattern", u"adt.hl7"_s));
+        QVERIFY(counted(1, user->click("saveAndDeploy")));
+        QCOMPARE(user->see<QAbstractButton>("channelState")->text(), u"Started"_s);
+        qInfo("%d actions", user->actions());
+        QCOMPARE_LE(user->actions(), 63 * 4 / 5);
+    }
+
     void fromBlankToTwoDestinations()
     {
         const HttpPeer server(HttpPeer::always(HttpPeer::reply("201 Created", {}, {})));
@@ -79,10 +126,7 @@ private Q_SLOTS:
                               QString::number(port)));
 
         QVERIFY(open({u"Source"_s, u"Filter"_s}) && dragToSteps(u"['MSH.9.2']"_s));
-        QVERIFY(counted(2, m_user->choose("step.condition", u"Equals"_s)));
-        auto *values = m_user->see<QTableWidget>("step.values");
-        QVERIFY(counted(1, m_user->clickItem(values, values->model()->index(0, 0)))
-                && m_user->enter(u"'A01'"_s));
+        QVERIFY(m_user->enter(u"'A01'"_s));
 
         QVERIFY(open({u"Source"_s, u"Transformer"_s}) && write("sampleFilter", u"PID"_s));
         QVERIFY(dragToSteps(u"['PID.3.1']"_s));

@@ -140,6 +140,8 @@ PropertyTree stepForField(const FieldDrag &field, StepPart part,
     if (part == StepPart::Filter) {
         PropertyTree rule = newStep(StepKind::RuleBuilder, part);
         rule.set("field", expression.toUtf8());
+        if (field.table != 0 || field.type == u"ID" || field.type == u"IS") // A code is compared.
+            rule.set("condition", "EQUALS");
         return rule;
     }
     if (field.side == TemplateSide::Outbound) {

@@ -789,6 +789,8 @@ void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
              stepKind(step.name) == StepKind::MessageBuilder && target.contains(u"outItem"))
         step.set("messageSegment", target.toUtf8());
     insert({step}, to, tr("Add %1").arg(stepKindName(stepKind(step.name))));
+    if (step.value("condition") == "EQUALS")
+        Q_EMIT fieldRequested("values");
 }
 
 void StepListPane::importFile(const QString &fileName)

@@ -100,6 +100,8 @@ Q_SIGNALS:
     void currentChanged();
     /// The form should take the focus, because a step was added or the user pressed Enter.
     void editRequested();
+    /// The form's input for the step's element `name` should take the focus.
+    void fieldRequested(const QByteArray &name);
     /// Emitted after table() may have changed.
     void tableChanged();
     void contentHeightChanged();

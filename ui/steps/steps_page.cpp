@@ -185,6 +185,7 @@ void StepsPage::connectPanes()
     connect(m_steps, &StepListPane::tableChanged, this, &StepsPage::orientTrees);
     connect(m_steps, &StepListPane::contentHeightChanged, this, &StepsPage::fitList);
     connect(m_step, &StepPane::editorChanged, this, &StepsPage::fitList);
+    connect(m_steps, &StepListPane::fieldRequested, m_step->form(), &StepForm::goToField);
     connect(m_steps, &StepListPane::editRequested, m_step, &StepPane::focusForm);
     for (SamplePane *pane : {m_trees->inbound(), m_trees->outbound()}) {
         pane->setDragText([this](const FieldDrag &field) {
