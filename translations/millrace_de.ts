@@ -20017,6 +20017,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>OIE step</source>
         <translation>OIE-Schritt</translation>
     </message>
+    <message>
+        <source>The template has no %1.</source>
+        <translation>Die Vorlage enthält %1 nicht.</translation>
+    </message>
+    <message>
+        <source>Outside an Iterator, the step fails unless an earlier one creates it.</source>
+        <translation>Außerhalb eines Iterators schlägt der Schritt fehl, wenn kein früherer das Element anlegt.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepPane</name>

@@ -24,11 +24,15 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QHeaderView>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QMimeData>
+#include <QRegularExpression>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -100,6 +104,26 @@ bool mayEnter(const PropertyTree &transformer, mapping::Table table, const mappi
             assignment->target[next.size() - 1].index = *lists.templateItem;
     }
     return passesUnchanged(table, path, loop);
+}
+
+// Returns the first object or array on the way to a Message Builder's target that the JSON template
+// lacks, or an empty string. As in OIE, only an Iterator creates those.
+QString missingParent(const PropertyTree &transformer, const PropertyTree &step)
+{
+    static const QRegularExpression member(uR"(\G\[(?:'([^']*)'|(\d+))\](?=\[))"_s);
+    const QString target = step.trimmed("messageSegment");
+    if (!target.startsWith(u"tmp[") || transformer.trimmed("outboundDataType") != u"JSON")
+        return {};
+    const QJsonDocument json = QJsonDocument::fromJson(mapping::outboundTemplateOf(transformer));
+    QJsonValue value = json.isArray() ? QJsonValue(json.array()) : QJsonValue(json.object());
+    for (auto members = member.globalMatch(target, 3); members.hasNext();) {
+        const QRegularExpressionMatch match = members.next();
+        value = match.hasCaptured(2) ? value.toArray().at(match.captured(2).toInt())
+                                     : value.toObject().value(match.captured(1));
+        if (value.isUndefined())
+            return target.left(match.capturedEnd());
+    }
+    return {};
 }
 
 } // namespace
@@ -670,6 +694,18 @@ void StepListPane::move(const std::vector<StepPath> &paths, const StepPath &to)
         m_next = moveSteps(tree, m_list, paths, to);
         m_nextCount = int(paths.size());
     });
+    if (to.size() > 1
+        || std::ranges::all_of(paths, [](const StepPath &path) { return path.size() == 1; }))
+        return;
+    for (const StepPath &path : selected()) {
+        const QString missing = missingParent(*stepHolder(m_document.tree(), m_list),
+                                              *stepElement(m_document.tree(), m_list, path));
+        if (!missing.isEmpty()) {
+            m_notice->show(
+                MessageBar::Kind::Warning, tr("The template has no %1.").arg(missing),
+                tr("Outside an Iterator, the step fails unless an earlier one creates it."));
+        }
+    }
 }
 
 void StepListPane::moveByOne(int direction)

@@ -666,6 +666,30 @@ private Q_SLOTS:
         QVERIFY(rows().startsWith(u"MSH-9.2 is "));
     }
 
+    void leavingAnIteratorWarnsOfAMissingArray()
+    {
+        QVERIFY(m_document
+                    ->edit(u"Set up"_s,
+                           [](PropertyTree &tree) {
+                               tree.set("sourceConnector/transformer/outboundDataType", "JSON");
+                               setMessageTemplate(tree, sourceTransformer, TemplateSide::Outbound,
+                                                  "{}");
+                           })
+                    .ok());
+        PropertyTree iterator = step(StepKind::Iterator, StepPart::Transformer,
+                                     {{"properties/target", "msg['OBX']"}});
+        iterator.find("properties/prefixSubstitutions")->children = {
+            {"string", {}, "tmp['items']", {}}};
+        iterator.find("properties/children")->children = {
+            step(StepKind::MessageBuilder, StepPart::Transformer,
+                 {{"messageSegment", "tmp['items'][i]['id']"}, {"mapping", "'x'"}})};
+        setSteps(sourceTransformer, {iterator});
+        select({0, 0});
+        press(Qt::Key_Down, Qt::AltModifier);
+        QVERIFY(
+            find<MessageBar>("stepsNotice")->text().contains(u"The template has no tmp['items']."));
+    }
+
     void fieldsOfTheOutboundTemplate()
     {
         setSteps(sourceTransformer, {});
