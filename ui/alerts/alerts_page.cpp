@@ -13,6 +13,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/row_menu.h"
 #include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/tool_command.h"
@@ -129,6 +130,7 @@ void AlertsPage::makeList()
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setRootIsDecorated(false);
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    followMenuClicks(m_list);
     m_list->addActions({m_export, m_remove});
     connect(m_list, &QTreeWidget::currentItemChanged, this, &AlertsPage::showSelection);
 }

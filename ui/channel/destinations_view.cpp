@@ -12,6 +12,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/row_menu.h"
 
 #include <QAction>
 #include <QLabel>
@@ -224,6 +225,7 @@ void DestinationsView::makeCommands()
         m_commands += action;
     }
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    followMenuClicks(m_table);
 }
 
 void DestinationsView::fillAddMenu()

@@ -562,6 +562,9 @@ QMenu *CodeArea::makeContextMenu()
 
 void CodeArea::contextMenuEvent(QContextMenuEvent *event)
 {
+    if (event->reason()
+        == QContextMenuEvent::Mouse) // Moves the caret, unless it hits the selection.
+        contextMenuNeeded(event->x(), event->y());
     QMenu *menu = makeContextMenu();
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->popup(event->globalPos());

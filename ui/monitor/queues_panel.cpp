@@ -11,6 +11,7 @@
 #include "ui/theme/status_chip.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
@@ -83,6 +84,7 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
     layout()->addWidget(m_bar);
     view()->setSelectionMode(QAbstractItemView::SingleSelection);
     view()->setContextMenuPolicy(Qt::ActionsContextMenu);
+    followMenuClicks(view());
     view()->addActions(actions());
     connect(m_show, &QAction::triggered, this, [this] {
         if (const StateRow *row = current())

@@ -230,9 +230,11 @@ void PageOutline::keyPressEvent(QKeyEvent *event)
 
 void PageOutline::contextMenuEvent(QContextMenuEvent *event)
 {
-    if (!currentItem())
+    QTreeWidgetItem *item = event->reason() == QContextMenuEvent::Mouse ? itemAt(event->pos())
+                                                                        : currentItem();
+    if (!item)
         return;
-    const NavigationTarget target = targetOf(currentItem());
+    const NavigationTarget target = targetOf(item);
     QMenu menu;
     menu.addAction(tr("&Open"), this, [this, target] { Q_EMIT navigationRequested(target); });
     menu.addAction(tr("Open to the &side"), this, [this, target] { Q_EMIT splitRequested(target); })

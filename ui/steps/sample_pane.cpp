@@ -24,6 +24,7 @@
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
+#include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/undo_keys.h"
 
@@ -472,6 +473,7 @@ QWidget *SamplePane::makeTree()
     m_tree->setDragDropOverwriteMode(true); // Fields are dropped on rows, not between them.
     m_tree->setAutoExpandDelay(600);
     m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
+    followMenuClicks(m_tree);
     m_state = new QWidget(part);
     m_state->setBackgroundRole(QPalette::Base);
     m_state->setAutoFillBackground(true);

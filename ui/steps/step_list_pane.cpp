@@ -14,6 +14,7 @@
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
+#include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
 
 #include <QAction>
@@ -155,6 +156,7 @@ void StepListPane::makeView()
     m_view->setObjectName(u"stepTree"_s);
     m_view->setModel(m_model);
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
+    followMenuClicks(m_view, MenuBesideRows::Yes);
     m_view->setMinimumHeight(scaled(24, this));
     m_emptyText->setObjectName(u"stepsEmpty"_s);
     m_emptyText->setWordWrap(true);
@@ -379,11 +381,11 @@ void StepListPane::makeCommands()
         copy();
         remove();
     }));
-    addCommand(u"paste"_s, tr("Paste"), {}, QKeySequence::Paste, [this] { paste(); });
+    m_ofList << addCommand(u"paste"_s, tr("Paste"), {}, QKeySequence::Paste, [this] { paste(); });
     needsOne(addCommand(u"remove"_s, tr("Delete"), u"trash"_s, QKeySequence::Delete,
                         [this] { remove(); }));
-    addCommand(u"import"_s, tr("Import…"), u"import"_s, {}, [this] { chooseImport(); });
-    addCommand(u"export"_s, tr("Export…"), u"export"_s, {}, [this] { chooseExport(); });
+    m_ofList << addCommand(u"import"_s, tr("Import…"), u"import"_s, {}, [this] { chooseImport(); });
+    m_ofList << addCommand(u"export"_s, tr("Export…"), u"export"_s, {}, [this] { chooseExport(); });
 }
 
 void StepListPane::makeHeader()
@@ -891,9 +893,13 @@ void StepListPane::showMenu(const QPoint &position)
     QMenu menu(this);
     menu.addMenu(m_addMenu)->setText(tr("Add"));
     menu.addSeparator();
-    menu.addActions(m_stepCommands);
-    menu.addSeparator();
-    menu.addActions(m_commands);
+    if (m_view->indexAt(position).isValid()) {
+        menu.addActions(m_stepCommands);
+        menu.addSeparator();
+        menu.addActions(m_commands);
+    } else {
+        menu.addActions(m_ofList);
+    }
     menu.exec(m_view->viewport()->mapToGlobal(position));
 }
 

@@ -171,6 +171,7 @@ private:
     QMenu *m_addMenu;
     QMenu *m_oieMenu; ///< The kinds of steps that have a form.
     QList<QAction *> m_commands;
+    QList<QAction *> m_ofList; ///< Those of m_commands that concern no particular step.
     QList<QAction *> m_stepCommands;
     QAction *m_moveUp = nullptr;
     QAction *m_moveDown = nullptr;

@@ -6,6 +6,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
+#include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/tool_command.h"
 
@@ -68,6 +69,7 @@ HistoryCheckView::HistoryCheckView(TestService &service, std::function<PreviewSe
     m_table->header()->setSectionResizeMode(CountColumn, QHeaderView::ResizeToContents);
     m_table->setItemDelegateForColumn(CountColumn, new CountDelegate(m_table));
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    followMenuClicks(m_table);
     m_values->setFrameShape(QFrame::NoFrame);
     m_values->setWordWrapMode(QTextOption::WrapAnywhere);
     m_progress->setAccessibleName(tr("Progress"));

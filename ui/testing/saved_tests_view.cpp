@@ -10,6 +10,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/row_menu.h"
 #include "ui/widgets/tool_command.h"
 
 #include <QAction>
@@ -57,6 +58,7 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    followMenuClicks(m_list);
     auto *columns = new QSplitter;
     columns->setChildrenCollapsible(false);
     columns->addWidget(m_list);

@@ -24,6 +24,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         message_bar.cpp
         pane_header.cpp
         revision_text.cpp
+        row_menu.cpp
         saved_state.cpp
         segmented_switch.cpp
         selection_highlight.cpp

@@ -33,6 +33,7 @@
 #include <QAbstractItemModelTester>
 #include <QClipboard>
 #include <QComboBox>
+#include <QContextMenuEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -40,6 +41,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTableWidget>
+#include <QTimer>
 #include <QToolButton>
 #include <QTreeView>
 
@@ -688,6 +690,29 @@ private Q_SLOTS:
         press(Qt::Key_Down, Qt::AltModifier);
         QVERIFY(
             find<MessageBar>("stepsNotice")->text().contains(u"The template has no tmp['items']."));
+    }
+
+    void theContextMenuActsOnWhatWasClicked()
+    {
+        setUpLetters();
+        select({0});
+        const auto offersDelete = [this](const QPoint &at) {
+            bool isOffered = false;
+            QTimer::singleShot(0, this, [&] {
+                if (QWidget *menu = QApplication::activePopupWidget()) {
+                    isOffered = menu->actions().contains(command("steps.remove"));
+                    menu->close();
+                }
+            });
+            QContextMenuEvent event(QContextMenuEvent::Mouse, at,
+                                    view()->viewport()->mapToGlobal(at));
+            QApplication::sendEvent(view()->viewport(), &event);
+            QCoreApplication::processEvents();
+            return isOffered;
+        };
+        QVERIFY(offersDelete(view()->visualRect(row({2})).center()));
+        QCOMPARE(view()->currentIndex(), row({2}));
+        QVERIFY(!offersDelete({20, view()->visualRect(row({2})).bottom() + 3}));
     }
 
     void fieldsOfTheOutboundTemplate()
