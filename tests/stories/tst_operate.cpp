@@ -18,6 +18,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemModelTester>
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -65,6 +66,9 @@ private Q_SLOTS:
         QVERIFY(m_user->clickLink(u"Add action"_s));
         QVERIFY(m_user->choose("alertProtocol1", u"Channel"_s));
         QVERIFY(m_user->choose("alertRecipientChannel1", u"Alarms"_s));
+        QVERIFY(m_user->choose("alertProtocol1", u"Email"_s));
+        QVERIFY(m_user->choose("alertProtocol1", u"Channel"_s));
+        QCOMPARE(m_user->see<QComboBox>("alertRecipientChannel1")->currentText(), u"Alarms"_s);
         QVERIFY(m_user->write("alertSubject", u"${errorType}: ${errorMessage}"_s));
         QVERIFY(m_user->write("alertTemplate", u"In "_s));
         QVERIFY(m_user->chooseFromMenu("alertVariables", {u"channelName"_s}));

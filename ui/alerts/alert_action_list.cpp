@@ -11,6 +11,8 @@
 #include <QLineEdit>
 #include <QToolButton>
 
+#include <algorithm>
+
 namespace millrace::ui {
 
 namespace {
@@ -37,6 +39,11 @@ AlertActionList::AlertActionList(const ChannelList &channels, QWidget *parent)
 
 void AlertActionList::setActions(const std::vector<AlertAction> &actions)
 {
+    const auto isSame = [](const AlertAction &one, const AlertAction &other) {
+        return one.protocol == other.protocol && one.recipient == other.recipient;
+    };
+    if (!std::ranges::equal(actions, m_actions, isSame))
+        m_earlier.clear(); // These are other actions.
     m_actions = actions;
     for (; m_rows.size() > m_actions.size(); m_rows.pop_back()) {
         m_rows.back().widget->hide();
@@ -88,17 +95,25 @@ void AlertActionList::addRow()
     m_rows.push_back(row);
 
     const auto setRecipient = [this, index](const QString &recipient) {
-        Q_EMIT edited(index, {m_actions[index].protocol, recipient});
+        edit(index, {m_actions[index].protocol, recipient});
     };
     connect(row.protocol, &QComboBox::activated, this, [this, index, row] {
         if (const QString chosen = row.protocol->currentData().toString();
-            chosen != m_actions[index].protocol)
-            Q_EMIT edited(index, {chosen, {}});
+            chosen != m_actions[index].protocol) {
+            m_earlier[{index, m_actions[index].protocol}] = m_actions[index].recipient;
+            edit(index, {chosen, m_earlier[{index, chosen}]});
+        }
     });
     connect(row.address, &QLineEdit::textEdited, this, setRecipient);
     connect(row.channel, &QComboBox::activated, this,
             [row, setRecipient] { setRecipient(row.channel->currentData().toString()); });
     connect(remove, &QToolButton::clicked, this, [this, index] { Q_EMIT removeRequested(index); });
+}
+
+void AlertActionList::edit(size_t index, const AlertAction &action)
+{
+    m_actions[index] = action;
+    Q_EMIT edited(index, action);
 }
 
 void AlertActionList::showAction(const Row &row, const AlertAction &action) const

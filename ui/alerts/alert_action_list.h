@@ -5,6 +5,8 @@
 
 #include <QWidget>
 
+#include <map>
+
 class QComboBox;
 class QLineEdit;
 class QVBoxLayout;
@@ -40,12 +42,15 @@ private:
         QComboBox *channel = nullptr;
     };
     void addRow();
+    void edit(size_t index, const AlertAction &action);
     void showAction(const Row &row, const AlertAction &action) const;
 
     const ChannelList &m_channels;
     QVBoxLayout *m_layout;
     std::vector<Row> m_rows;
     std::vector<AlertAction> m_actions;
+    /// The recipients that each row had with its other protocols.
+    std::map<std::pair<size_t, QString>, QString> m_earlier;
 };
 
 } // namespace millrace::ui
