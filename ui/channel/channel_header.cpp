@@ -9,6 +9,7 @@
 #include "ui/theme/status_chip.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/focus_target.h"
 #include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
@@ -118,6 +119,7 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     m_deploy->setIcon(icon(u"deploy"_s, Token::OnAccent));
     m_deploy->setProperty("primary", true);
     m_send->setObjectName(u"editorSend"_s);
+    m_typing = new CellTyping(this, [this] { refresh(); });
     m_save->setObjectName(u"editorSave"_s);
     m_save->setToolTip(
         withKey(tr("Save the channel"),
@@ -155,6 +157,7 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     connect(m_send, &QPushButton::clicked, &commands,
             [&commands, channel] { Q_EMIT commands.sendRequested(channel); });
     connect(m_save, &QPushButton::clicked, this, [this] {
+        commitEditedCell();
         if (ChannelDocument *document = m_channel.document())
             document->save();
     });
@@ -229,7 +232,8 @@ void ChannelHeader::refresh()
     m_name->setText(m_channel.config().name);
     m_name->setAccessibleName(m_name->text().isEmpty() ? m_name->toolTip() : m_name->text());
     showState(*snapshot);
-    m_save->setEnabled(m_channel.document() && m_channel.document()->isModified());
+    m_save->setEnabled(m_channel.document()
+                       && (m_channel.document()->isModified() || m_typing->isActive()));
     const bool isBusy = snapshot->state == ChannelState::Deploying
         || snapshot->state == ChannelState::Undeploying;
     const QString why = isBusy ? channelStateLabel(snapshot->state)

@@ -11,6 +11,7 @@ class QToolButton;
 
 namespace millrace::ui {
 
+class CellTyping;
 class ChannelCommands;
 
 /// Returns the symbol of `state` in the size and colors of `widget`. UI thread only.
@@ -65,6 +66,7 @@ private:
     QPushButton *m_send;
     QWidget *m_tests = nullptr;
     QPushButton *m_save;
+    CellTyping *m_typing = nullptr;
     QPushButton *m_deploy;
     QPushButton *m_push;
     Origin m_origin = Origin::Workspace;

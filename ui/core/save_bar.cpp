@@ -6,6 +6,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/focus_target.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
@@ -26,9 +27,13 @@ SaveBar::SaveBar(const QString &hint, Page *page) : QWidget(page)
         withKey(save->text(), QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
     save->setFocusPolicy(Qt::TabFocus); // A click leaves the cursor in the editor.
     save->setEnabled(false);
-    connect(save, &QPushButton::clicked, page, &Page::save);
+    connect(save, &QPushButton::clicked, page, [page] {
+        commitEditedCell();
+        page->save();
+    });
+    const auto *typing = new CellTyping(save, [page] { Q_EMIT page->titleChanged(); });
     connect(page, &Page::titleChanged, save,
-            [page, save] { save->setEnabled(page->isModified()); });
+            [page, save, typing] { save->setEnabled(page->isModified() || typing->isActive()); });
 
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(scaled(12, this), scaled(5, this), scaled(12, this),

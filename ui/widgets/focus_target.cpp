@@ -3,7 +3,10 @@
 
 #include <QAbstractItemView>
 #include <QApplication>
+#include <QLineEdit>
 #include <QWidget>
+
+#include <utility>
 
 namespace millrace::ui {
 
@@ -18,14 +21,45 @@ QWidget *focusTarget(QWidget *pane)
     return nullptr;
 }
 
-void commitEditedCell()
+namespace {
+
+QAbstractItemView *viewAround(const QWidget *editor)
 {
-    const QWidget *focused = QApplication::focusWidget();
-    for (QWidget *outer = focused ? focused->parentWidget() : nullptr; outer;
+    for (QWidget *outer = editor ? editor->parentWidget() : nullptr; outer;
          outer = outer->parentWidget()) {
         if (auto *view = qobject_cast<QAbstractItemView *>(outer))
-            return view->setFocus(); // The delegate commits when its editor loses the focus.
+            return view;
     }
+    return nullptr;
+}
+
+} // namespace
+
+void commitEditedCell()
+{
+    if (QAbstractItemView *view = viewAround(QApplication::focusWidget()))
+        view->setFocus(); // The delegate commits when its editor loses the focus.
+}
+
+CellTyping::CellTyping(QWidget *owner, std::function<void()> changed)
+    : QObject(owner), m_owner(owner), m_changed(std::move(changed))
+{
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *focused) {
+        if (auto *line = qobject_cast<QLineEdit *>(focused); viewAround(line))
+            connect(line, &QLineEdit::textEdited, this, &CellTyping::update, Qt::UniqueConnection);
+        // Queued, so that the button stays enabled until the cell has changed the document.
+        if (m_isActive)
+            QMetaObject::invokeMethod(this, &CellTyping::update, Qt::QueuedConnection);
+    });
+}
+
+void CellTyping::update()
+{
+    const auto *line = qobject_cast<QLineEdit *>(QApplication::focusWidget());
+    const bool isActive = viewAround(line) && line->isModified()
+        && line->window() == m_owner->window();
+    if (std::exchange(m_isActive, isActive) != isActive)
+        m_changed();
 }
 
 } // namespace millrace::ui

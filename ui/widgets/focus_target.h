@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QObject>
+
+#include <functional>
+
 class QWidget;
 
 namespace millrace::ui {
@@ -12,5 +16,23 @@ QWidget *focusTarget(QWidget *pane);
 /// Commits the table cell that the user is editing, if any. A shortcut does not move the focus, so
 /// a command that saves or closes must call this first. UI thread only.
 void commitEditedCell();
+
+/// Tells a Save button that a table cell in its window has text that is not committed yet. UI
+/// thread only.
+class CellTyping : public QObject
+{
+public:
+    /// Calls `changed` when isActive() changes. `owner` becomes the parent.
+    CellTyping(QWidget *owner, std::function<void()> changed);
+
+    bool isActive() const { return m_isActive; }
+
+private:
+    void update();
+
+    QWidget *m_owner;
+    std::function<void()> m_changed;
+    bool m_isActive = false;
+};
 
 } // namespace millrace::ui
