@@ -13,6 +13,8 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
+#include <QCompleter>
+#include <QLineEdit>
 #include <QTableWidget>
 
 namespace tst_map_in_a_table {
@@ -334,6 +336,20 @@ private Q_SLOTS:
         QCOMPARE(output(twoOrders), bundle + ",'entry':[" + observations + "]}");
         QCOMPARE(output(resultHeader + "OBR|1||A1\r"), bundle + '}');
         QCOMPARE(problems(), QStringList());
+
+        // One click on OK is enough while the codes are suggested.
+        QVERIFY(user->open(u"status"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
+        auto *codes = user->see<QTableWidget>("codeTable");
+        codes->editItem(codes->item(0, 1));
+        codes->findChild<QLineEdit *>()->completer()->complete();
+        QWidget *list = codes->findChild<QLineEdit *>()->completer()->popup();
+        const QWidget *ok = user->see("conversionOk");
+        const QPoint onOk = ok->mapToGlobal(ok->rect().center());
+        list->move(onOk + QPoint(100, 100));
+        QMouseEvent click(QEvent::MouseButtonPress, list->mapFromGlobal(onOk), onOk, Qt::LeftButton,
+                          Qt::LeftButton, {});
+        QApplication::sendEvent(list, &click);
+        QVERIFY(waitForIdle() && !user->find("conversionOk") && user->activate());
 
         PropertyTree sending = document()->tree();
         const MetaDataId sender = addDestination(sending, u"Server"_s,

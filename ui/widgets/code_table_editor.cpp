@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/focus_target.h"
 #include "ui/widgets/link_button.h"
 
 #include <QAction>
@@ -16,6 +17,7 @@
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QLineEdit>
+#include <QMouseEvent>
 #include <QStyledItemDelegate>
 #include <QTableWidget>
 
@@ -26,6 +28,43 @@ namespace {
 enum CodeColumn { FromColumn, ToColumn, MeaningColumn };
 constexpr int isSuggestedRole = Qt::UserRole; // Of the item in FromColumn.
 constexpr qint64 maxCodeFileBytes = 4 << 20;
+
+// A click outside a popup only closes it. This passes the click on to the button that it hit.
+class ClickThrough : public QObject
+{
+public:
+    ClickThrough(QWidget *popup, QWidget *editor) : QObject(popup), m_editor(editor)
+    {
+        popup->setAttribute(Qt::WA_NoMouseReplay); // Some platforms would click a second time.
+        popup->installEventFilter(this);
+    }
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() != QEvent::MouseButtonPress)
+            return false;
+        const auto *mouse = static_cast<QMouseEvent *>(event);
+        auto *popup = static_cast<QWidget *>(watched);
+        const QPoint at = mouse->globalPosition().toPoint();
+        const QWidget *window = m_editor->window();
+        auto *button = qobject_cast<QAbstractButton *>(window->childAt(window->mapFromGlobal(at)));
+        if (!button || mouse->button() != Qt::LeftButton || popup->geometry().contains(at))
+            return false;
+        popup->hide();
+        QMetaObject::invokeMethod(
+            button,
+            [button] {
+                commitEditedCell();
+                button->click();
+            },
+            Qt::QueuedConnection);
+        return true;
+    }
+
+private:
+    QWidget *m_editor; // Owns the completer, which owns the popup.
+};
 
 // Completes the codes that the outbound field allows.
 class CodeDelegate : public QStyledItemDelegate
@@ -44,6 +83,7 @@ public:
             return editor;
         editor->setCompleter(new QCompleter(m_codes, editor));
         editor->completer()->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
+        new ClickThrough(editor->completer()->popup(), editor);
         return editor;
     }
 
