@@ -6,10 +6,13 @@
 #include "ui/core/command_registry.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/shell/page_panes.h"
 #include "ui/steps/sample_tree.h"
 #include "ui/steps/step_list_model.h"
 
+#include <QScrollArea>
 #include <QScrollBar>
+#include <QTabBar>
 
 namespace tst_room_for_scripts {
 
@@ -164,6 +167,30 @@ private Q_SLOTS:
         const auto *status = m_person->see<QLabel>("previewStatus");
         QVERIFY(status->text().contains(u"sorry") && status->wordWrap());
         QCOMPARE_GE(status->height(), status->heightForWidth(status->width()));
+    }
+
+    void threeTabsAndHalfAWindowNeedNoScrolling()
+    {
+        m_person = std::make_unique<PreviewUser>(m_workspace->engine());
+        for (const QByteArray &id : QByteArrayList{"a", "b", "c"}) {
+            PropertyTree tree = threeSteps("var one = 1;");
+            tree.set("id", id);
+            tree.set("name", "Laboratory results building " + id);
+            m_channel = savePreviewChannel(m_workspace->engine(), tree);
+            QVERIFY(waitForIdle());
+            go(u"steps"_s, u"0/transformer/2/1"_s);
+        }
+        const auto *tabs = m_person->see<QTabBar>("pageTabs");
+        QCOMPARE(tabs->count(), 3);
+        QCOMPARE_GE(tabs->width(), tabs->sizeHint().width());
+
+        auto *panes = m_person->window()->findChild<PagePanes *>();
+        panes->moveToOtherSide(m_person->page());
+        QVERIFY(waitForIdle() && panes->isSplit());
+        for (const QScrollArea *area : panes->findChildren<QScrollArea *>(u"pageScroll"_s)) {
+            if (area->isVisible())
+                QCOMPARE(area->widget()->size(), area->viewport()->size());
+        }
     }
 
     void treesAppearWhenNeededAndCollapse()

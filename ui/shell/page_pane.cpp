@@ -275,7 +275,9 @@ void PagePane::makeTabRow()
 
 void PagePane::addCornerWidget(QWidget *widget, Qt::Edge edge)
 {
-    m_tabRow->insertWidget(edge == Qt::LeftEdge ? 0 : -1, widget);
+    // With a stretch factor, the right one gets only the room that the tabs do not need.
+    widget->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    m_tabRow->insertWidget(edge == Qt::LeftEdge ? 0 : -1, widget, edge == Qt::LeftEdge ? 0 : 1);
     widget->show();
 }
 
