@@ -17,6 +17,7 @@
 #include "ui/viewer/content_pane.h"
 #include "ui/viewer/message_panes.h"
 
+#include <QAbstractButton>
 #include <QDir>
 #include <QLabel>
 #include <QTableWidget>

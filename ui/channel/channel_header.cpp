@@ -13,6 +13,7 @@
 #include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>

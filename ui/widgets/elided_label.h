@@ -5,8 +5,8 @@
 
 namespace millrace::ui {
 
-/// A single-line plain text label that ends in an ellipsis if it is too narrow. It then shows the
-/// full text as its tooltip, unless one is set. No operation can fail. UI thread only.
+/// A plain text label that ends in an ellipsis if it is too narrow and does not wrap. It then shows
+/// the full text as its tooltip, unless one is set. No operation can fail. UI thread only.
 class ElidedLabel : public QLabel
 {
     Q_OBJECT
