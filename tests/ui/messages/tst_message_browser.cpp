@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the Message Browser with messages sent through a running channel.
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -8,6 +9,7 @@
 #include "tests/ui/browser_fixture.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/core/channel_list.h"
+#include "ui/messages/browser/job_scope.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
@@ -54,6 +56,7 @@ private Q_SLOTS:
     void showsEmptyChannelNotice();
     void newMessagesAppearAndCanBeRead();
     void liveOff();
+    void findsTheSameFailureInOtherChannels();
     void marksEditedCopies();
     void marksAttachments();
     void filters();
@@ -161,6 +164,28 @@ void tst_MessageBrowser::marksEditedCopies()
     const QModelIndex note = model()->index(0, model()->columnOf(MessageListModel::Column::Note));
     QVERIFY2(note.data().toString().contains(u"Edited and resent from 1"_s),
              qPrintable(note.data().toString()));
+}
+
+void tst_MessageBrowser::findsTheSameFailureInOtherChannels()
+{
+    const auto channel = [](const QString &id, MetaDataId number, const QString &destination) {
+        ChannelConfig config;
+        config.id = id;
+        config.destinations.emplace_back().metaDataId = number;
+        config.destinations.back().name = destination;
+        return config;
+    };
+    const std::vector channels{channel(u"a"_s, 1, u"EHR"_s), channel(u"b"_s, 2, u"EHR"_s),
+                               channel(u"c"_s, 1, u"Billing"_s)};
+    ConnectorSummary failed;
+    failed.metaDataId = 1;
+    failed.error = u"Connection refused"_s;
+    const std::vector<MessageQuery> found = sameFailuresIn(channels, channels[0], failed);
+    QCOMPARE(found.size(), 1u);
+    QCOMPARE(found[0].channelId, u"b"_s);
+    QCOMPARE(found[0].causes, QStringList{errorCause(failed.error, 2, {})});
+    failed.errorLocation.line = 3;
+    QVERIFY(sameFailuresIn(channels, channels[0], failed).empty());
 }
 
 void tst_MessageBrowser::liveOff()

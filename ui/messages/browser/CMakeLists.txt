@@ -18,6 +18,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         error_groups_view.cpp
         fields_view.cpp
         job_panel.cpp
+        job_scope.cpp
         list_area.cpp
         message_actions.cpp
         message_browser.cpp

@@ -159,6 +159,7 @@ void JobPanel::setSameCause(const MessageQuery &query)
             && m_scope.sameCause->causes == query.causes))
         return;
     m_scope.sameCause = query;
+    m_scope.sameCauseElsewhere.clear();
     describe();
 }
 
@@ -556,6 +557,8 @@ std::vector<MessageSelection> JobPanel::selections() const
         }
     } else if (m_which->checkedId() == SameCause) {
         selections.push_back({*m_scope.sameCause});
+        for (const MessageQuery &query : m_scope.sameCauseElsewhere)
+            selections.push_back({query});
     } else {
         for (const MessageQuery &query : m_scope.matching)
             selections.push_back({query});

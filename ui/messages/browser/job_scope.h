@@ -30,6 +30,8 @@ struct JobScope
     bool hasSeveralChannels = false; ///< Whether the browser is not that of one channel.
     /// The failures of one channel that have the same cause as the current one, if that has failed.
     std::optional<MessageQuery> sameCause;
+    /// Those of the other channels that are searched; see sameFailuresIn().
+    std::vector<MessageQuery> sameCauseElsewhere;
     std::function<JobChannel(const ChannelId &)> channel;
     std::function<void(const QString &filter)> searchAllChannels;
 
@@ -38,5 +40,11 @@ struct JobScope
         return std::ranges::count(matching, id, &MessageQuery::channelId) > 0;
     }
 };
+
+/// Returns the queries for the failures in `channels`, other than `own`, that are like `failed`:
+/// the same error at a destination of the same name and type. An error in a script has none,
+/// because its line means something else there. Thread-safe; cannot fail.
+std::vector<MessageQuery> sameFailuresIn(const std::vector<ChannelConfig> &channels,
+                                         const ChannelConfig &own, const ConnectorSummary &failed);
 
 } // namespace millrace::ui

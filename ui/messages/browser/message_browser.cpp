@@ -689,6 +689,10 @@ JobScope MessageBrowser::jobScope()
     scope.matching = m_queries;
     scope.hasSeveralChannels = m_hasSeveralChannels;
     scope.sameCause = sameCauseQuery();
+    // A row of Errors stands for the messages that it counts, which are those of one channel.
+    if (const ConnectorSummary *noted = m_model->notedConnector(m_table->currentIndex());
+        noted && scope.sameCause && view() == View::List)
+        scope.sameCauseElsewhere = sameFailuresIn(m_searched, m_channel, *noted);
     scope.filter = isMaskOn() ? masked(m_ranLine) : m_ranLine;
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
