@@ -10597,6 +10597,10 @@
 <context>
     <name>millrace::ui::EarlierJobs</name>
     <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
         <source>%1 accepted</source>
         <translation>%1 angenommen</translation>
     </message>

@@ -86,6 +86,9 @@ public:
     /// Like reprocess(), for the rest of a stored job. Fails with NotFound, with Busy if the job is
     /// running, and with Invalid if it has finished.
     virtual QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) = 0;
+    /// Makes a running job end after its current message, whoever has started it. Does not wait for
+    /// that. Fails with Invalid if the job is not running.
+    virtual QFuture<Result<void>> cancelReprocessing(qint64 jobId) = 0;
     /// Returns the stored jobs of `channels`, or of all if that is empty, newest first. Finished
     /// ones after the first `maxFinished` are left out. Reads all their results; can be canceled.
     virtual QFuture<Result<std::vector<ReprocessJob>>> reprocessJobs(

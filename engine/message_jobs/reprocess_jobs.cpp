@@ -382,7 +382,7 @@ private:
         m_job.user = Actor::current().user;
         ++m_job.run;
         RETURN_IF_ERROR(m_owner.m_jobs.save(m_job, ReprocessJobStore::Activity::Active));
-        m_owner.m_running[m_job.id] = std::move(own);
+        m_owner.m_running[m_job.id] = {std::move(own)};
         m_hasBegun = true;
         return {};
     }
@@ -393,12 +393,18 @@ private:
         m_outcome.abortReason = reason;
     }
 
+    bool isCanceled() const
+    {
+        const std::lock_guard lock(m_owner.m_jobsMutex);
+        return m_owner.m_running.at(m_job.id).isCanceled;
+    }
+
     // Handles the item at the job's position, or ends the run.
     void step()
     {
         if (m_job.position >= m_job.total)
             return stop(JobState::Finished, {});
-        if (!m_control.checkpoint(m_job.position, m_job.total)) {
+        if (!m_control.checkpoint(m_job.position, m_job.total) || isCanceled()) {
             return m_owner.m_isClosing ? stop(JobState::Interrupted, u"The engine was shut down"_s)
                                        : stop(JobState::Canceled, u"The job was canceled"_s);
         }
@@ -590,7 +596,7 @@ Result<SendSet> ReprocessJobs::sendsOfJobs(
 {
     SendSet sends;
     for (const auto &[id, running] : m_running)
-        sends.add(running);
+        sends.add(running.sends);
     ASSIGN_OR_RETURN(const std::vector<StoredJob> jobs, m_jobs.jobs());
     for (const StoredJob &job : jobs) {
         if (!wanted(job))
@@ -822,6 +828,16 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
 Result<JobOutcome> ReprocessJobs::run(qint64 id, const JobControl &control)
 {
     return Run(*this, control).execute(id);
+}
+
+Result<void> ReprocessJobs::cancel(qint64 id)
+{
+    const std::lock_guard lock(m_jobsMutex);
+    const auto running = m_running.find(id);
+    if (running == m_running.end())
+        return Error{ErrorCode::Invalid, u"Job %1 is not running"_s.arg(id)};
+    running->second.isCanceled = true;
+    return {};
 }
 
 Result<std::vector<ReprocessJob>> ReprocessJobs::list(const std::vector<ChannelId> &channels,

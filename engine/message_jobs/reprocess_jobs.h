@@ -43,6 +43,8 @@ public:
     /// if a channel stops, and fails with Stopped if that happens before the first message. See
     /// MessageService::resumeReprocessing() for further errors.
     Result<JobOutcome> run(qint64 id, const JobControl &control);
+    /// See MessageService::cancelReprocessing().
+    Result<void> cancel(qint64 id);
     /// Sends an edited copy of the message that `edited.reprocessing` names; see
     /// MessageService::send(). No job is stored, because that would have to keep the content.
     Result<DispatchResult> sendEdited(const ChannelId &id, RawMessage edited);
@@ -58,6 +60,11 @@ public:
 
 private:
     class Run;
+    struct RunningJob
+    {
+        SendSet sends; ///< What the run set out to send.
+        bool isCanceled = false;
+    };
 
     Result<ReprocessPlanner> plannerFor(MessageReader &reader, const ReprocessRequest &request,
                                         ReprocessRequest::Version version) const;
@@ -89,7 +96,7 @@ private:
     ReprocessJobStore m_jobs;
     std::atomic<bool> m_isClosing = false;
     std::mutex m_jobsMutex; ///< Held while a job is added, begun or ended, which reads and writes.
-    std::map<qint64, SendSet> m_running; ///< What each run set out to send. Guarded by m_jobsMutex.
+    std::map<qint64, RunningJob> m_running; ///< Guarded by m_jobsMutex.
     std::mutex m_turnsMutex;
     std::map<ChannelId, FairSemaphore> m_turns; ///< Guarded by m_turnsMutex.
 };

@@ -298,6 +298,10 @@ public:
     {
         return call(__func__, jobId);
     }
+    QFuture<Result<void>> cancelReprocessing(qint64 jobId) override
+    {
+        return call(__func__, jobId);
+    }
     QFuture<Result<std::vector<ReprocessJob>>> reprocessJobs(const std::vector<ChannelId> &channels,
                                                              int maxFinished) override
     {

@@ -234,6 +234,7 @@ Methods serviceMethods(const EngineServices &services)
     messages.add("reprocess", &MessageService::reprocess, Status);
     messages.add("reprocessChannels", &MessageService::reprocessChannels, Status);
     messages.add("resumeReprocessing", &MessageService::resumeReprocessing, Status);
+    messages.add("cancelReprocessing", &MessageService::cancelReprocessing);
     messages.add("reprocessJobs", &MessageService::reprocessJobs);
     messages.add("searchGaps", &MessageService::searchGaps);
     messages.add("deleteMessages", &MessageService::deleteMessages, Status);

@@ -198,6 +198,11 @@ QFuture<Result<JobOutcome>> LocalMessageService::resumeReprocessing(qint64 jobId
         [this, jobId](const JobControl &control) { return m_reprocessing.run(jobId, control); });
 }
 
+QFuture<Result<void>> LocalMessageService::cancelReprocessing(qint64 jobId)
+{
+    return m_runner.run([this, jobId] { return m_reprocessing.cancel(jobId); });
+}
+
 QFuture<Result<std::vector<ReprocessJob>>> LocalMessageService::reprocessJobs(
     const std::vector<ChannelId> &channels, int maxFinished)
 {

@@ -48,6 +48,7 @@ public:
     QFuture<Result<JobOutcome>> reprocessChannels(
         const std::vector<ReprocessRequest> &requests) override;
     QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) override;
+    QFuture<Result<void>> cancelReprocessing(qint64 jobId) override;
     QFuture<Result<std::vector<ReprocessJob>>> reprocessJobs(const std::vector<ChannelId> &channels,
                                                              int maxFinished) override;
     QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override;

@@ -121,6 +121,20 @@ def a_canceled_resend_is_resumed(box):
 
 
 @check
+def another_user_can_cancel_a_job(box):
+    peer = delivered(box)
+    process = resend_until(box, peer, b"m1")
+    box.run("jobs", "--cancel", 1)
+    peer.released.set()
+    expect(process.wait(), 1)
+    expect(peer.received, TEXTS[: TEXTS.index(b"m1") + 1])
+    expect(jobs(box)[0]["state"], "canceled")
+    assert b"is not running" in box.run("jobs", "--cancel", 1, code=1).stderr
+    box.run("reprocess", "--resume", 1)
+    expect(peer.received, TEXTS)
+
+
+@check
 def starting_a_canceled_resend_again_sends_only_the_rest(box):
     peer = delivered(box)
     cancel(box, peer, resend_until(box, peer, b"m1"))

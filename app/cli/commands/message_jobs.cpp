@@ -382,8 +382,22 @@ Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
     return finishReprocessing([&] { return services.messages.resumeReprocessing(*id); });
 }
 
+Result<ExitCode> cancelJob(const CommandLine &line, EngineAccess &engine)
+{
+    const auto id = line.number(u"--cancel"_s, std::nullopt, 1, std::numeric_limits<int>::max());
+    if (!id)
+        return misused(id.error());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    RETURN_IF_ERROR(awaitResult(services.messages.cancelReprocessing(*id)));
+    printSuccess(u"Job %1 ends after its current message"_s.arg(*id));
+    return ExitCode::Done;
+}
+
 Result<ExitCode> listJobs(const CommandLine &line, EngineAccess &engine)
 {
+    if (line.has(u"--cancel"_s))
+        return cancelJob(line, engine);
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Inspect, rpc::Subscription::Status));
     std::vector<ChannelId> channels;
@@ -691,6 +705,8 @@ void addMessageJobCommands(CommandList &list)
         .example("reprocess --channel ADT --status ERROR --from 2026-11-30 --dry-run");
     list.add(Topic::Message, "jobs", listJobs, "List the repairs and resends, with their results")
         .option("--channel", "NAME", "Only the jobs of this channel")
+        .option("--cancel", "JOB", "Cancel a running job, whoever has started it")
+        .exclusive("--cancel", "--channel")
         .example("jobs --channel ADT");
     list.add(Topic::Message, "resolve", resolveMessages, "Mark failed messages as resolved")
         .selection()

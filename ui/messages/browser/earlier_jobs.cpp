@@ -145,6 +145,7 @@ void EarlierJobs::showJobs(const std::vector<ReprocessJob> &jobs)
         row.progress->setToolTip(job.reason.toHtmlEscaped());
         row.progress->setColorToken(job.canResume() ? Token::Warning : Token::Text);
         row.resume->setVisible(job.canResume());
+        row.cancel->setVisible(job.state == ReprocessJob::State::Running);
         row.show->setVisible(!job.messages.empty());
         if (job.state == ReprocessJob::State::Running)
             m_refresh.start(); // Its end is not announced.
@@ -153,7 +154,7 @@ void EarlierJobs::showJobs(const std::vector<ReprocessJob> &jobs)
 
 EarlierJobs::Row EarlierJobs::addRow(QGridLayout *grid, size_t index)
 {
-    enum Column { Time, Title, Progress, Resume, Show };
+    enum Column { Time, Title, Progress, Resume, Cancel, Show };
     const ReprocessJob &job = m_jobs[index];
     const QDateTime created = QDateTime::fromMSecsSinceEpoch(job.created);
     auto *time = new QLabel(created.toString(
@@ -161,16 +162,21 @@ EarlierJobs::Row EarlierJobs::addRow(QGridLayout *grid, size_t index)
     auto *title = new QLabel(jobTitle(job));
     title->setToolTip(tr("Job %1").arg(job.id));
     const Row row{new ColorLabel(Token::Text), new LinkButton(tr("Resume")),
-                  new LinkButton(tr("Show"))};
+                  new LinkButton(tr("Cancel")), new LinkButton(tr("Show"))};
     for (QLabel *label : std::initializer_list<QLabel *>{title, row.progress}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
     }
     row.progress->setObjectName(u"progressOfJob%1"_s.arg(job.id));
     row.resume->setObjectName(u"resumeJob%1"_s.arg(job.id));
+    row.cancel->setObjectName(u"cancelJob%1"_s.arg(job.id));
     row.show->setObjectName(u"showJob%1"_s.arg(job.id));
     connect(row.resume, &QAbstractButton::clicked, this,
             [this, id = job.id] { Q_EMIT resumeRequested(id); });
+    connect(row.cancel, &QAbstractButton::clicked, this, [this, id = job.id] {
+        // It fails only if the job has just ended, which the row then shows.
+        whenReady(this, m_service.cancelReprocessing(id), [this](const Result<void> &) { load(); });
+    });
     connect(row.show, &QAbstractButton::clicked, this, [this, index, link = row.show] {
         chooseFilter(link, m_jobs[index].messages, m_scope,
                      [this](const QString &filter) { Q_EMIT filterRequested(filter); });
@@ -179,6 +185,7 @@ EarlierJobs::Row EarlierJobs::addRow(QGridLayout *grid, size_t index)
     grid->addWidget(title, int(index), Title);
     grid->addWidget(row.progress, int(index), Progress);
     grid->addWidget(row.resume, int(index), Resume);
+    grid->addWidget(row.cancel, int(index), Cancel);
     grid->addWidget(row.show, int(index), Show);
     grid->setColumnStretch(Title, 1);
     grid->setColumnStretch(Progress, 2);

@@ -51,6 +51,7 @@ private:
     {
         ColorLabel *progress = nullptr;
         LinkButton *resume = nullptr;
+        LinkButton *cancel = nullptr;
         LinkButton *show = nullptr;
     };
 
