@@ -41,8 +41,10 @@ std::vector<ComparedPane> comparePanes(const std::vector<ComparedText> &texts)
     ComparedPane &first = panes.front();
     const NamedFields *owner = nullptr;
     const NamedFields::Field *firstChange = nullptr;
-    for (ComparedPane &pane : std::span(panes).subspan(1)) {
-        if (pane.fields.all().empty() || !pane.fields.isComparableTo(first.fields))
+    for (size_t at = 1; at < panes.size(); ++at) {
+        ComparedPane &pane = panes[at];
+        if (texts[at].isReply || pane.fields.all().empty()
+            || !pane.fields.isComparableTo(first.fields))
             continue;
         const auto changes = authoring::changedFields(first.fields.all(), pane.fields.all());
         first.differences.clear();
@@ -57,7 +59,10 @@ std::vector<ComparedPane> comparePanes(const std::vector<ComparedText> &texts)
             firstChange = changes.front().after ? changes.front().after : changes.front().before;
         }
     }
-    for (ComparedPane &pane : panes) {
+    for (size_t at = 0; at < panes.size(); ++at) {
+        if (texts[at].isReply)
+            continue;
+        ComparedPane &pane = panes[at];
         std::ranges::sort(pane.differences, {}, &TextRange::start);
         if (const auto *field = owner ? pane.fields.counterpart(*owner, *firstChange) : nullptr)
             pane.firstChange = field->range.start;

@@ -40,6 +40,7 @@ struct ComparedText
 {
     DisplayText text; ///< An empty one takes no part.
     TextFormat format = {};
+    bool isReply = false; ///< Its fields are found, but they are no changes of the message.
 };
 
 /// What comparePanes() has found in one pane.

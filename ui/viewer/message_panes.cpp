@@ -658,10 +658,9 @@ void MessagePanes::updateDifferences()
     for (size_t i = 0; i < m_panes.size(); ++i) {
         const ContentText *text = m_panes[i]->text();
         versions.push_back(text->sharedFields());
-        if (int(i) + 1 == paneOf(ContentType::Response)
-            || text->fields().ranges().size() > maxComparedFields)
+        if (text->fields().ranges().size() > maxComparedFields)
             continue;
-        texts[i] = {text->content(), text->format()};
+        texts[i] = {text->content(), text->format(), int(i) + 1 == paneOf(ContentType::Response)};
         size += text->content().text.size();
     }
     m_compared.reset();
@@ -708,14 +707,16 @@ void MessagePanes::alignPanes(const ContentPane *leader, int position,
 
 void MessagePanes::showField(const FieldPath &path)
 {
-    for (size_t i = m_compared ? m_compared->size() : 0; i-- > 0;) {
+    const auto stageCount = size_t(paneOf(ContentType::Response)
+                                   - 1); // A reply is another message.
+    for (size_t i = m_compared ? stageCount : 0; i-- > 0;) {
         const NamedFields::Field *field = (*m_compared)[i].fields.find(path);
         if (!field)
             continue;
         const int start = field->range.start;
         m_field = m_panes[i]->text()->fields().find(path) ? std::optional(path) : std::nullopt;
         updateLinks();
-        for (size_t each = 0; !m_field && each < m_panes.size(); ++each) { // It is not HL7 v2.
+        for (size_t each = 0; !m_field && each < stageCount; ++each) { // It is not HL7 v2.
             const NamedFields::Field *same = (*m_compared)[each].fields.find(path);
             m_panes[each]->text()->markRange(same ? &same->range : nullptr,
                                              ContentText::FieldMark::Linked);

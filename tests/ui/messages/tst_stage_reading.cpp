@@ -173,6 +173,21 @@ private Q_SLOTS:
         QVERIFY(shows(1, u"v80v"_s) && shows(4, u"new"_s));
     }
 
+    void aResponseScrollsAlongButHasNoChanges()
+    {
+        const QByteArray content = "{\"a\":[" + numbered("\"v#v\",") + "0]}";
+        Message echoed = changed({content, u"JSON"_s}, {content, u"JSON"_s});
+        echoed.connectorMessages[2].response.emplace().message = QByteArray(content).replace("v80v",
+                                                                                             "new");
+        m_panes->setMessage(echoed);
+        QVERIFY(waitForIdle() && !shows(5, u"v90v"_s));
+        QScrollBar *bar = m_panes->pane(4)->text()->verticalScrollBar();
+        while (!shows(4, u"v90v"_s) && bar->value() < bar->maximum())
+            bar->triggerAction(QScrollBar::SliderSingleStepAdd);
+        QVERIFY(m_panes->pane(5)->text()->verticalScrollBar()->value() > 0);
+        QVERIFY(marked(1).isEmpty() && marked(5).isEmpty());
+    }
+
     void rawOpensWhereAFieldWasAdded()
     {
         const QByteArray before = raw + numbered("NTE|#||v#v\r");
