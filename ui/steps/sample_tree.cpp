@@ -694,7 +694,7 @@ QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelI
     QSize size(scaled(100, option.font), scaled(22, option.font));
     const auto *view = qobject_cast<const QTreeView *>(option.widget);
     const QString caption = index.data(SampleTreeModel::CaptionRole).toString();
-    if (!view || !view->isVisible() || !caption.contains(u' '))
+    if (!view || !caption.contains(u' '))
         return size;
     const bool hasValue = !index.model()->hasChildren(index)
         && !index.siblingAtColumn(1).data().toString().isEmpty();
