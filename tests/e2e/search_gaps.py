@@ -8,7 +8,7 @@ import sqlite3
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from harness import check, expect, main
+from harness import check, expect, main, until
 
 
 def gaps(box, query):
@@ -60,16 +60,25 @@ def words_match_in_any_order(box):
     box.serve(box.channel("plain"))
     for text in b"Sampleson^Chris", b'{"name": "Chris Sampleson"}', b"Sampleson^Ann", b"Chris":
         box.send("plain", text)
-    for query, count in {
+    expected = {
         "chris sampleson": 2,
         "Sampleson, Chris": 2,
         '"chris sampleson"': 1,
         '"sampleson chris"': 0,
         "sampleson -chris": 1,
-    }.items():
-        expect(
-            (query, len(box.json("messages", "--all-channels", "--query", query))), (query, count)
-        )
+        "sampleson n^": 2,  # The index cannot look up so short a word.
+    }
+
+    def counts():
+        return {
+            query: len(box.json("messages", "--all-channels", "--query", query))
+            for query in expected
+        }
+
+    expect(counts(), expected)
+    box.run("index", "enable", "plain")
+    until(lambda: box.json("index", "list")[0]["pendingMessages"] == 0, "the index")
+    expect(counts(), expected)
 
 
 @check
