@@ -77,7 +77,12 @@ QString reasonInBody(const QString &body)
                                                           : QJsonValue(json.object()));
         text = named.isEmpty() && !json.object().isEmpty() ? text : named;
     }
-    return text.simplified().left(maxReasonLength);
+    text = text.simplified();
+    // The cut must not divide a word, because Mask does not recognize a part of a name.
+    qsizetype end = std::min(text.size(), maxReasonLength);
+    while (end > 0 && end < text.size() && text[end].isLetterOrNumber())
+        --end;
+    return text.left(end);
 }
 
 // The HTTP Sender stores the body below the status line, and adds only a FHIR reason to that line.
@@ -96,10 +101,11 @@ QString withoutLeadIns(QString text)
     static const std::pair<QRegularExpression, QString> rules[] = {
         {QRegularExpression(uR"(^NACK sent from receiver\. \(\w+\): )"_s), {}},
         {QRegularExpression(uR"(^.*? \(the server replied: (.+)\))"_s), uR"(\1)"_s},
-        {QRegularExpression(uR"(^Failed to connect to \S+ port \d+.*: )"_s), {}},
         {QRegularExpression(uR"(^HTTP/[\d.]+ (\d{3})[^:.]*: )"_s), uR"(\1 )"_s},
         {QRegularExpression(uR"(^HTTP/[\d.]+ (?=\d{3}))"_s), {}},
         {QRegularExpression(uR"(^(EBMS:\d{4}) \w+: )"_s), uR"(\1 )"_s},
+        {QRegularExpression(uR"(^(EBMS:\d{4} |)Failed to connect to \S+ port \d+.*: )"_s),
+         uR"(\1)"_s},
         {QRegularExpression(
              uR"(^(?:(?:Wrapped )?(?:Error|ERROR|JavaException|(?:[a-z]\w*\.)+\w*SQL\w*): )+)"_s),
          {}},

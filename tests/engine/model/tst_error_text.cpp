@@ -74,6 +74,13 @@ void TestErrorText::theReasonComesFirst_data()
     row("route", of("Channel Writer", "Error routing message to channel id: a: It is stopped"),
         "It is stopped");
     row("AS4", u"EBMS:0004 Other: Unknown party"_s, "EBMS:0004 Unknown party");
+    row("AS4 without a connection",
+        u"EBMS:0005 ConnectionFailure: Failed to connect to h port 80 after 0 ms: Couldn't connect "
+        "to server: Connection refused"_s,
+        "EBMS:0005 Connection refused");
+    const QByteArray filler(195, 'x');
+    row("long text", httpError("400 Bad", QByteArray(filler + " Sampleson").constData()),
+        QByteArray("400 " + filler).constData());
     row("script", of("Response Transformer", "Error: no ward"), "no ward (Response Transformer)");
     row("mistake", of("Filter", "TypeError: x"), "TypeError: x (Filter)");
     row("own words", of("JavaScript Writer", "Error in PID: no name"), "Error in PID: no name");
