@@ -278,13 +278,15 @@ void ContentPane::showResponse(const Response &response)
         return m_header->setDetail(hidden(response.statusMessage), response.status);
     // The reason is stated once: by the response itself, in place of an empty one, or in the title.
     constexpr qsizetype searchedBytes = 1 << 16;
-    const QString reason = errorReason(response.error).left(1000);
+    constexpr qsizetype maxReasonLength = 1000;
+    const QString reason = errorReason(response.error);
+    const QString shown = hidden(reason).left(maxReasonLength); // A cut name would not be masked.
     const bool isEmpty = m_source.content.data.isEmpty();
     if (isEmpty)
-        m_source.emptyNotice = hidden(reason);
+        m_source.emptyNotice = shown;
     const bool isStated = isEmpty
         || m_source.content.data.left(searchedBytes).contains(reason.toUtf8());
-    m_header->setDetail(isStated ? QString() : hidden(reason), response.status);
+    m_header->setDetail(isStated ? QString() : shown, response.status);
 }
 
 // A subject, file name or query can also identify the patient.
