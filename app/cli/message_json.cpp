@@ -157,6 +157,8 @@ static QJsonObject placeToJson(const Continuation::Place &place)
         json.insert(u"messageId"_s, place.messageId);
     if (place.connector)
         json.insert(u"metaDataId"_s, *place.connector);
+    if (!place.error.isEmpty())
+        json.insert(u"reason"_s, errorReason(place.error));
     return json;
 }
 

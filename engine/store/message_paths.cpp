@@ -2,6 +2,7 @@
 #include "engine/store/message_paths.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/content_codec.h"
 #include "engine/store/failures.h"
 #include "engine/store/load_queries.h"
 #include "engine/store/message_rows.h"
@@ -16,13 +17,32 @@ namespace {
 
 using StepKind = Continuation::Kind;
 
-qint64 failedTransferOf(const MessageSummary &message)
+// Gives each place the last error that the publisher's audit log has for its document.
+Result<void> addDocumentErrors(const ChannelRows &channel,
+                               const std::map<QString, std::vector<Continuation::Place *>> &places)
 {
-    for (const Continuation &next : message.continuations) {
-        if (next.kind == StepKind::Transfer && next.outcome == MessageOutcome::Failed)
-            return next.id;
+    if (places.empty())
+        return {};
+    QVariantList ids;
+    for (const auto &entry : places)
+        ids += entry.first;
+    // The log has no index of documents, so it is read once for all of them.
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT document_id, error FROM publish_audit WHERE document_id IN (%1) ORDER BY id"_s
+                .arg(QStringList(ids.size(), u"?"_s).join(u',')),
+            ids));
+    while (rows.next()) {
+        const QString id = rows.value(0).toString();
+        const Result<QByteArray> error = channel.codec.decode(
+            rows.value(1).toByteArray(), RowIdentity::document(id + u"/error"_s));
+        if (!error || error->isEmpty())
+            continue;
+        for (Continuation::Place *place : places.at(id))
+            place->error = QString::fromUtf8(*error);
     }
-    return 0;
+    return {};
 }
 
 // Calls `visit` with lists such as "4,5,7" that are short enough for one query.
@@ -556,6 +576,7 @@ Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
 {
     std::map<ChannelId, std::vector<Continuation::Place *>> places;
     std::map<ChannelId, std::map<MessageId, MessageSummary>> failed;
+    std::map<QString, std::vector<Continuation::Place *>> documents;
     for (MessageSummary &message : messages) {
         message.continuations = m_nodes.at({m_channel.id, message.messageId}).message.continuations;
         for (Continuation &next : message.continuations) {
@@ -565,16 +586,32 @@ Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
             if (next.outcome == MessageOutcome::Failed && place.connector)
                 failed[place.channelId][place.messageId] =
                     m_nodes.at({place.channelId, place.messageId}).message;
-            if (next.outcome != MessageOutcome::Failed || place.kind != StepKind::Transfer)
+            const bool isHandover = place.kind == StepKind::Transfer
+                || place.kind == StepKind::Document;
+            if (next.outcome != MessageOutcome::Failed || !isHandover)
                 continue;
-            const auto sender = m_nodes.find({place.channelId, place.messageId});
-            const qint64 transfer = next.kind == StepKind::Transfer ? next.id
-                : sender == m_nodes.end()                           ? 0
-                                          : failedTransferOf(sender->second.message);
+            const bool isOwn = next.kind == place.kind;
+            const auto sender = m_nodes.find(isOwn ? Address(m_channel.id, message.messageId)
+                                                   : Address(place.channelId, place.messageId));
+            if (sender == m_nodes.end())
+                continue;
+            const std::vector<Step> &steps = sender->second.steps;
+            const auto handover = std::ranges::find_if(steps, [&](const Step &step) {
+                return step.kind == place.kind && step.outcome == MessageOutcome::Failed
+                    && (!isOwn || step.connector == next.connector);
+            });
+            if (handover == steps.end())
+                continue;
+            if (place.kind == StepKind::Document) {
+                documents[handover->reference].push_back(&place);
+                continue;
+            }
             ASSIGN_OR_RETURN(place.error,
-                             readTransferError(m_channel.connection, m_channel.codec, transfer));
+                             readTransferError(m_channel.connection, m_channel.codec,
+                                               handover->reference.toLongLong()));
         }
     }
+    RETURN_IF_ERROR(addDocumentErrors(m_channel, documents));
     for (const auto &[id, inChannel] : places) {
         ASSIGN_OR_RETURN(const auto channel, otherChannel(m_channel, id));
         if (!channel)

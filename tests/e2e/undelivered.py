@@ -82,6 +82,12 @@ def row_counts(box, name):
     return row["waiting"], row["failed"]
 
 
+def reasons(box, name):
+    """Returns the reasons that the list gives for a channel's failures further along their path."""
+    failed = run(box, "messages", "--channel", name, "--query", "has:failure").splitlines()
+    return [json.loads(line)["decidedBy"]["reason"] for line in failed]
+
+
 def expect_reported(box, name, count):
     until(lambda: name in run(box, "events", "--level", "WARNING"), "the event")
     until(lambda: name in json.dumps(box.engine.messages("alerts")), "the alert")
@@ -225,6 +231,8 @@ def stored_and_parked_documents(box):
     arrived = "broker", "queue://client.lab", 1, 0
     expect_undelivered(box, ("outbound_store", "local", 0, 1), arrived)
     expect(outcomes(), ["failed", "delivered"])
+    (parked,) = reasons(box, "out")
+    expect(parked, json.loads(run(box, "publish-audit").splitlines()[0])["error"])
     expect(json.loads(run(box, "status"))["attention"]["unresolved"], 1)
     run(box, "resolve", "--channel", "out", "--id", "1", "--note", "Sent by fax")
     expect_undelivered(box, arrived)
@@ -251,6 +259,7 @@ def waiting_and_failed_transfers(box):
     sender.configure({"retry": {"count": 0}}, unreachable)
     expect_undelivered(box, ("as4", "files", 0, 2))
     expect(row_counts(box, "out"), (0, 2))
+    expect(reasons(box, "out"), ["EBMS:0005 Connection refused"] * 2)
     sender.run("as4", "remove", sender.transfers()[0]["id"])
     expect_undelivered(box, ("as4", "files", 0, 1))
     expect_reported(box, "AS4 transfer failed", 2)
