@@ -12552,6 +12552,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Von Benutzern erledigte Fehlschläge zählen wieder als fehlgeschlagen.</translation>
     </message>
     <message>
+        <source>This includes the same failure in %1.</source>
+        <translation>Das schließt denselben Fehlschlag in %1 ein.</translation>
+    </message>
+    <message>
+        <source>This destination belongs to “%1”. Select only messages of that channel.</source>
+        <translation>Dieses Ziel gehört zu „%1“. Wählen Sie nur Nachrichten dieses Kanals aus.</translation>
+    </message>
+    <message>
         <source>Earlier jobs</source>
         <translation>Frühere Aufträge</translation>
     </message>

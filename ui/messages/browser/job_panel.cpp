@@ -156,7 +156,7 @@ void JobPanel::setSameCause(const MessageQuery &query)
 {
     if (isHidden() || !m_which || m_which->button(SameCause)->isHidden()
         || (m_scope.sameCause->channelId == query.channelId
-            && m_scope.sameCause->causes == query.causes))
+            && m_scope.sameCause->causes == query.causes && m_scope.sameCauseElsewhere.empty()))
         return;
     m_scope.sameCause = query;
     m_scope.sameCauseElsewhere.clear();
@@ -449,6 +449,7 @@ void JobPanel::addExport()
     auto *layout = new QHBoxLayout(one);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(8, this));
+    connect(m_content, &QComboBox::currentIndexChanged, this, &JobPanel::describe);
     layout->addWidget(m_content);
     auto *called = new QLabel(tr("File pattern"));
     called->setForegroundRole(QPalette::PlaceholderText);
@@ -742,9 +743,16 @@ QString JobPanel::describeResolve()
     m_note->setEnabled(resolves);
     m_start->setText((resolves ? tr("Resolve %1") : tr("Reopen %1")).arg(messagesText()));
     m_start->setEnabled(!resolves || !m_note->text().trimmed().isEmpty());
-    return resolves ? tr("Nothing is sent. These failures are no longer counted, and a repair "
-                         "leaves them out. Statuses and statistics stay as they are.")
-                    : tr("Failures that a user has resolved count as failed again.");
+    const QString meaning = resolves
+        ? tr("Nothing is sent. These failures are no longer counted, and a repair "
+             "leaves them out. Statuses and statistics stay as they are.")
+        : tr("Failures that a user has resolved count as failed again.");
+    if (m_which->checkedId() != SameCause || m_scope.sameCauseElsewhere.empty())
+        return meaning;
+    QStringList others;
+    for (const MessageQuery &query : m_scope.sameCauseElsewhere)
+        others += m_scope.channel(query.channelId).config.name;
+    return meaning + u'\n' + tr("This includes the same failure in %1.").arg(others.join(u", "_s));
 }
 
 bool JobPanel::deletesAll() const
@@ -855,6 +863,17 @@ QString JobPanel::describeExport()
     m_password->setEnabled(isZip);
     if (!isZip)
         m_password->clear();
+    // In another channel, a destination's number belongs to another destination.
+    const auto isElsewhere = [this](const MessageSelection &each) {
+        return each.query.channelId != m_channel.id;
+    };
+    if (m_how->checkedId() == SingleContent
+        && m_content->currentData().value<QPair<int, int>>().first != sourceMetaDataId
+        && std::ranges::any_of(selections(), isElsewhere)) {
+        m_start->setEnabled(false);
+        return tr("This destination belongs to “%1”. Select only messages of that channel.")
+            .arg(m_channel.name);
+    }
     if (path.isEmpty())
         return isFolder ? tr("Choose a folder to export to.") : tr("Choose a file to export to.");
     if (!host.isEmpty() && QDir::isRelativePath(path)) {

@@ -691,8 +691,12 @@ JobScope MessageBrowser::jobScope()
     scope.sameCause = sameCauseQuery();
     // A row of Errors stands for the messages that it counts, which are those of one channel.
     if (const ConnectorSummary *noted = m_model->notedConnector(m_table->currentIndex());
-        noted && scope.sameCause && view() == View::List)
+        noted && scope.sameCause && view() == View::List) {
         scope.sameCauseElsewhere = sameFailuresIn(m_searched, m_channel, *noted);
+        std::erase_if(scope.sameCauseElsewhere, [this](const MessageQuery &query) {
+            return std::ranges::count(m_queries, query.channelId, &MessageQuery::channelId) == 0;
+        });
+    }
     scope.filter = isMaskOn() ? masked(m_ranLine) : m_ranLine;
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
