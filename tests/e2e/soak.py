@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs an engine for --minutes. Choose one of the two checks with --only.
 
+These check faults and attacks. For the long run of a whole site, see tests/soak/README.md.
+
 failing_peers runs MLLP, HTTP, database, broker and AS4 channels, with attached windows.
 Every message must arrive unchanged and in order, and twice only if a peer failed after receiving it.
 The memory, descriptors and threads of the engine and of the first window must stay flat, and that
@@ -20,10 +22,8 @@ import http.client
 import itertools
 import os
 import pathlib
-import re
 import signal
 import socket
-import socketserver
 import sqlite3
 import statistics
 import struct
@@ -36,14 +36,14 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from as4_partner import FRAGMENT, SPLIT, Partner
 from database_checks import MARK_EACH, UNREAD, Sqlite
-from driver import Mllp, Window, accepted, adt, reserve_port
+from driver import Mllp, Window, accepted, adt, reserve_port, usage
+from failing_peers import FAULTS, FailingPeer, MllpPeer
 from harness import QUEUED, check, expect, main, until
 from hostile_peers import Bystander, Victims, in_parallel
 
 TIMEOUT = 10  # Seconds that the engine waits for a peer's answer.
 PATIENCE = 300  # Seconds that the test waits for the engine, on a machine that may be busy.
 RETRYING = QUEUED | {"retryIntervalMillis": 1000}
-FAULTS = "down", "reset before receiving", "reset after receiving", "no answer", "server error"
 # By how much the median of the last quarter may exceed that of the second. A sample can include
 # a few connections and pool threads that come and go.
 MAX_GROWTH = {"rss_kib": 5 << 10, "descriptors": 3, "threads": 3}
@@ -51,83 +51,6 @@ MAX_GROWTH = {"rss_kib": 5 << 10, "descriptors": 3, "threads": 3}
 
 def text(number):
     return adt(b"%d" % number)
-
-
-class Server(socketserver.ThreadingTCPServer):
-    allow_reuse_address = daemon_threads = True
-
-
-class FailingPeer:
-    """A server that can fail in each of the FAULTS. A subclass has read(), which returns None at the end, and answer()."""
-
-    def __init__(self, box):
-        self.port, self.server, self.fault = reserve_port(), None, None
-        self.arrived, self.unanswered, self.failures = (
-            [],
-            collections.Counter(),
-            collections.Counter(),
-        )
-        self.set_fault(None)
-        box.callback(self.set_fault, "down")
-
-    def set_fault(self, fault):
-        self.fault = fault
-        if fault == "down" and self.server:
-            self.server.shutdown()
-            self.server.server_close()
-            self.server = None
-            self.failures[fault] += 1
-        elif fault != "down" and not self.server:
-            self.server = Server(
-                ("127.0.0.1", self.port), lambda connection, *_: self.serve(connection)
-            )
-            threading.Thread(target=self.server.serve_forever, daemon=True).start()
-
-    def serve(self, connection):
-        with (
-            contextlib.suppress(OSError, http.client.HTTPException),
-            connection,
-            connection.makefile("rb") as stream,
-        ):
-            while request := self.read(stream):
-                fault = self.fault
-                if fault is None:
-                    connection.sendall(self.answer(request))
-                    continue
-                self.failures[fault] += 1
-                if fault in ("reset after receiving", "no answer"):
-                    self.unanswered[request[1]] += 1
-                    self.answer(request)
-                if fault == "no answer":
-                    stream.read()
-                elif fault == "server error":
-                    connection.sendall(self.server_error)
-                else:
-                    connection.setsockopt(
-                        socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0)
-                    )
-                return
-
-
-class MllpPeer(FailingPeer):
-    server_error = (
-        b""  # A negative acknowledgment is final, so this peer just closes the connection.
-    )
-
-    def read(self, stream):
-        frame = b""
-        while not frame.endswith(b"\x1c\r"):
-            if not (chunk := stream.read1()):
-                return None
-            frame += chunk
-        return None, frame[1:-2]
-
-    def answer(self, request):
-        self.arrived.append(request[1])
-        return (
-            b"\x0bMSH|^~\\&|||||20260102030405||ACK|1|P|2.5\rMSA|AA|%s\r\x1c\r"
-            % request[1].split(b"|")[9]
-        )
 
 
 class HttpPeer(FailingPeer):
@@ -361,19 +284,6 @@ class As4Route(Route):
             pause=2,
         )
         until(lambda: not self.sender.spool_files(), "an empty spool", PATIENCE)
-
-
-def usage(process):
-    assert process.poll() is None, f"{process.args} exited with {process.returncode}"
-    folder = pathlib.Path(f"/proc/{process.pid}")
-    status = dict(re.findall(r"(\w+):\s*(\d+)", (folder / "status").read_text()))
-    ticks = sum(map(int, (folder / "stat").read_text().rpartition(")")[2].split()[11:13]))
-    return {
-        "rss_kib": int(status["VmRSS"]) + int(status["VmSwap"]),
-        "descriptors": len(os.listdir(folder / "fd")),
-        "threads": int(status["Threads"]),
-        "cpu_seconds": ticks / os.sysconf("SC_CLK_TCK"),
-    }
 
 
 def fill_page_cache(box):

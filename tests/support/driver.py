@@ -49,6 +49,19 @@ def until(condition, what="a condition", seconds=PATIENCE, pause=0.2):
     return result
 
 
+def usage(process):
+    assert process.poll() is None, f"{process.args} exited with {process.returncode}"
+    folder = pathlib.Path(f"/proc/{process.pid}")
+    status = dict(re.findall(r"(\w+):\s*(\d+)", (folder / "status").read_text()))
+    ticks = sum(map(int, (folder / "stat").read_text().rpartition(")")[2].split()[11:13]))
+    return {
+        "rss_kib": int(status["VmRSS"]) + int(status["VmSwap"]),
+        "descriptors": len(os.listdir(folder / "fd")),
+        "threads": int(status["Threads"]),
+        "cpu_seconds": ticks / os.sysconf("SC_CLK_TCK"),
+    }
+
+
 def desktop_program(binary):
     """Returns the program with the UI, given either it or millrace-server."""
     return str(binary).removesuffix("-server")
@@ -118,9 +131,11 @@ class Millrace:
 
 
 class Window:
-    """Runs the UI on the workspace `data`, without a display and with the new home folder `home`."""
+    """Runs the UI on the workspace `data`, with the new home folder `home`, on an X display or none."""
 
-    def __init__(self, binary, data, home):
+    def __init__(self, binary, data, home, display=None):
+        self.platform = {"QT_QPA_PLATFORM": "xcb" if display else "offscreen"}
+        self.platform |= {"DISPLAY": display} if display else {}
         self.command, self.home = [desktop_program(binary), "--data-dir", data], home
         home.mkdir()
         self.start()
@@ -136,7 +151,7 @@ class Window:
                 self.command,
                 stdout=log,
                 stderr=log,
-                env=environment | {"HOME": str(self.home), "QT_QPA_PLATFORM": "offscreen"},
+                env=environment | self.platform | {"HOME": str(self.home)},
             )
 
     def kill(self):
