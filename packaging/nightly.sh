@@ -11,6 +11,8 @@
 #   tidy          runs clang-tidy on the changes of the last week
 #   fuzz          runs each fuzzer for five minutes
 #   accounting    runs 500 seeds of the accounting test, different ones each day
+#   soak          runs twelve channels for 60 minutes on SQLite; see tests/soak/README.md
+#   soak-postgres does so for 30 minutes on PostgreSQL
 #   interop       tests against third-party peers; see packaging/interop.sh
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -21,14 +23,25 @@ prepare() {
     install_quickjs
 }
 
+build_optimized() {
+    prepare
+    # In a folder of its own, because warnings must not stop packaging/package.sh.
+    cmake --preset package -B build/nightly -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
+    configure_and_build nightly millrace millrace-server
+}
+
+# soak OPTION…
+soak() {
+    build_optimized
+    install_packages "${soak_packages[@]}"
+    python3 -m tests.soak --millrace build/nightly/app/millrace-server "$@"
+}
+
 run_part() {
     case $1 in
     suite) MILLRACE_NIGHTLY=1 packaging/test.sh ;;
     release)
-        prepare
-        # In a folder of its own, because warnings must not stop packaging/package.sh.
-        cmake --preset package -B build/nightly -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
-        configure_and_build nightly millrace millrace-server
+        build_optimized
         ctest --test-dir build/nightly --parallel "$(nproc)" --output-on-failure --no-tests=error -L cases
         ;;
     non-unity)
@@ -45,11 +58,13 @@ run_part() {
         python3 -m tests.accounting --millrace build/dev/app/millrace-server \
             --shim build/dev/tests/tools/libdisk_shim.so --seeds "$((day * 500))-$((day * 500 + 499))"
         ;;
+    soak) soak --minutes 60 --output build/soak/sqlite ;;
+    soak-postgres) soak --minutes 30 --postgres --output build/soak/postgres ;;
     interop) packaging/interop.sh ;;
     esac
 }
 
-parts=(suite release non-unity asan tsan tidy fuzz accounting interop)
+parts=(suite release non-unity asan tsan tidy fuzz accounting soak soak-postgres interop)
 [ $# -gt 0 ] || set -- "${parts[@]}"
 for part in "$@"; do
     if [[ " ${parts[*]} " != *" $part "* ]]; then

@@ -25,6 +25,8 @@ test_packages=(python3 dcmtk iproute2 python3-aiosmtpd python3-hl7 python3-pil o
     libjackson2-databind-java libpdfbox2-java libhttpmime-java libh2-java "${pdf_packages[@]}" black flake8 isort)
 # Only for packaging/fuzz.sh.
 fuzz_packages=(python3 clang-19 libclang-rt-19-dev)
+# Only for the soak test, which operates a window.
+soak_packages=(xvfb xdotool)
 # Optional: a compiler cache and a fast linker.
 speed_packages=(ccache mold)
 
