@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures a message of 60,000 segments and the start of 100 channels; see docs/reference/performance.md.
+"""Measures a message of 60,000 segments and the start of 100 channels.
 
     bench_scale.py --millrace BIN [--baseline BIN]
     bench_scale.py --millrace BIN --stored COUNT --fill-store BIN
