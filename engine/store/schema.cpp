@@ -255,6 +255,24 @@ ALTER TABLE d_mm@ ADD COLUMN routes INT;
 ALTER TABLE d_mm@ ADD COLUMN queue_place BIGINT;
 )sql";
 
+// Added in version 12, on PostgreSQL. Once an administrator publishes a table for logical
+// replication, its rows cannot be updated or deleted unless it has a primary key or this.
+constexpr const char *workspaceIdentities = R"sql(
+ALTER TABLE schema_version REPLICA IDENTITY FULL;
+ALTER TABLE journal_position REPLICA IDENTITY FULL;
+ALTER TABLE path_entry REPLICA IDENTITY FULL;
+)sql";
+constexpr const char *channelIdentities = R"sql(
+ALTER TABLE d_ma@ REPLICA IDENTITY FULL;
+ALTER TABLE d_ms@ REPLICA IDENTITY FULL;
+ALTER TABLE d_msq@ REPLICA IDENTITY FULL;
+)sql";
+
+const char *onlyOnPostgres(const char *sql, const SqlConnection &connection)
+{
+    return connection.isSqlite() ? "" : sql;
+}
+
 QByteArray withTypes(const char *sql, const SqlDialect &dialect)
 {
     return QByteArray(sql)
@@ -389,11 +407,11 @@ Result<int> storedVersion(SqlConnection &connection)
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId)
 {
     const SqlDialect &dialect = connection.dialect();
-    RETURN_IF_ERROR(
-        connection.execute(withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
-                           + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
-                           + withTypes(version6Tables, dialect) + withTypes(pathTables, dialect)
-                           + withTypes(volumeTables, dialect)));
+    RETURN_IF_ERROR(connection.execute(
+        withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
+        + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
+        + withTypes(version6Tables, dialect) + withTypes(pathTables, dialect)
+        + withTypes(volumeTables, dialect) + onlyOnPostgres(workspaceIdentities, connection)));
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
                                            {currentVersion, keyId});
     return inserted ? Result<void>() : inserted.error();
@@ -495,10 +513,11 @@ Result<void> alterToVersion11(SqlConnection &connection)
 Result<void> alterToVersion12(SqlConnection &connection)
 {
     ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql;
+    QByteArray sql = onlyOnPostgres(workspaceIdentities, connection);
     for (const auto &[id, local] : channels)
         sql += QByteArray(channelChanges12)
                    .append(queuePlaceIndex)
+                   .append(onlyOnPostgres(channelIdentities, connection))
                    .replace('@', QByteArray::number(local));
     return connection.execute(sql + "UPDATE schema_version SET version = 12;");
 }
@@ -589,7 +608,8 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
             return local;
     }
     QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes
-        + repairIndex + failureIndex + importIndex + queuePlaceIndex;
+        + repairIndex + failureIndex + importIndex + queuePlaceIndex
+        + onlyOnPostgres(channelIdentities, connection);
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing.has_value() && !disableCompression.isEmpty()) {
         for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})

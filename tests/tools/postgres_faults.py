@@ -449,6 +449,23 @@ def admin_cuts_a_commit_of_a_batch(box):
     expect(receiver.ids[:50], sent[:50])
 
 
+@check
+def admin_publishes_all_tables(box):
+    port, receiver = reserve_port(), Receiver(box)
+    box.serve(relay(box, "a", port, receiver))
+    box.number("CREATE PUBLICATION everything FOR ALL TABLES; SELECT 1")
+    box.run("index", "enable", "a")
+    with contextlib.closing(Mllp(port)) as connection:
+        assert accepted(connection.send(adt(b"1")), b"1")
+    box.run("delete-messages", "--channel", "a", "--all", "--restart")
+    without_identity = (
+        "SELECT count(*) FROM pg_class c WHERE relkind = 'r' AND relreplident <> 'f'"
+        " AND relnamespace = 'public'::regnamespace"
+        " AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary)"
+    )
+    expect(box.number(without_identity), 0)
+
+
 def main():
     parser = option_parser(__doc__, faults=18, seed=random.randrange(2**32))
     parser.add_argument("--cells", default="")
