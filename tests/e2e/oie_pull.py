@@ -74,6 +74,9 @@ def a_proof_finds_changes_and_shows_no_patient_data(box):
         assert expected in said, said
     report = (box.folder / "proof.html").read_text()
     assert "Different" in report and "Smithers" not in report + said + box.output("events")
+    (notes,) = box.files(["My notes"])
+    assert "exists" in box.do("prove", "--report", notes, code=1)
+    expect(notes.read_text(), "My notes")
     box.do("prove", "--patient-data", code=1)
     assert "Smithers" in (box.folder / "proof.html").read_text()
     box.edit_here(SCRIPT, "if (msg == 'bad') noSuchFunction();")

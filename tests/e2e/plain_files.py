@@ -122,6 +122,10 @@ def a_clone_passes_its_tests(w):
     shutil.rmtree(other)
     cloned.write_text(STEP.replace("'U'", "'X'"))
     assert "PID-8: expected 'U', got 'X'" in run_tests("--folder", clone, cwd=w.folder, code=1)
+    script = cloned.read_text()
+    assert "exists" in run_tests("--junit", cloned, cwd=clone, code=1)
+    assert cloned.read_text() == script
+    run_tests("--junit", w.folder / "junit.xml", cwd=clone, code=1)  # The next run replaces it.
     cloned.write_text("<<<<<<< HEAD\n")
     assert f"{cloned.name}: line 1 has a conflict marker" in run_tests(
         "--junit", w.folder / "junit.xml", cwd=clone, code=1

@@ -6,10 +6,10 @@
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/report_file.h"
 #include "app/cli/commands/terminal.h"
 #include "engine/api/server_service.h"
 #include "engine/base/durable_file.h"
-#include "engine/base/target_file.h"
 
 namespace millrace::commands {
 namespace {
@@ -232,11 +232,11 @@ Result<ExitCode> proveAgainstOie(const OieCall &call)
     if (call.line.has(u"--patient-data"_s))
         request.patientData = ProofRequest::PatientData::Include;
     ASSIGN_OR_RETURN(request.channels, oieChannels(call));
+    const QString path = call.line.value(u"--report"_s, u"proof.html"_s);
+    RETURN_IF_ERROR(checkReportFile(path, "<title>Millrace against "));
     ASSIGN_OR_RETURN(const Proof proof,
                      resultWithProgress("Replaying", call.servers.prove(request)));
 
-    const QString path = call.line.value(u"--report"_s, u"proof.html"_s);
-    RETURN_IF_ERROR(checkTargetFile(path, ExistingFile::Replace));
     RETURN_IF_ERROR(writeFileAtomically(path, proof.html, FileAccess::OwnerOnly));
     qint64 checked = 0;
     bool hasFailed = false;

@@ -5,10 +5,10 @@
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/report_file.h"
 #include "app/cli/commands/test_report.h"
 #include "app/cli/commands/test_updates.h"
 #include "app/cli/commands/workspace_check.h"
-#include "engine/base/target_file.h"
 #include "engine/model/replay_verdict.h"
 
 #include <QFileInfo>
@@ -202,7 +202,7 @@ Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEff
 
 Result<void> writeJunitFile(const QString &path, const std::vector<ChannelOutcomes> &channels)
 {
-    RETURN_IF_ERROR(checkTargetFile(path, ExistingFile::Replace));
+    RETURN_IF_ERROR(checkReportFile(path, "<testsuite"));
     QSaveFile file(path);
     file.setDirectWriteFallback(true);
     if (file.open(QIODevice::WriteOnly) && file.write(junitReport(channels)) >= 0 && file.commit())
