@@ -83,9 +83,8 @@ QString conditionText(const PropertyTree &step)
 // The hidden first step of a generated loop does not count.
 size_t listedRows(const PropertyTree &step)
 {
-    size_t count = step.value("name") == "Next item" && step.value("script").contains("inItem")
-        ? 0
-        : 1;
+    size_t count = step.value("name") == "Next item" && step.value("script").contains("inItem") ? 0
+                                                                                                : 1;
     if (const PropertyTree *inner = step.find("properties/children")) {
         for (const PropertyTree &child : inner->children)
             count += listedRows(child);
