@@ -133,10 +133,14 @@ void ChannelDialogs::showMade(const ChannelId &id)
     const ChannelSnapshot *channel = m_channels.find(id);
     if (!channel)
         return;
+    const auto hasStopped = [](const ChannelSnapshot &now) {
+        return now.state == ChannelState::Stopped || now.state == ChannelState::Undeployed;
+    };
     if (id == exampleChannelId(Example::Broker)) {
         Q_EMIT navigationRequested({PageId::Broker, {}, TabPlace{AdminTabId::OutboundStore}});
         m_notice->show(MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
                        tr("Take the broker offline to watch the outbound store fill."));
+        limitNotice(id, hasStopped);
         return;
     }
     const QString running = tr("%1 is running.").arg(channel->name);
@@ -150,6 +154,7 @@ void ChannelDialogs::showMade(const ChannelId &id)
         where.isEmpty() ? QString() : tr("It listens on %1.").arg(where),
         {{tr("View messages"), [this, id] { Q_EMIT navigationRequested(targetForMessages(id)); }},
          {tr("Send a message"), [this, id] { openSendDialog(id); }}});
+    limitNotice(id, hasStopped);
 }
 
 void ChannelDialogs::chooseImport()

@@ -113,6 +113,10 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
     scroll->setWidget(page);
 
     connect(&channels, &ChannelList::listChanged, this, &StartPage::refresh);
+    connect(&channels, &ChannelList::channelsChanged, this, [this] {
+        if (isVisible())
+            refresh();
+    });
     refresh();
 }
 

@@ -366,6 +366,11 @@ void tst_MainWindow::templateByKeyboard()
     QVERIFY(channel(u"Ward <3> & more"_s)
             && channel(u"Ward <3> & more"_s)->state == ChannelState::Started);
     QVERIFY(notice()->text().contains(u"It listens on 127.0.0.1:"_s));
+
+    // The notice stayed after a command or a script had stopped the channel.
+    const ChannelId id = channel(u"Ward <3> & more"_s)->id;
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, id)).ok());
+    QTRY_VERIFY_WITH_TIMEOUT(!notice()->isVisible(), pollTimeoutMs);
 }
 
 // The form closed, and what was typed was lost.
