@@ -8,15 +8,20 @@
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/file_references.h"
+#include "engine/channel_xml/migration/migration.h"
 #include "engine/channel_xml/millrace_settings.h"
 #include "engine/channel_xml/mirth_sync_files.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_edits.h"
+#include "engine/channel_xml/xml_tree.h"
 #include "engine/workspace_files/folder_tree.h"
 #include "engine/workspace_files/lookup_items.h"
 
 #include <QDir>
 #include <QRegularExpression>
+
+#include <functional>
+#include <map>
 
 namespace millrace {
 
@@ -142,6 +147,122 @@ QStringList exportsIn(const QDir &folder, int depth)
     return paths;
 }
 
+// A later file replaces the channels of an earlier one, so files with outdated revisions go first.
+QStringList withNewestChannelsLast(QStringList files)
+{
+    if (files.size() < 2)
+        return files;
+    std::map<ChannelId, std::multimap<int, QString>> revisions;
+    for (const QString &file : std::as_const(files)) {
+        const Result<QByteArray> xml = authoring::readExportFile(file);
+        if (const Result<ImportFile> content = xml ? readChannels(*xml) : xml.error()) {
+            for (const ChannelConfig &channel : content->channels)
+                revisions[channel.id].emplace(channel.revision, file);
+        }
+    }
+    QSet<QString> hasOutdated;
+    QSet<QString> hasNewest;
+    for (const auto &[id, copies] : revisions) {
+        for (const auto &[revision, file] : copies) {
+            if (revision < copies.rbegin()->first)
+                hasOutdated << file;
+            else if (revision > copies.begin()->first)
+                hasNewest << file;
+        }
+    }
+    std::ranges::stable_sort(files, {}, [&](const QString &file) {
+        return int(hasNewest.contains(file)) - int(hasOutdated.contains(file));
+    });
+    return files;
+}
+
+// A channel's own file also has its libraries and tags, which a backup has in other places.
+PropertyTree withoutExportedNeighbors(PropertyTree channel)
+{
+    if (PropertyTree *data = channel.child("exportData"))
+        std::erase_if(data->children, [](const auto &child) { return child.name != "metadata"; });
+    return channel;
+}
+
+// Calls `visit` with the library's ID, the element and the meaning of each code template in `tree`.
+void forEachLibraryTemplate(
+    PropertyTree &tree,
+    const std::function<void(const QString &, PropertyTree &, const CodeTemplate &)> &visit)
+{
+    PropertyTree *list = tree.name == "codeTemplateLibrary" ? tree.child("codeTemplates") : nullptr;
+    if (!list) {
+        for (PropertyTree &child : tree.children)
+            forEachLibraryTemplate(child, visit);
+        return;
+    }
+    for (PropertyTree &element : list->children) {
+        PropertyTree migrated = element;
+        migrateExport(migrated);
+        if (const auto code = readCodeTemplate(std::move(migrated)); code && !code->isReference())
+            visit(tree.trimmed("id"), element, *code);
+    }
+}
+
+// Each channel's file has a copy of its libraries, as they were when it was exported. Replaces the
+// outdated templates in `files`, so that their order does not decide which code runs. Returns the
+// path of the file that counts for each such template, by the template's ID.
+std::map<QString, QString> useNewestTemplates(std::vector<ExportedFile> &files, QStringList &notes)
+{
+    struct Newest
+    {
+        const ExportedFile *file = nullptr;
+        PropertyTree element;
+        CodeTemplate code;
+    };
+    const auto rank = [](const Newest &each) {
+        return std::pair(!each.file->hasChannels, each.code.revision);
+    };
+    std::map<std::pair<QString, QString>, Newest> newest;
+    std::vector<std::pair<ExportedFile *, PropertyTree>> trees;
+    for (ExportedFile &file : files) {
+        if (!file.xml.contains("<codeTemplateLibrary"))
+            continue;
+        if (Result<PropertyTree> root = readXml(file.xml))
+            trees.emplace_back(&file, std::move(*root));
+    }
+    for (auto &tree : trees) {
+        forEachLibraryTemplate(
+            tree.second,
+            [&](const QString &library, PropertyTree &element, const CodeTemplate &code) {
+                Newest copy{tree.first, element, code};
+                Newest &known = newest[{library, code.id}];
+                if (!known.file || rank(known) <= rank(copy))
+                    known = std::move(copy);
+            });
+    }
+    std::map<QString, QString> sources;
+    for (auto &tree : trees) {
+        ExportedFile &file = *tree.first;
+        bool isChanged = false;
+        forEachLibraryTemplate(
+            tree.second,
+            [&](const QString &library, PropertyTree &element, const CodeTemplate &code) {
+                const Newest &used = newest.at({library, code.id});
+                if (code.code == used.code.code && code.contexts == used.code.contexts
+                    && code.type == used.code.type)
+                    return;
+                element = used.element;
+                isChanged = true;
+                sources[code.id] = used.file->path;
+                // It is no surprise that a library's own file is ahead of the copies in channels.
+                if (file.hasChannels == used.file->hasChannels) {
+                    notes
+                        << u"%1: the code template \"%2\" is used instead of the versions in other "
+                           "files"_s.arg(used.file->path, used.code.name);
+                }
+            });
+        if (isChanged)
+            file.xml = writeProperties(tree.second);
+    }
+    notes.removeDuplicates();
+    return sources;
+}
+
 } // namespace
 
 bool ProjectFolder::isProject(const QString &folder)
@@ -211,17 +332,21 @@ Result<ProjectFolder> ProjectFolder::readExports(const QString &path)
     }
     ProjectFolder project;
     project.m_root = path;
-    for (const QString &file : files)
+    for (const QString &file : withNewestChannelsLast(files))
         project.addExport(file,
                           top.isDir() ? QDir(top.absoluteFilePath()).relativeFilePath(file) : file);
     std::ranges::stable_partition(project.m_exports, &ExportedFile::hasChannels);
-    // Any file can have code templates, and a later one replaces those of an earlier one.
+    // Any file can have code templates, and placeOfTemplate() takes the last item that has one.
+    std::map<QString, FoundItem> unchanged;
     for (const ExportedFile &file : project.m_exports) {
         project.m_items.push_back({.key = {FolderItemKind::CodeTemplates},
                                    .files = {{file.path, file.xml}},
                                    .mainFile = file.path,
                                    .path = file.path});
+        unchanged.emplace(file.path, project.m_items.back());
     }
+    for (const auto &[id, source] : useNewestTemplates(project.m_exports, project.m_omissions))
+        project.m_items.emplace_back(unchanged.at(source)).key.id = id; // Only for that template.
     return project;
 }
 
@@ -247,7 +372,8 @@ void ProjectFolder::addExport(const QString &file, const QString &shownPath)
         found.item = FolderItem{channel.document};
         if (const auto other = std::ranges::find(m_items, found.key, &FoundItem::key);
             other != m_items.end()) {
-            if (other->item->document != channel.document) {
+            if (withoutExportedNeighbors(other->item->document)
+                != withoutExportedNeighbors(channel.document)) {
                 m_omissions
                     << u"%1: the channel \"%2\" is left out, because %3 has another version "
                        "of it"_s.arg(other->path, other->item->name(), shownPath);
@@ -325,7 +451,8 @@ std::optional<FilePlace> ProjectFolder::placeOfTemplate(const QString &id, int l
 {
     for (auto each = m_items.rbegin(); each != m_items.rend(); ++each) {
         const FoundItem &found = *each;
-        if (found.key.kind != FolderItemKind::CodeTemplates)
+        if (found.key.kind != FolderItemKind::CodeTemplates
+            || (!found.key.id.isEmpty() && found.key.id != id))
             continue;
         for (const QString &xmlPath : xmlFilesOf(found)) {
             const QByteArray xml = found.files.value(xmlPath);

@@ -621,6 +621,34 @@ def exported_files_need_no_workspace(w):
 
 
 @check
+def the_newest_of_several_exports_counts(w):
+    def exported(name, revision, code):
+        step = f"msg = 'channel {revision}, ' + which();"
+        xml = w.channel(name, step=step, settings={"revision": str(revision)}).read_text()
+        enabled = f"<enabledChannelIds><string>{name}</string></enabledChannelIds>"
+        library = libraries("site", code, "SOURCE_FILTER_TRANSFORMER", revision, enabled)
+        return xml.replace("</channel>", f"<exportData>{library}</exportData></channel>")
+
+    old = "function which() { return 'code 2'; }"
+    new = "function which() { return 'code 5'; }\nclass Modern {}"
+    for newest in "a.xml", "z.xml":
+        (folder := w.folder / f"with {newest}").mkdir()
+        (folder / newest).write_text(exported("lab", 5, new))
+        (folder / "m.xml").write_text(exported("lab", 2, old))
+        (folder / "n.xml").write_text(exported("ward", 2, old))
+        [found] = problems(w, folder)
+        expect(found["file"], newest)
+        assert "Modern" in line_of(folder / newest, found["line"]), found
+        workspace = "--data-dir", w.folder / f"workspace {newest}"
+        said = in_folder(w, folder, "import", *workspace, ".", code=0).stderr
+        assert said.count(f'{newest}: the code template "code"') == 1, said
+        assert "held back" not in said, said
+        for name, revision, options in ("lab", 5, ()), ("ward", 2, ()), ("lab", 5, workspace):
+            done = in_folder(w, folder, "preview", *options, "--channel", name, w.file("x"), code=0)
+            assert f"channel {revision}, code 5" in done.stdout, done
+
+
+@check
 def a_missing_workspace_is_named_and_not_created(w):
     above = folder_of(w, w.channel("a")).rename(w.marks / "clone").parent
     assert "--folder clone" in in_folder(w, above, "channels", code=1).stderr
