@@ -181,6 +181,14 @@ def a_changed_configuration_map_is_noticed(w):
 
 
 @check
+def a_channel_in_two_files_is_counted_once(w):
+    xml = w.channel("lab").read_text()
+    write(w.repo / "lab.xml", xml)
+    write(w.repo / "all.xml", f"<list>{xml}</list>")
+    expect(on_terminal(w, "import", w.repo), "Imported 1 channel\n")
+
+
+@check
 def a_folder_is_imported_again_after_a_pull(w):
     mirth_sync_clone(w)
     summary = on_terminal(w, "import", "--accept", "all", w.repo)

@@ -12,6 +12,7 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QSet>
 
 namespace millrace::commands {
 
@@ -74,22 +75,28 @@ Result<File> readImportedFile(const QString &name)
 QString importSummary(const std::vector<ImportOutcome> &outcomes)
 {
     QStringList parts;
-    const auto add = [&](const QString &noun, const auto &countOf) {
-        qsizetype count = 0;
-        for (const ImportOutcome &outcome : outcomes)
-            count += qsizetype(countOf(outcome));
-        if (count > 0)
-            parts << counted(count, noun);
+    // Several files can have the same item.
+    const auto add = [&](const QString &noun, const auto member) {
+        QSet<QString> items;
+        for (const ImportOutcome &outcome : outcomes) {
+            for (const QString &item : outcome.*member)
+                items << item;
+        }
+        if (!items.isEmpty())
+            parts << counted(items.size(), noun);
     };
-    add(u"channel"_s, [](const ImportOutcome &each) { return each.channels.size(); });
-    add(u"group"_s, [](const ImportOutcome &each) { return each.groups.size(); });
-    add(u"tag"_s, [](const ImportOutcome &each) { return each.tags.size(); });
-    add(u"library"_s, [](const ImportOutcome &each) { return each.libraries.size(); });
-    add(u"alert"_s, [](const ImportOutcome &each) { return each.alerts.size(); });
-    add(u"resource"_s, [](const ImportOutcome &each) { return each.resources.size(); });
-    add(u"lookup table"_s, [](const ImportOutcome &each) { return each.lookupTables.size(); });
-    add(u"configuration key"_s,
-        [](const ImportOutcome &each) { return each.configurationEntries; });
+    add(u"channel"_s, &ImportOutcome::channels);
+    add(u"group"_s, &ImportOutcome::groups);
+    add(u"tag"_s, &ImportOutcome::tags);
+    add(u"library"_s, &ImportOutcome::libraries);
+    add(u"alert"_s, &ImportOutcome::alerts);
+    add(u"resource"_s, &ImportOutcome::resources);
+    add(u"lookup table"_s, &ImportOutcome::lookupTables);
+    qsizetype keys = 0;
+    for (const ImportOutcome &outcome : outcomes)
+        keys += outcome.configurationEntries;
+    if (keys > 0)
+        parts << counted(keys, u"configuration key"_s);
     if (std::ranges::any_of(outcomes, &ImportOutcome::globalScripts))
         parts << u"the global scripts"_s;
     const QString last = parts.isEmpty() ? u"nothing"_s : parts.takeLast();
