@@ -613,7 +613,8 @@ def exported_files_need_no_workspace(w):
         assert "shout" in line_of(folder / alone["file"], alone["line"]), alone
         in_folder(w, folder, "test", option, "channels/ADT.xml", code=0)
     record = "test", "--record", "t", "--input", w.file("hello")
-    assert "no place for tests" in in_folder(w, folder, *record, code=1).stderr
+    refused = in_folder(w, folder, *record, code=1)
+    assert "no place for tests" in refused.stderr and "RECORDED" not in refused.stdout, refused
     expect(sum(path.is_file() for path in folder.rglob("*")), len(files))
     assert not (w.folder / "none").exists()
     w.run("import", folder)

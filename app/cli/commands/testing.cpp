@@ -297,6 +297,9 @@ Result<ExitCode> recordTest(const CommandLine &line, EngineAccess &engine, SideE
     ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
     if (channels.size() != 1)
         return misused({ErrorCode::Invalid, u"--record needs --channel NAME"_s});
+    // Exported files refuse any test. Say so before the channel runs, and perhaps calls its peers.
+    if (workspace.project && !workspace.project->exports().empty())
+        return exitCodeOf(saveTests(engine, workspace, {{channels.front().id, ChannelTest()}}));
     const PreviewSetup setup{.channel = channels.front(), .allowed = allowed};
     ASSIGN_OR_RETURN(const ChannelTest test, recordedTest(line, workspace.services, setup));
     engine.flushEvents();
