@@ -3,6 +3,7 @@
 """Checks that deeply nested code, damaged items and Java's exit do not take down the engine."""
 import contextlib
 import json
+import os
 import pathlib
 import sqlite3
 import sys
@@ -195,8 +196,10 @@ def serve_java(box):
 
 @check
 def an_abandoned_java_call_is_named_by_its_line(box):
-    wait = "new java.util.concurrent.Semaphore(0).acquireUninterruptibly();"
-    box.run("settings", "--set", "messageSeconds=2")
+    # Nothing interrupts the system call that opens a pipe without a writer.
+    os.mkfifo(pipe := box.folder / "pipe")
+    wait = f"new java.io.FileInputStream('{pipe}');"
+    box.run("settings", "--set", "scriptSeconds=2")
     box.run("import", box.channel("java", step=f"var first;\nvar second;\n{wait}"))
     box.run("java", "--channel", "java", "--mode", "jvm")
     engine = box.serve(options=["--deploy-all"])
