@@ -636,11 +636,6 @@ void StepListPane::add(StepKind kind)
     Q_EMIT editRequested();
 }
 
-void StepListPane::addStep(const PropertyTree &step)
-{
-    insert({step}, insertionPath(), tr("Add %1").arg(stepKindName(stepKind(step.name))));
-}
-
 void StepListPane::addForField(const FieldDrag &field)
 {
     addForField(field, insertionPath());

@@ -84,8 +84,6 @@ public:
     void add(StepKind kind);
     /// Adds the step that stepForField() creates.
     void addForField(const FieldDrag &field);
-    /// Adds `step` after the current one.
-    void addStep(const PropertyTree &step);
     void importFile(const QString &fileName);
     void exportFile(const QString &fileName);
     /// Returns the height that shows all rows.
