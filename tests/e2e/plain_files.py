@@ -125,6 +125,12 @@ def a_clone_passes_its_tests(w):
     script = cloned.read_text()
     assert "exists" in run_tests("--junit", cloned, cwd=clone, code=1)
     assert cloned.read_text() == script
+    outside = w.folder / "outside.xml"
+    for name, target, report in ("link", outside, "link"), ("up", w.folder, "up/outside.xml"):
+        (clone / name).symlink_to(target)
+        output = run_tests("--junit", report, cwd=clone, code=1)
+        assert not outside.exists() and "leads through a symbolic link" in output, output
+        (clone / name).unlink()
     run_tests("--junit", w.folder / "junit.xml", cwd=clone, code=1)  # The next run replaces it.
     cloned.write_text("<<<<<<< HEAD\n")
     assert f"{cloned.name}: line 1 has a conflict marker" in run_tests(
