@@ -6,6 +6,8 @@
 #include <QDateTime>
 #include <QRegularExpression>
 
+#include <bitset>
+
 namespace millrace {
 
 namespace {
@@ -15,7 +17,11 @@ QString twoDigits(int number)
     return QString::number(number % 100).rightJustified(2, u'0');
 }
 
-bool showsMoment(const QString &value, const QString &digits, const QDateTime &moment)
+// The ways in which a value can show a time. A date such as March 3 fits several.
+enum ShownFormat { YearFirst, DayFirst, MonthFirst, ShortDate, TimeOfDay, DateText, EpochTime };
+using TimeFormats = std::bitset<EpochTime + 1>;
+
+TimeFormats formatsOfMoment(const QString &value, const QString &digits, const QDateTime &moment)
 {
     const QDate date = moment.date();
     const QTime time = moment.time();
@@ -24,18 +30,23 @@ bool showsMoment(const QString &value, const QString &digits, const QDateTime &m
     const QString day = twoDigits(date.day());
     const QString hour = twoDigits(time.hour());
     const QString minute = twoDigits(time.minute());
-    for (const QString &stamp : {year + month + day, day + month + year, month + day + year}) {
+    const auto showsDate = [&](const QString &stamp) {
         const qsizetype at = digits.indexOf(stamp);
         // Another time of that day is data.
         const QString rest = digits.mid(at + stamp.size());
-        if (at >= 0 && (rest.size() < 4 || rest.startsWith(hour + minute)))
-            return true;
-    }
+        return at >= 0 && (rest.size() < 4 || rest.startsWith(hour + minute));
+    };
+    TimeFormats formats;
+    formats[YearFirst] = showsDate(year + month + day);
+    formats[DayFirst] = showsDate(day + month + year);
+    formats[MonthFirst] = showsDate(month + day + year);
     // As in X12's envelope, and in the text of a Java or JavaScript date.
-    return value == year.right(2) + month + day
-        || ((value.size() == 4 || value.size() == 6) && value.startsWith(hour + minute))
-        || (value.contains(u' ' + hour + u':' + minute + u':') && value.contains(u' ' + day + u' ')
-            && value.contains(year));
+    formats[ShortDate] = value == year.right(2) + month + day;
+    formats[TimeOfDay] = (value.size() == 4 || value.size() == 6)
+        && value.startsWith(hour + minute);
+    formats[DateText] = value.contains(u' ' + hour + u':' + minute + u':')
+        && value.contains(u' ' + day + u' ') && value.contains(year);
+    return formats;
 }
 
 bool showsEpochTime(const QString &value, const TimeSpan &span)
@@ -43,6 +54,33 @@ bool showsEpochTime(const QString &value, const TimeSpan &span)
     static const QRegularExpression epoch(uR"((?<!\d)(\d{10})(?:\d{3})?(?!\d))"_s);
     const qint64 seconds = epoch.match(value).captured(1).toLongLong();
     return seconds > 0 && seconds >= span.from / 1000 && seconds <= span.to / 1000;
+}
+
+// The formats in which a value shows the start or end of a span.
+struct ShownTime
+{
+    TimeFormats local;
+    TimeFormats utc;
+
+    TimeFormats inAnyZone() const { return local | utc; }
+};
+
+ShownTime shownTime(const QString &value, const TimeSpan &span)
+{
+    constexpr qsizetype longestValue = 100; // A longer text has more to say than the time.
+    if (value.size() > longestValue)
+        return {};
+    const QString digits = digitsOf(value);
+    if (digits.size() < 4)
+        return {};
+    ShownTime shown;
+    shown.utc[EpochTime] = showsEpochTime(value, span);
+    for (const Timestamp time : {span.from, span.to}) {
+        const QDateTime local = QDateTime::fromMSecsSinceEpoch(time);
+        shown.local |= formatsOfMoment(value, digits, local);
+        shown.utc |= formatsOfMoment(value, digits, local.toUTC());
+    }
+    return shown;
 }
 
 QString withoutUuids(QString text)
@@ -74,18 +112,7 @@ QString digitsOf(const QString &text)
 
 bool showsTime(const QString &value, const TimeSpan &span)
 {
-    constexpr qsizetype longestValue = 100; // A longer text has more to say than the time.
-    if (value.size() > longestValue)
-        return false;
-    const QString digits = digitsOf(value);
-    if (digits.size() < 4)
-        return false;
-    for (const Timestamp time : {span.from, span.to}) {
-        const QDateTime local = QDateTime::fromMSecsSinceEpoch(time);
-        if (showsMoment(value, digits, local) || showsMoment(value, digits, local.toUTC()))
-            return true;
-    }
-    return showsEpochTime(value, span);
+    return shownTime(value, span).inAnyZone().any();
 }
 
 bool differsByRun(const QString &first, const TimeSpan &firstSpan, const QString &second,
@@ -93,8 +120,13 @@ bool differsByRun(const QString &first, const TimeSpan &firstSpan, const QString
 {
     if (first.size() != second.size())
         return false;
-    return (showsTime(first, firstSpan) && showsTime(second, secondSpan)
-            && formOf(first) == formOf(second))
+    const ShownTime a = shownTime(first, firstSpan);
+    const ShownTime b = shownTime(second, secondSpan);
+    // Runs that start together share their clock, so only an edit can have changed the zone.
+    const TimeFormats common = firstSpan.from == secondSpan.from
+        ? (a.local & b.local) | (a.utc & b.utc)
+        : a.inAnyZone() & b.inAnyZone();
+    return (common.any() && formOf(first) == formOf(second))
         || withoutUuids(first) == withoutUuids(second);
 }
 

@@ -127,6 +127,13 @@ private Q_SLOTS:
         QVERIFY(!varies("20260302090000", "20260407080102"));
         QVERIFY(!varies("2026-03-02", "2026/04/07"));
         QVERIFY(!varies("in_20260302", "to_20260407"));
+        QVERIFY(varies("02.03.2026", "07.04.2026"));
+        QVERIFY(!varies("20260302", "07042026")); // The format has changed.
+        QVERIFY(!varies("02.03.2026", "04.07.2026"));
+        QVERIFY(!varies("260302", "080102"));
+        const TimeSpan shared = at("2026-03-02T10:15:30Z"); // As for two versions of a channel.
+        QVERIFY(differsByRun(u"20260302101530"_s, shared, u"20260302101531"_s, shared));
+        QVERIFY(!differsByRun(u"20260302"_s, shared, u"02032026"_s, shared));
     }
 };
 
