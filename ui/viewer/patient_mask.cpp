@@ -34,6 +34,16 @@ QStringList spellingsOf(const QString &value)
     return date.isValid() ? forms + authoring::dateSpellings(date) : forms;
 }
 
+// Returns the length of the first words of `value` with which `text` ends, or 0.
+qsizetype cutValueLength(QStringView text, QStringView value)
+{
+    for (qsizetype size = std::min(text.size(), value.size() - 1); size >= shortestValue; --size) {
+        if (!value[size].isLetterOrNumber() && text.endsWith(value.first(size)))
+            return size;
+    }
+    return 0;
+}
+
 // Returns the positions of the line breaks that were inserted into long lines.
 std::vector<qsizetype> wrapPositions(const DisplayText &text)
 {
@@ -279,7 +289,13 @@ void PatientMask::hide(DisplayText &text, TextKind kind) const
 
 QString PatientMask::hidden(const QString &text) const
 {
-    return m_values.isEmpty() ? maskedError(text) : withoutKnown(text);
+    if (m_values.isEmpty())
+        return maskedError(text);
+    // errorSummary() cuts a long reason after a word, which can be in the middle of a value.
+    qsizetype cut = 0;
+    for (const QString &value : m_values)
+        cut = std::max(cut, cutValueLength(text, value));
+    return withoutKnown(text).chopped(cut) + masked(text.last(cut));
 }
 
 QString PatientMask::withoutKnown(const QString &text) const

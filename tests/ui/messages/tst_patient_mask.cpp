@@ -34,6 +34,7 @@ private Q_SLOTS:
     void maskCoversTheSentPanel();
     void maskCoversTheReason();
     void masksReformattedValues();
+    void masksAValueThatIsCutOff();
     void masksAcrossAWrap();
     void hidesWhatItCannotMask_data();
     void hidesWhatItCannotMask();
@@ -169,6 +170,18 @@ void tst_PatientMask::masksReformattedValues()
                                 u"March 4, 1970"_s, u"Testfamily"_s})
         QCOMPARE(mask.hidden(form), masked(form));
     QCOMPARE(mask.hidden(u"2026-03-02"_s), u"2026-03-02"_s);
+}
+
+void tst_PatientMask::masksAValueThatIsCutOff()
+{
+    Message named = message();
+    named.connectorMessages[0].raw->data = "MSH|^~\\&|||||||ADT^A01|1|P|2.5\r"
+                                           "PID|1||||Vander Berg-Olsen^Ann\r";
+    const PatientMask mask(named);
+    for (const QString &start : {u"Vander"_s, u"Vander Berg"_s, u"VANDER BERG"_s})
+        QCOMPARE(mask.hidden(u"400 Unknown: %1"_s.arg(start)),
+                 u"400 Unknown: %1"_s.arg(masked(start)));
+    QCOMPARE(mask.hidden(u"400 Unknown: Van"_s), u"400 Unknown: Van"_s);
 }
 
 // The name is in a field that is otherwise shown, and in the patient's own.
