@@ -152,13 +152,18 @@ private:
 
     Result<void> checkRejected()
     {
+        // The table does not say why a batch is in it, and only PostgreSQL postpones any.
+        const QString problem = m_connection.isSqlite()
+            ? u"Channel %1: the database has rejected %2 changes to messages. They are tried "
+              "again at each start."_s
+            : u"Channel %1: %2 changes to messages have not been applied. If a lock has postponed "
+              "them, they follow when it ends. If the database has rejected them, the log says "
+              "so, and they are tried again at each start."_s;
         return scan(u"SELECT c.channel_id, count(*) FROM journal_rejected r, d_channels c"
                     " WHERE c.local_channel_id = r.local_channel_id GROUP BY c.channel_id"_s,
-                    [this](const QSqlQuery &row) {
+                    [&](const QSqlQuery &row) {
                         m_report.addProblem(
-                            u"Channel %1: the database has rejected %2 changes to messages. They "
-                            "are tried again at each start."_s.arg(row.value(0).toString(),
-                                                                   row.value(1).toString()));
+                            problem.arg(row.value(0).toString(), row.value(1).toString()));
                         return m_proceed();
                     });
     }

@@ -973,6 +973,10 @@ private Q_SLOTS:
             QCOMPARE(journaled.store->applyJournal(channelA).error().code, ErrorCode::Busy);
             QCOMPARE(journaled.store->clearStatistics({channelA}).error().code, ErrorCode::Busy);
             QVERIFY_OK(journaled.store->applyJournal(channelB));
+            const CheckReport report = need(
+                checkDatabase(journaled.database, journaled.store->key(), journaled.store->spool(),
+                              [] { return Result<void>(); }));
+            QCOMPARE(report.problems.filter(u"If a lock has postponed them"_s).size(), 1);
 
             if (restarts)
                 journaled.store.reset();
