@@ -16493,6 +16493,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Waiting</source>
         <translation>Wartend</translation>
     </message>
+    <message>
+        <source>Hidden by Mask</source>
+        <translation>Maskiert</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RawSettingsView</name>

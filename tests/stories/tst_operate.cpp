@@ -15,6 +15,7 @@
 #include "ui/monitor/events_page.h"
 #include "ui/shell/page_area.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemModelTester>
@@ -23,6 +24,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
+#include <QScopeGuard>
 #include <QSettings>
 #include <QTableView>
 #include <QTextBrowser>
@@ -249,6 +251,34 @@ private Q_SLOTS:
         QVERIFY(showsFirstMessageOf(u"Billing"_s));
         m_user->window()->navigateTo(targetAt(u"trace"_s, u"Lab"_s, {u"9"_s}));
         QVERIFY(m_user->see<QLabel>("traceNotice")->text().contains(u"no message 9"_s));
+    }
+
+    void aMaskedQueueIsNoViewOfAMessage()
+    {
+        QVERIFY(await(
+            engine().channels().saveChannel(RelayChannel{"Archive"}.config(), Unconditional())));
+        deploy({.name = "Lab", .targets = {"Archive"}, .queues = true});
+        send(u"Lab"_s);
+        open(u"view.dashboard"_s);
+        setMasking(Masking::On);
+        const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
+        m_user->window()->registry()->run(u"tools.queues"_s);
+        QVERIFY(waitForIdle());
+        const auto cell = [this](const QString &heading) {
+            return m_user->cell("queuesTable", u"Lab"_s, heading);
+        };
+        const auto views = [this] {
+            engine().flushEvents();
+            EventQuery query;
+            query.text = u"View messages"_s;
+            return await(engine().monitor().serverEvents(query))->size();
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(cell(u"Attempts"_s), u"1"_s, pollTimeoutMs);
+        QCOMPARE(cell(u"Last error"_s), u"Hidden by Mask"_s);
+        QCOMPARE(views(), size_t(0));
+        setMasking(Masking::Off);
+        QTRY_VERIFY_WITH_TIMEOUT(cell(u"Last error"_s).contains(u"Archive"_s), pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(views(), size_t(1), pollTimeoutMs);
     }
 
     void drainsAFailingQueue()

@@ -9,7 +9,6 @@
 #include "ui/messages/browser/messages_page.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
-#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
@@ -127,17 +126,24 @@ QAction *QueuesPanel::addButton(const QString &id, const QString &text, const QS
 
 void QueuesPanel::setMasked(bool isMasked)
 {
-    if (std::exchange(m_isMasked, isMasked) != isMasked)
-        showQueues();
+    if (std::exchange(m_isMasked, isMasked) == isMasked)
+        return;
+    showQueues();
+    if (isVisible())
+        read();
 }
 
 void QueuesPanel::read()
 {
-    readOnce([this] { return m_monitorService.queues(); },
-             [this](const std::vector<QueueState> &queues) {
-                 m_queues = queues;
-                 showQueues();
-             });
+    // The event log records the reading of an error as a view of its message.
+    readOnce(
+        [this] {
+            return m_isMasked ? m_monitorService.queuesWithoutErrors() : m_monitorService.queues();
+        },
+        [this](const std::vector<QueueState> &queues) {
+            m_queues = queues;
+            showQueues();
+        });
 }
 
 void QueuesPanel::hideEvent(QHideEvent *event)
@@ -180,7 +186,7 @@ void QueuesPanel::showQueues()
               queue.oldest > 0 ? grouped(queue.oldest) : QString(),
               isSource ? QString() : grouped(queue.attempts),
               nextAttemptText(queue, *connector, now),
-              m_isMasked ? maskedError(queue.lastError) : errorReason(queue.lastError)},
+              m_isMasked && !isSource ? tr("Hidden by Mask") : errorReason(queue.lastError)},
              targetForMessages(queue.channelId,
                                isSource ? MessageStatus::Received : MessageStatus::Queued,
                                queue.metaDataId, connector->name)});
