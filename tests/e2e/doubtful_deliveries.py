@@ -8,6 +8,7 @@ import socket
 import socketserver
 import sys
 import threading
+import urllib.request
 import xml.etree.ElementTree as ET
 import zlib
 
@@ -170,6 +171,30 @@ def a_late_rejection_and_a_false_msh_18_warn(box):
             ],
         ],
     )
+
+
+@check
+def each_message_of_a_batch_has_its_own_msh_18_checked(box):
+    message = "MSH|^~\\&|||||||A|1||||||||%s\rOBX|µg\r"
+    batch = "".join(message % name for name in ("8859/1", "UNICODE UTF-8", "8859/15")).encode()
+    script = "var a = reader.readLine(); return a && a + '\\r' + reader.readLine();"
+    split = {"sourceConnector/transformer/inboundProperties//batchScript": script}
+    ports = {"Http": reserve_port(), "Tcp": reserve_port()}
+    files = []
+    for name, port in ports.items():
+        source = f"{name.upper()} Listener", f"{name}Receiver", {"port": port, "processBatch": True}
+        files.append(box.channel(name, source, settings=split))
+    box.serve(*files)
+    headers = {"Content-Type": "text/plain; charset=UTF-8"}
+    request = urllib.request.Request(f"http://127.0.0.1:{ports['Http']}/", batch, headers)
+    urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request).close()
+    connection = Mllp(ports["Tcp"])
+    box.callback(connection.close)
+    connection.socket.sendall(b"\v" + batch + b"\x1c\r")
+    warning = "MSH-18 declares the character set ISO-8859-%d, but the connector uses UTF-8."
+    for name in ports:
+        box.wait_for(name, sent=3)
+        expect(warnings_of(box, name), [[warning % 1], [], [warning % 15]])
 
 
 @check

@@ -2,6 +2,7 @@
 #include "engine/channel/spi/connector_context.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/decoded_text.h"
 #include "engine/model/storage_settings.h"
 
 namespace millrace {
@@ -17,16 +18,26 @@ ConnectorContext::ConnectorContext(const ChannelConfig &channel, ConnectorConfig
 std::optional<Result<DispatchResult>> ConnectorContext::dispatchOrReply(RawMessage payload,
                                                                         const EarlyReply &early)
 {
-    if (splitting() == Splitting::Off)
-        return dispatch(std::move(payload));
+    return dispatchDecoded(*this, std::move(payload), std::nullopt, early);
+}
+
+std::optional<Result<DispatchResult>> dispatchDecoded(ConnectorContext &context, RawMessage payload,
+                                                      const std::optional<Charset> &charset,
+                                                      const EarlyReply &early)
+{
+    if (context.splitting() == Splitting::Off) {
+        if (charset)
+            payload.warnings += decodingWarnings(payload.content, *charset);
+        return context.dispatch(std::move(payload));
+    }
     bool hasReplied = false;
-    StreamOptions options{.earlyReply = early};
+    StreamOptions options{.earlyReply = early, .charset = charset};
     options.earlyReply.send = [&](const DispatchResult &result) {
         hasReplied = true;
         early.send(result);
     };
     MemorySource batch(std::exchange(payload.content, {}));
-    Result<DispatchResult> result = dispatchStream(std::move(payload), batch, options);
+    Result<DispatchResult> result = context.dispatchStream(std::move(payload), batch, options);
     if (hasReplied && result) // A refused batch has both a reply and an error.
         return std::nullopt;
     return result;

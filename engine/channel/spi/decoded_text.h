@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/spi/connector_context.h"
 #include "engine/datatype/hl7v2/er7_check.h"
 
 #include <QStringList>
@@ -13,5 +14,11 @@ inline QStringList decodingWarnings(const QByteArray &utf8, const Charset &chars
     const QString warning = declaredCharsetWarning(utf8, charset);
     return warning.isEmpty() ? QStringList() : QStringList{warning};
 }
+
+/// Like ConnectorContext::dispatchOrReply(), but gives each message of the payload its own
+/// decodingWarnings(). `charset` is not set for a payload that was not decoded.
+std::optional<Result<DispatchResult>> dispatchDecoded(ConnectorContext &context, RawMessage payload,
+                                                      const std::optional<Charset> &charset,
+                                                      const EarlyReply &early);
 
 } // namespace millrace

@@ -273,8 +273,6 @@ Result<RawMessage, HttpRefusal> HttpListener::toMessage(HttpExchange &exchange,
         return text.error().code == ErrorCode::Invalid ? HttpRefusal(400, text.error())
                                                        : HttpRefusal::forMemory(text.error());
     message.content = *text;
-    static const Charset latin1 = Charset::named(u"ISO-8859-1"_s).value();
-    message.warnings = decodingWarnings(*text, type.charset(*text == body ? Charset() : latin1));
     return message;
 }
 
@@ -294,8 +292,13 @@ void HttpListener::receive(HttpExchange &exchange, const HttpHeaders &parameters
         !reserved)
         return exchange.refuse(HttpRefusal::forMemory(reserved.error()));
     message->sourceMap = std::move(sourceMap);
+    static const Charset latin1 = Charset::named(u"ISO-8859-1"_s).value();
+    std::optional<Charset> charset;
+    if (message->form != ContentForm::Binary)
+        charset = HttpContentType::of(request.headers)
+                      .charset(message->content == *body ? Charset() : latin1);
     const auto answer = [&](const DispatchResult &result) { deliver(exchange, result); };
-    auto unanswered = context().dispatchOrReply(std::move(*message), {answer});
+    auto unanswered = dispatchDecoded(context(), std::move(*message), charset, {answer});
     if (!unanswered)
         return;
     Result<DispatchResult> &result = *unanswered;

@@ -577,9 +577,10 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     connection.markAsSender();
     RawMessage message = envelope(connection);
     connection.reserved = connection.memory.admit(content.size());
+    std::optional<Charset> charset;
     if (connection.reserved && message.form != ContentForm::Binary) {
         content = m_charset.toUtf8(content);
-        message.warnings = decodingWarnings(content, m_charset);
+        charset = m_charset;
         connection.reserved = connection.memory.admit(content.size());
     }
     if (!connection.reserved)
@@ -589,7 +590,8 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
         message.error = u"The message may be incomplete: TLS ended without its closing message."_s;
     Next next = Next::Read;
     const auto answer = [&](const DispatchResult &result) { next = deliver(connection, result); };
-    if (auto unanswered = context().dispatchOrReply(std::move(message), {answer, maxBatchWait})) {
+    if (auto unanswered = dispatchDecoded(context(), std::move(message), charset,
+                                          {answer, maxBatchWait})) {
         Result<DispatchResult> &result = *unanswered;
         if (!result) {
             // Close without replying, so that the peer cannot assume that the message was accepted.
