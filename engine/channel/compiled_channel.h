@@ -8,6 +8,7 @@
 #include "engine/channel/content_basis.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/filter_transformer.h"
+#include "engine/channel/late_warnings.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/timings.h"
@@ -121,6 +122,8 @@ struct CompiledChannel
     std::unique_ptr<Timings> timings = std::make_unique<Timings>();
     std::unique_ptr<LoggedWarnings> loggedWarnings = std::make_unique<LoggedWarnings>();
     std::unique_ptr<UnstoredFailures> unstoredFailures = std::make_unique<UnstoredFailures>();
+    std::shared_ptr<LateWarnings::Registry> lateWarnings =
+        std::make_shared<LateWarnings::Registry>();
     EventBus *events = nullptr;
     ScriptServices scriptServices;
     std::shared_ptr<WaitGraph> waits;

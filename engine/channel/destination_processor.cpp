@@ -952,6 +952,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
                      .attempt = std::move(attempt),
                      .defersSync = compiled.storage.durable});
     processing.messageId = message.messageId;
+    processing.lateWarnings = compiled.lateWarnings->of(processing.messageId);
     processing.stop = std::move(halted);
     processing.storage = compiled.storage;
     processing.mayBeProcessed = true;

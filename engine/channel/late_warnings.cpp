@@ -31,11 +31,35 @@ Result<void> storeLateWarning(const LateWarnings::Entry &entry)
 
 } // namespace
 
+std::shared_ptr<LateWarnings> LateWarnings::Registry::of(MessageId id)
+{
+    const std::lock_guard lock(m_mutex);
+    std::weak_ptr<LateWarnings> &known = m_inUse[id];
+    std::shared_ptr<LateWarnings> warnings = known.lock();
+    if (!warnings)
+        known = warnings = std::make_shared<LateWarnings>(shared_from_this(), id);
+    return warnings;
+}
+
+void LateWarnings::Registry::forget(MessageId id)
+{
+    const std::lock_guard lock(m_mutex);
+    // The message may have a new one by now.
+    if (const auto known = m_inUse.find(id); known != m_inUse.end() && known->second.expired())
+        m_inUse.erase(known);
+}
+
+LateWarnings::LateWarnings(std::shared_ptr<Registry> registry, MessageId id)
+    : m_registry(std::move(registry)), m_id(id)
+{}
+
 LateWarnings::~LateWarnings()
 {
+    m_registry->forget(m_id);
     for (const Entry &entry : m_entries) {
         Result<void> stored;
         try {
+            const std::lock_guard lock(m_registry->m_storing);
             stored = storeLateWarning(entry);
         } catch (const std::bad_alloc &) {
             stored = Error{ErrorCode::Exhausted, u"The message is too large to load"_s};

@@ -3,19 +3,39 @@
 
 #include "engine/store/message_store.h"
 
+#include <memory>
 #include <mutex>
+#include <unordered_map>
 
 namespace millrace {
 
 /// Collects the warnings that arise for a message on other threads, after its script has ended.
 ///
 /// A message's processing replaces its stored warnings with those that it knows. So it shares this
-/// object with the operations that it has started, and the last owner stores what was added with
-/// the source connector message. That blocks, and a failure is logged. Thread-safe.
+/// object with its queues' attempts and with the operations that they have started, and the last
+/// owner stores what was added with the source connector message. That blocks, and a failure is
+/// logged. Thread-safe.
 class LateWarnings
 {
 public:
-    LateWarnings() = default;
+    /// Gives all who work on a message of one channel the same LateWarnings. It must be owned by a
+    /// shared pointer. Thread-safe.
+    class Registry : public std::enable_shared_from_this<Registry>
+    {
+    public:
+        std::shared_ptr<LateWarnings> of(MessageId id);
+
+    private:
+        friend LateWarnings;
+        void forget(MessageId id);
+
+        std::mutex m_mutex; ///< Guards m_inUse.
+        std::unordered_map<MessageId, std::weak_ptr<LateWarnings>> m_inUse;
+        std::mutex m_storing; ///< Held from loading a message's warnings to storing them.
+    };
+
+    /// For Registry::of().
+    LateWarnings(std::shared_ptr<Registry> registry, MessageId id);
     ~LateWarnings();
     Q_DISABLE_COPY_MOVE(LateWarnings)
 
@@ -30,6 +50,8 @@ public:
     void add(Entry entry);
 
 private:
+    const std::shared_ptr<Registry> m_registry; ///< An operation can outlast the channel.
+    const MessageId m_id;
     std::mutex m_mutex; ///< Guards m_entries.
     std::vector<Entry> m_entries;
 };

@@ -135,6 +135,7 @@ void MessageProcessor::submitToQueue(const WhenStored &whenStored, PendingCommit
 Result<void> MessageProcessor::process(ConnectorMessage received)
 {
     m_processing.messageId = received.messageId;
+    m_processing.lateWarnings = m_compiled.lateWarnings->of(m_processing.messageId);
     m_processing.storage = storageToFinish(m_compiled, received);
     m_source = std::move(received);
     m_source.revision = m_compiled.config.revision; // For its destinations.
@@ -203,6 +204,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_chosenDestinations = raw.destinationIds;
 
     m_processing.messageId = *id;
+    m_processing.lateWarnings = m_compiled.lateWarnings->of(m_processing.messageId);
     const bool removesStoredCopy = m_compiled.storage.storeRaw
         && m_compiled.config.removeContentOnCompletion;
     if (!m_compiled.storage.durable && !removesStoredCopy)
@@ -651,6 +653,7 @@ void MessageProcessor::keepFailuresOpen(const std::vector<MetaDataId> &running, 
 void MessageProcessor::takeStored(const Message &stored)
 {
     m_processing.messageId = stored.messageId;
+    m_processing.lateWarnings = m_compiled.lateWarnings->of(m_processing.messageId);
     for (const ConnectorMessage &message : stored.connectorMessages) {
         if (message.isSource())
             m_source = message;

@@ -26,7 +26,7 @@ struct ProcessingContext
     /// Set if the postprocessor does not follow, so a destination's result can complete the
     /// message.
     bool mayBeProcessed = false;
-    std::shared_ptr<LateWarnings> lateWarnings = std::make_shared<LateWarnings>();
+    std::shared_ptr<LateWarnings> lateWarnings; ///< Set together with `messageId`.
 };
 
 } // namespace millrace

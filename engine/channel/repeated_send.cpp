@@ -58,6 +58,7 @@ Result<void> repeatDirectly(const CompiledChannel &compiled, Destination &destin
 
     ProcessingContext processing;
     processing.messageId = row.messageId;
+    processing.lateWarnings = compiled.lateWarnings->of(processing.messageId);
     processing.storage = compiled.storage;
     processing.trail = std::make_shared<MessageTrail>(
         MessageTrail{.channelId = compiled.config.id,

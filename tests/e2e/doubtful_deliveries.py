@@ -133,6 +133,30 @@ def a_broken_segment_warns_once(box):
         expect(second, [])
 
 
+@check
+def the_late_warning_of_a_queue_outlasts_the_postprocessor(box):
+    # The second operation waits for the first, and that for the message in the channel "busy".
+    wait = "while (!(%s)) java.lang.Thread.sleep(5);"
+    operate = (
+        "ChannelUtil.stopChannel('busy'); var last = ChannelUtil.stopConnector('busy', 9);"
+        "$g('go', true);" + wait % "last.isDone()"
+    )
+    postprocessor = wait % "ChannelUtil.getSentCount('a', 1) > 0"
+    postprocessor += "new java.io.File('%s').mkdir();" % (box.folder / "missing/a")
+    writer = "JavaScript Writer", "JavaScriptDispatcher", QUEUED | {"script": operate}
+    box.serve(
+        box.channel("busy", step="$g('in', true);" + wait % "$g('go')"),
+        box.channel("a", None, writer, wait % "$g('in')", {"postprocessingScript": postprocessor}),
+    )
+    held = threading.Thread(target=box.send_all, args=("busy", ["1"]))
+    held.start()
+    box.send_all("a", ["1"])
+    held.join()
+    until(lambda: len(warnings_of(box, "a")[0]) > 1, "both warnings")
+    first, second = warnings_of(box, "a")[0]
+    assert "mkdir" in first and "ChannelUtil.stopConnector failed" in second, (first, second)
+
+
 class LateRejection(socketserver.StreamRequestHandler):
     """Commits to each message, and rejects the first once its server's `answer` is set."""
 
