@@ -241,13 +241,17 @@ private Q_SLOTS:
                                 StepPart::Filter)});
         setMessageTemplate(document, {2}, TemplateSide::Inbound, admission("Direct"));
         connectorElement(document, 2)->set("enabled", "false");
+        const ChannelId lab = savePreviewChannel(engine(),
+                                                 *authoring::readElement(exampleLabChannel()));
+        connectorElement(document, 2)->set("properties/channelId", lab.toUtf8());
         start(document);
         go(u"steps"_s, u"2/filter"_s);
         QCOMPARE(outcome(1), u"Accepted"_s);
         QVERIFY(m_person->chooseFromMenu("previewOptions", {u"Show what would be sent"_s}));
         QVERIFY(waitForIdle());
         const auto *head = m_person->see<QPlainTextEdit>("previewRequestHead");
-        QVERIFY(head && !head->toPlainText().isEmpty());
+        QVERIFY(head);
+        VERIFY_CONTAINS(head->toPlainText(), u"Example lab"_s);
         VERIFY_CONTAINS(m_person->content(), u"|SAMPLESON^"_s);
         QVERIFY(m_person->chooseFromMenu(
             "previewSample", {u"The inbound template of the destination, skipping the source"_s}));

@@ -510,9 +510,14 @@ void PreviewPane::showStage(Tab tab, const Message &message)
     }
     const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);
     const ConnectorMessage *sender = findConnector(message, connector());
-    const QStringList head = tab == Sent && content.content
-        ? requestHead(authoring::sentRequest(*sender), {}, currentMask())
-        : QStringList();
+    QStringList head;
+    if (tab == Sent && content.content) {
+        const authoring::SentRequest request = authoring::sentRequest(*sender);
+        const QString target = request.isAddressAChannel
+            ? m_previews.editedChannel(request.address).name
+            : QString();
+        head = requestHead(request, target, currentMask());
+    }
     m_stage->setStage(content, type,
                       isCompared ? stage(tab == Sent ? ContentType::Raw : before).content
                                  : std::nullopt,
