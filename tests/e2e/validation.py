@@ -549,6 +549,7 @@ def a_mistyped_jdbc_url_is_an_error_in_a_folder_too(w):
     found = problems(w, folder_of(w, *files), code=1)
     refused = {p["channel"] for p in found if p["severity"] == ERROR}
     expect({url: f"c{n}" in refused for n, url in enumerate(urls)}, urls)
+    expect([p["text"][:4] for p in found if files[-1].stem in p["channels"]], ["url:"])
 
 
 @check

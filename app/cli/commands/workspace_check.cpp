@@ -62,6 +62,16 @@ private:
     std::vector<FoundProblem> m_found;
 };
 
+// A connector whose URL needs a driver also reports that the driver needs the JVM.
+bool repeatsMissingDriver(const ChannelProblem &problem, const std::vector<ChannelProblem> &all)
+{
+    return problem.kind == ProblemKind::Java
+        && std::ranges::any_of(all, [&problem](const ChannelProblem &other) {
+               return other.kind != ProblemKind::Java && other.where == problem.where
+                   && subjectOf(other).kind == ProblemSubject::Kind::JdbcDriver;
+           });
+}
+
 QString severityName(const ChannelProblem &problem)
 {
     return problem.isError() ? u"error"_s : u"warning"_s;
@@ -109,8 +119,11 @@ std::vector<FoundProblem> checkWorkspace(const OpenedWorkspace &workspace,
     for (const ChannelProblem &problem : service.checkWorkspace().result())
         facts.add({}, {}, problem);
     for (const ChannelConfig &channel : channels) {
-        for (const ChannelProblem &problem : service.checkChannel(channel).result())
-            facts.add(channel.id, channel.name, problem);
+        const std::vector<ChannelProblem> problems = service.checkChannel(channel).result();
+        for (const ChannelProblem &problem : problems) {
+            if (!workspace.project || !repeatsMissingDriver(problem, problems))
+                facts.add(channel.id, channel.name, problem);
+        }
     }
     return facts.take();
 }
