@@ -9987,6 +9987,10 @@
 <context>
     <name>millrace::ui::DeployReviewDialog</name>
     <message>
+        <source>Queued messages do not match this version. Deliver them with the version that queued them, or remove them:</source>
+        <translation>Wartende Nachrichten passen nicht zu dieser Version. Mit der Version zustellen, die sie eingereiht hat, oder entfernen:</translation>
+    </message>
+    <message>
         <source>Deploying runs it in Millrace, not on an OIE server.</source>
         <translation>Nach dem Bereitstellen läuft er in Millrace, nicht auf einem OIE-Server.</translation>
     </message>
@@ -11288,8 +11292,8 @@
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>The files do not match the workspace or its queued messages. If you continue, the workspace&apos;s version is used, which may match no commit. To decide first, see Tools &gt; Files for git.</source>
-        <translation>Die Dateien passen nicht zum Arbeitsbereich oder zu seinen wartenden Nachrichten. Beim Fortfahren gilt die Version des Arbeitsbereichs, die womöglich keinem Commit entspricht. Vorher entscheiden: Extras &gt; Dateien für Git.</translation>
+        <source>The files do not match the workspace. If you continue, the workspace&apos;s version is used, which may match no commit. To decide first, see Tools &gt; Files for git.</source>
+        <translation>Die Dateien passen nicht zum Arbeitsbereich. Beim Fortfahren gilt die Version des Arbeitsbereichs, die womöglich keinem Commit entspricht. Vorher entscheiden: Extras &gt; Dateien für Git.</translation>
     </message>
 </context>
 <context>

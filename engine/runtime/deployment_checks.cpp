@@ -49,9 +49,8 @@ QStringList DeploymentChecks::endangeredQueues(const std::vector<ChannelId> &ids
 // The sentences have no counts, because they are compared with those that the user has accepted.
 QStringList DeploymentChecks::endangeredQueuesOf(const ChannelConfig &channel) const
 {
-    // Only branches give different destinations the same number.
-    if (const FolderLink *folder = m_folder; !folder || !folder->isLinked())
-        return {};
+    const FolderLink *folder = m_folder;
+    const bool isLinked = folder && folder->isLinked();
     const auto recorded = m_record.versions().find(channel.id);
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
     const ChannelStatistics statistics = m_store.statistics(channel.id);
@@ -61,15 +60,20 @@ QStringList DeploymentChecks::endangeredQueuesOf(const ChannelConfig &channel) c
         // What the deployed version does with a queue has been accepted before.
         const bool isUnchanged = recorded && *recorded
             && senderOfQueue((*recorded)->channel, queue) == senderOfQueue(channel, queue);
-        if (queue == sourceMetaDataId || isUnchanged)
+        // Without branches to switch between, a queue that is left unsent is the user's choice.
+        if (queue == sourceMetaDataId || isUnchanged
+            || (!isLinked && !senderOfQueue(channel, queue)))
             continue;
         const Result<QStringList> names = reader->namesInQueue(channel.id, queue);
-        if (!names && names.error().code != ErrorCode::NotFound) {
+        if (isLinked && !names && names.error().code != ErrorCode::NotFound) {
             sentences << u"%1: a queue cannot be read. %2"_s.arg(channel.name,
                                                                  names.error().message);
         }
         for (const QString &name : names ? *names : QStringList()) {
-            if (const QString danger = dangerToQueue(channel, queue, name); !danger.isEmpty()) {
+            const QString danger = dangerToQueue(channel, queue, name);
+            // The editor never gives a number to another destination.
+            if (!danger.isEmpty()
+                && (isLinked || m_changes.wasReplacedFromOutside(channel.id, queue, name))) {
                 sentences << u"%1: the messages queued for \"%2\" %3"_s.arg(channel.name, name,
                                                                             danger);
             }

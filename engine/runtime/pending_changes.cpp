@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/validation/channel_scripts.h"
+#include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/runtime/channel_compiler.h"
@@ -53,6 +54,15 @@ QStringList placesRoutingTo(const QString &name, const DeployedVersion &version,
     return places;
 }
 
+// A destination that keeps its name has been edited, and one that keeps its settings renamed.
+bool isOtherDestination(const ConnectorConfig *before, const ConnectorConfig &after)
+{
+    return !before
+        || (before->name != after.name
+            && (before->transportName != after.transportName
+                || before->properties != after.properties));
+}
+
 } // namespace
 
 QStringList PendingChanges::lostRoutes(std::vector<ChannelId> ids) const
@@ -96,6 +106,31 @@ QStringList PendingChanges::lostRoutes(std::vector<ChannelId> ids) const
     }
     sentences.removeDuplicates(); // Channels share their code.
     return sentences;
+}
+
+bool PendingChanges::wasReplacedFromOutside(const ChannelId &id, MetaDataId destination,
+                                            const QString &name) const
+{
+    const HistorySubject subject{HistorySubject::Kind::Channel, id};
+    const Result<std::vector<Revision>> revisions = m_log.revisions(subject);
+    if (!revisions)
+        return true;
+    std::optional<ConnectorConfig> fromOutside; // As the next newer revision has brought it.
+    for (const Revision &revision : *revisions) {
+        const Result<PropertyTree> document = m_log.document(subject, revision.number);
+        const Result<ReadChannel> read = document ? readChannel(*document) : document.error();
+        if (!read)
+            return true;
+        const ConnectorConfig *connector = read->channel.connector(destination);
+        if (fromOutside && isOtherDestination(connector, *fromOutside))
+            return true;
+        if (connector && connector->name == name)
+            return false;
+        fromOutside.reset();
+        if (connector && revision.cause.kind != RevisionCause::Kind::Saved)
+            fromOutside = *connector;
+    }
+    return false;
 }
 
 std::vector<PendingChange> PendingChanges::find(const std::vector<ChannelId> &ids) const

@@ -115,6 +115,18 @@ ChannelConfig withSecretsOf(const ChannelRepository::ConfigPtr &saved, const Cha
     return read ? read->channel : config;
 }
 
+// The history must tell this from a save in the editor, because the check of queues does.
+Result<QStringList> importTrustedChannel(ChannelRepository &channels, const ChannelConfig &config)
+{
+    if (const ChannelRepository::ConfigPtr saved = channels.find(config.id)) {
+        ChannelConfig bare = config;
+        takeBundledParts(bare);
+        RETURN_IF_ERROR(channels.replace(saved, std::move(bare), ChannelRepository::Origin::User,
+                                         {RevisionCause::Kind::Imported}));
+    }
+    return channels.save(config); // Also stores the bundled parts, and warns about them.
+}
+
 QSet<QString> codeDigests(const std::vector<CodeTemplate> &templates)
 {
     QSet<QString> digests;
@@ -201,7 +213,7 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
     succeeded(importSettings(file, screen));
     for (const ChannelConfig &inFile : file.channels) {
         const ChannelConfig config = withSecretsOf(m_channels.find(inFile.id), inFile);
-        const auto saved = isTrusted ? m_channels.save(config)
+        const auto saved = isTrusted ? importTrustedChannel(m_channels, config)
                                      : importUntrustedChannel(config, screen);
         if (succeeded(saved)) {
             outcome.channels.push_back(config.id);

@@ -15,6 +15,7 @@ from driver import TESTS, StartupError, until
 from git_folders import TEMPLATE, GitSandbox, commit, dose, git
 from harness import check, expect, main
 from import_sandbox import channel, libraries
+from session import EditorSession
 
 LAB = ["--channel", "lab"]
 
@@ -356,6 +357,39 @@ def without_a_folder_a_destination_with_queued_messages_can_be_renamed(w):
     w.imports(xml.replace("<name>none<", "<name>renamed<"), "--replace")
     w.run("deploy", *LAB)
     w.wait_until_sent("lab", 1)
+
+
+@check
+def without_a_folder_only_the_editor_hands_over_a_queue_unasked(w):
+    def version(name):
+        stuck = (
+            "JavaScript Writer",
+            "JavaScriptDispatcher",
+            {"script": f"'{name}'; return QUEUED;"},
+        )
+        return w.channel_xml("lab", [], destination=stuck).replace("<name>none<", f"<name>{name}<")
+
+    def edit(old, new):
+        with EditorSession(w.data) as session:
+            session.replace_in_channel("lab", old, new)
+
+    w.serve(w.file(version("pharmacy")))
+    expect_queued_for(w, "pharmacy")
+    w.serve(w.file(version("archive")))
+    expect_queued_for(w, "pharmacy")
+    w.imports(version("pharmacy"), "--replace")
+    w.imports(version("insurer"), "--replace")
+    assert '"pharmacy" would go to "insurer"' in w.run("deploy", *LAB, code=1).stderr
+    edit("insurer", "payer")
+    assert '"pharmacy" would go to "payer"' in w.run("deploy", *LAB, code=1).stderr
+    w.imports(version("pharmacy"), "--replace")
+    edit("pharmacy", "dispensary")
+    w.run("deploy", *LAB)
+    expect_queued_for(w, "dispensary")
+    w.imports(version("insurer"), "--replace")
+    w.run("deploy", *LAB, code=1)
+    w.run("deploy", *LAB, "--accept-queues")
+    expect_queued_for(w, "insurer")
 
 
 @check

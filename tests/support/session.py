@@ -25,6 +25,8 @@ class Session:
     and raise RuntimeError if the call fails or no engine is running.
     """
 
+    SUBSCRIPTION = "session.subscribeStatus"
+
     def __init__(self, data):
         self._data, self._lock, self._stream = data, threading.RLock(), None
         self._snapshots = {}
@@ -77,7 +79,7 @@ class Session:
         self._socket.settimeout(TIMEOUT)
         self._socket.connect(socket_path(self._data))
         self._exchange("session.open", [PROTOCOL])
-        self._exchange("session.subscribeStatus", [])
+        self._exchange(self.SUBSCRIPTION, [])
 
     def _exchange(self, method, params):
         request = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
@@ -96,3 +98,24 @@ class Session:
         self._snapshots |= {each["id"]: each for each in update["snapshots"]}
         if update["channelIds"] is not None:
             self._snapshots = {id: self._snapshots[id] for id in update["channelIds"]}
+
+
+class EditorSession(Session):
+    """A session that also receives the channels, as a window does."""
+
+    SUBSCRIPTION = "session.subscribe"
+
+    def __init__(self, data):
+        super().__init__(data)
+        self._channels = {}
+
+    def replace_in_channel(self, channel_id, old, new):
+        """Replaces a text in the saved channel, and saves it as the editor does."""
+        self.call("state.refresh")
+        saved = self._channels[channel_id]
+        assert old in json.dumps(saved)
+        self.call("channels.saveChannel", json.loads(json.dumps(saved).replace(old, new)), None)
+
+    def _apply(self, update):
+        super()._apply(update)
+        self._channels |= {each["id"]: each for each in update["channels"]}

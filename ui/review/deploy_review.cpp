@@ -34,8 +34,7 @@ public:
     {
         setObjectName(u"deployReview"_s);
         const bool hasImports = review && !review->imports.empty();
-        const QStringList differences = review ? review->endangeredQueues + review->fileDifferences
-                                               : QStringList();
+        const QStringList differences = review ? review->fileDifferences : QStringList();
         const bool differs = !differences.isEmpty();
         setWindowTitle(hasImports ? tr("Deploy imported channels") : tr("Review before deploying"));
         auto *column = new QVBoxLayout(this);
@@ -43,17 +42,20 @@ public:
             column->addWidget(makeText(review.error().message));
         if (differs)
             column->addWidget(makeFileDifferencesNotice(differences, this));
+        const bool endangersQueues = review && !review->endangeredQueues.isEmpty();
+        if (endangersQueues) {
+            const QString text = tr("Queued messages do not match this version. Deliver them with "
+                                    "the version that queued them, or remove them:");
+            column->addWidget(makeText(text));
+            column->addWidget(makeList(review->endangeredQueues, u"reviewQueues"_s, text));
+        }
         const bool losesRoutes = review && !review->lostRoutes.isEmpty();
         if (losesRoutes) {
             column->addWidget(makeText(
                 tr("A channel gets a new name. The messages that these scripts route to the old "
                    "name will no longer reach it:")));
-            auto *routes = new QListWidget(this);
-            routes->setObjectName(u"reviewRoutes"_s);
-            routes->setAccessibleName(tr("Scripts that use the old name"));
-            routes->setWordWrap(true);
-            routes->addItems(review->lostRoutes);
-            column->addWidget(routes);
+            column->addWidget(makeList(review->lostRoutes, u"reviewRoutes"_s,
+                                       tr("Scripts that use the old name")));
         }
         if (hasImports) {
             column->addWidget(
@@ -71,9 +73,9 @@ public:
         resize(scaled(900, this),
                hasImports || hasChanges ? scaled(hasImports && hasChanges ? 600 : 480, this) : 0);
         auto *buttons = new QDialogButtonBox(this);
-        QPushButton *deploy = buttons->addButton(differs || losesRoutes ? tr("Deploy anyway")
-                                                                        : tr("Deploy"),
-                                                 QDialogButtonBox::AcceptRole);
+        QPushButton *deploy = buttons->addButton(
+            differs || endangersQueues || losesRoutes ? tr("Deploy anyway") : tr("Deploy"),
+            QDialogButtonBox::AcceptRole);
         deploy->setObjectName(u"reviewDeploy"_s);
         deploy->setEnabled(review.ok());
         QPushButton *cancel = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
@@ -88,6 +90,17 @@ private:
     static bool hasEarlierVersion(const PendingChange &change)
     {
         return !change.before.name.isEmpty();
+    }
+
+    QListWidget *makeList(const QStringList &items, const QString &name,
+                          const QString &accessibleName)
+    {
+        auto *list = new QListWidget(this);
+        list->setObjectName(name);
+        list->setAccessibleName(accessibleName);
+        list->setWordWrap(true);
+        list->addItems(items);
+        return list;
     }
 
     QLabel *makeText(const QString &text)

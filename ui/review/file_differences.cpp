@@ -67,7 +67,7 @@ QWidget *makeFileDifferencesNotice(const QStringList &differences, QWidget *pare
     text->setWordWrap(true);
     text->setText(
         FileDifferencesTr::tr(
-            "The files do not match the workspace or its queued messages. "
+            "The files do not match the workspace. "
             "If you continue, the workspace's version is used, which may match no commit. "
             "To decide first, see Tools > Files for git.")
         + u"\n\n"_s + lines.join(u'\n'));
