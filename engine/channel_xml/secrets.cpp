@@ -153,23 +153,52 @@ void addCode(const PropertyTree &parent, SecretFinder::Context context, QByteArr
     }
 }
 
-// Returns whether `code` may set a variable in `settings`, with a Mapper or in a map. Any map
-// counts, because a template prefers them all to the configuration map.
-bool maySetVariableIn(const QByteArrayList &settings, const QByteArray &code)
+QStringList variablesIn(const QByteArrayList &settings)
 {
     static const QRegularExpression variable(uR"(\$!?\{?([A-Za-z_][\w-]*))"_s);
+    QStringList names;
+    for (auto matches = variable.globalMatch(QString::fromUtf8(settings.join('\n')));
+         matches.hasNext();)
+        names << matches.next().captured(1);
+    return names;
+}
+
+// The maps in which an entry with a computed name counts.
+enum class ComputedNames { AnyMap, GlobalMap };
+
+// Returns whether `code` may set a variable, with a Mapper or in a map. Any map counts, because a
+// template prefers them all to the configuration map.
+bool maySetVariable(const QByteArray &code, const QString &name, ComputedNames computed)
+{
     // The second form, as in $c('host', value), reads the variable if it has only one argument.
-    static const QString setter =
-        uR"((?m)^variable=%1$|(?:Map\s*\.\s*put\w*\s*\(|\$(?:c|co|g|gc|r|s)\s*\((?=[^()]*,))\s*+)"
-        uR"((?:['"]%1['"]|(?!['"][^'"]*['"]\s*,)))"_s;
-    const QString text = QString::fromUtf8(code);
-    for (auto names = variable.globalMatch(QString::fromUtf8(settings.join('\n')));
-         names.hasNext();) {
-        const QString name = QRegularExpression::escape(names.next().captured(1));
-        if (text.contains(QRegularExpression(setter.arg(name))))
-            return true;
+    static const QString call = uR"((?:%1\s*\.\s*put\w*\s*\(|\$(?:%2)\s*\((?=[^()]*,))\s*+)"_s;
+    static const QString anyMap = call.arg(u"Map"_s, u"c|co|g|gc|r|s"_s);
+    static const QString globalMap = call.arg(u"globalMap"_s, u"g"_s);
+    const QString setter = uR"((?m)^variable=%1$|%2['"]%1['"]|%3(?!['"][^'"]*['"]\s*,))"_s.arg(
+        QRegularExpression::escape(name), anyMap,
+        computed == ComputedNames::AnyMap ? anyMap : globalMap);
+    return QString::fromUtf8(code).contains(QRegularExpression(setter));
+}
+
+// Collects the code of a document. Code templates are apart, because they change independently.
+void addUnitsOfCode(const PropertyTree &element, QByteArrayList &units)
+{
+    if (element.name == "channel" || element.name == "globalScripts"
+        || element.name == "codeTemplate")
+        return addCode(element, SecretFinder::Context::Setting, units.emplace_back());
+    for (const PropertyTree &child : element.children)
+        addUnitsOfCode(child, units);
+}
+
+template<typename Visit>
+void forEachConnectorIn(const PropertyTree &channel, const Visit &visit)
+{
+    for (const PropertyTree &child : channel.children) {
+        if (child.name == "sourceConnector")
+            visit(child);
+        else if (child.name == "destinationConnectors")
+            std::ranges::for_each(child.children, visit);
     }
-    return false;
 }
 
 std::map<std::optional<MetaDataId>, QByteArrayList> serversByConnector(const PropertyTree &document)
@@ -183,17 +212,15 @@ std::map<std::optional<MetaDataId>, QByteArrayList> serversByConnector(const Pro
             addServerSettings(*properties, {}, settings);
     };
     const PropertyTree masked = withoutSecrets(document);
-    for (const PropertyTree &child : masked.children) {
-        if (child.name == "sourceConnector")
-            add(child);
-        else if (child.name == "destinationConnectors")
-            std::ranges::for_each(child.children, add);
-    }
+    forEachConnectorIn(masked, add);
     QByteArray code;
     addCode(masked, SecretFinder::Context::Setting, code);
     for (auto &[connector, settings] : servers) {
-        if (maySetVariableIn(settings, code)) // Any other step may supply its value.
-            settings += code;
+        const auto isSet = [&code](const QString &name) {
+            return maySetVariable(code, name, ComputedNames::AnyMap);
+        };
+        if (std::ranges::any_of(variablesIn(settings), isSet))
+            settings += code; // Any other step may supply its value.
     }
     return servers;
 }
@@ -246,6 +273,38 @@ bool restoreSecrets(PropertyTree &document, const PropertyTree &source)
         isComplete = isComplete && !secret.isMissing();
     }
     return isComplete;
+}
+
+QStringList variablesInSecretAddresses(const PropertyTree &document)
+{
+    const std::vector<ChannelSecret> secrets = findSecrets(document);
+    QByteArrayList settings;
+    const auto add = [&](const PropertyTree &connector) {
+        const auto isItsOwn = [&connector](const ChannelSecret &secret) {
+            return !secret.isMissing()
+                && secret.connector == MetaDataId(connector.number("metaDataId", sourceMetaDataId));
+        };
+        if (const PropertyTree *properties = connector.find("properties");
+            properties && std::ranges::any_of(secrets, isItsOwn))
+            addServerSettings(*properties, {}, settings);
+    };
+    // A secret in a URL may contain a dollar sign, and must not be returned in part.
+    forEachConnectorIn(secrets.empty() ? PropertyTree() : withoutSecrets(document), add);
+    return variablesIn(settings);
+}
+
+bool changeMaySet(const PropertyTree &before, const PropertyTree &after, const QString &variable)
+{
+    QByteArrayList known;
+    QByteArrayList units;
+    addUnitsOfCode(before, known);
+    addUnitsOfCode(after, units);
+    // A channel passes an entry of its other maps on only by naming it.
+    const auto computed = after.name == "channel" ? ComputedNames::GlobalMap
+                                                  : ComputedNames::AnyMap;
+    return std::ranges::any_of(units, [&](const QByteArray &code) {
+        return !known.contains(code) && maySetVariable(code, variable, computed);
+    });
 }
 
 std::optional<QByteArray> unmaskedText(const QByteArray &masked, const ChannelSecret &source)

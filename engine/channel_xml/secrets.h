@@ -36,6 +36,11 @@ PropertyTree withoutSecrets(PropertyTree document);
 /// that still name and trust the same servers. If the channel's code may set the server, that code
 /// must be the same too. Returns whether no placeholder is left.
 bool restoreSecrets(PropertyTree &document, const PropertyTree &source);
+/// Returns the variables in the addresses of those connectors of a `<channel>` that have a secret.
+QStringList variablesInSecretAddresses(const PropertyTree &document);
+/// Returns whether `after` has code that `before` lacks and that, by its text, may set `variable`
+/// for another channel. Both are a `<channel>`, the global scripts or a list of libraries.
+bool changeMaySet(const PropertyTree &before, const PropertyTree &after, const QString &variable);
 /// Returns `masked`, which may have been edited, with the secrets of `source` in place of its
 /// masks. Returns nothing unless both have their secrets in the same parts of a URL.
 std::optional<QByteArray> unmaskedText(const QByteArray &masked, const ChannelSecret &source);

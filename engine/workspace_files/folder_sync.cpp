@@ -207,6 +207,28 @@ void explainNamesSetAside(std::vector<FolderIssue> &issues)
     }
 }
 
+// A variable that decides where a channel sends a stored secret.
+struct AddressVariable
+{
+    QString name;
+    ChannelId channelId;
+    QString channelName;
+};
+
+// Returns how a change of an item may redirect a secret. restoreSecrets() covers a channel's own.
+QString dangerToSecrets(const std::vector<AddressVariable> &variables, const FolderKey &key,
+                        const FolderItem &before, const FolderItem &after)
+{
+    for (const AddressVariable &variable : variables) {
+        if (variable.channelId != key.id
+            && changeMaySet(before.document, after.document, variable.name)) {
+            return u"The changed code may set ${%1}, and so decide where the channel \"%2\" sends "
+                   "a stored secret."_s.arg(variable.name, variable.channelName);
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 FolderSync::FolderSync(const QString &folder, FolderItems &items, ConfigurationStore &store,
@@ -382,8 +404,33 @@ FolderStatus FolderSync::synchronize(Direction direction)
     Result<Pairs> pairs = readPairs(status.issues);
     if (!pairs)
         return {m_tree.root(), pairs.error().message, {}};
+    std::vector<AddressVariable> variables;
+    for (const auto &[key, pair] : *pairs) {
+        if (!pair.workspace || direction == Direction::WriteOnly || m_layout->keepsSecrets())
+            continue;
+        for (const QString &name : variablesInSecretAddresses(pair.workspace->document))
+            variables.push_back({name, key.id, pair.workspace->name()});
+    }
+    // Trust does not cover this, since a running channel can send its secret to the new address.
+    const auto holdForSecrets = [&](const FolderKey &key,
+                                    const Pair &pair) -> std::optional<FolderIssue> {
+        if (variables.empty() || !pair.found || !pair.found->item
+            || fileDigests(filesOf(pair.found)) == pair.agreed.files)
+            return std::nullopt;
+        const QString danger = dangerToSecrets(
+            variables, key, pair.workspace ? asInFiles(key, *pair.workspace) : FolderItem(),
+            asInFiles(key, *pair.found->item));
+        if (danger.isEmpty())
+            return std::nullopt;
+        using enum FolderIssue::Kind;
+        const bool hasOwnChanges = digestOf(key, pair.workspace) != pair.agreed.workspace;
+        return describe(key, pair, hasOwnChanges ? Conflict : NeedsReview, danger);
+    };
     for (auto &[key, pair] : *pairs) {
-        if (std::optional<FolderIssue> issue = reconcile(key, pair, direction))
+        std::optional<FolderIssue> issue = holdForSecrets(key, pair);
+        if (!issue)
+            issue = reconcile(key, pair, direction);
+        if (issue)
             status.issues.push_back(std::move(*issue));
         if (pair.workspace)
             m_seen.insert(key);

@@ -333,6 +333,29 @@ def a_secret_does_not_follow_a_script_to_another_server(w):
 
 
 @check
+def other_code_that_may_redirect_a_secret_needs_review_despite_trust(w):
+    settings = {"host": "https://${site}/in", "useAuthentication": True, "password": "s3cret-1"}
+    sender = ("HTTP Sender", "HttpDispatcher", settings)
+    w.create(w.channel_xml("lab", [], destination=sender), w.channel_xml("other", [("step", "1;")]))
+    w.run("folder", "--trust")
+    w.step_file("other", "step").write_text("channelMap.put(msg, 1);")
+    w.run("folder")
+    for write in [
+        (w.repo / TEMPLATE).write_text,
+        lambda text: write_global_script(w, "deploy", text),
+        w.step_file("other", "step").write_text,
+    ]:
+        write("globalMap.put('ward', $('site'));")
+        w.run("folder")
+        write("globalMap.put('site', 'elsewhere.example');")
+        said = w.run("folder", code=1)
+        assert 'may set ${site}, and so decide where the channel "lab"' in said.stderr, said
+        w.run("folder", "--take", json.loads(said.stdout)["issues"][0]["item"])
+        w.run("folder")
+    assert "s3cret-1" in w.run("export", *LAB).stdout
+
+
+@check
 def a_first_global_script_loads_no_unreviewed_library(w):
     w.serve(w.file(channel("ours")))
     theirs = channel("theirs", export=libraries("extra", w.mark("library"), "GLOBAL_DEPLOY"))

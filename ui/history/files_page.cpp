@@ -53,7 +53,9 @@ std::pair<QString, QString> issueTexts(const FolderIssue &issue)
                     : FilesPage::tr("This was changed both in the workspace and in the files.")};
     case FolderIssue::Kind::NeedsReview:
         return {FilesPage::tr("Needs review"),
-                FilesPage::tr("The change in the files can affect other channels.")};
+                issue.error.isEmpty()
+                    ? FilesPage::tr("The change in the files can affect other channels.")
+                    : issue.error};
     case FolderIssue::Kind::Deleted:
         return {FilesPage::tr("Deleted"), FilesPage::tr("This was deleted in the files.")};
     case FolderIssue::Kind::SetAside:

@@ -173,13 +173,17 @@ QString adviceOn(const FolderIssue &issue)
 {
     if (issue.kind == FolderIssue::Kind::HasSecrets)
         return u"%1 To write it anyway, use --keep %2"_s.arg(issue.error, issue.item);
-    if (!issue.error.isEmpty())
+    const bool isHeld = issue.kind == FolderIssue::Kind::NeedsReview
+        || issue.kind == FolderIssue::Kind::Conflict;
+    if (!issue.error.isEmpty() && !isHeld)
         return issue.error;
     const QString choices = isDeletedChannel(issue)
         ? u"--set-aside %1 undeploys the channel and keeps its messages, --take %1 deletes both, "
           "and --keep %1 writes its files again"_s
         : u"decide with --take %1 or --keep %1"_s;
-    return u"%1: %2; %3"_s.arg(issue.path, issueKindName(issue.kind), choices.arg(issue.item));
+    const QString advice = u"%1: %2; %3"_s.arg(issue.path, issueKindName(issue.kind),
+                                               choices.arg(issue.item));
+    return issue.error.isEmpty() ? advice : advice + u". "_s + issue.error;
 }
 
 Result<void> takeFiles(const CommandLine &line, FolderService &service)
