@@ -426,6 +426,7 @@ struct ReprocessPlanner::Subject
     Timestamp originalReceived = 0;
     Family retries = {}; // Equal messages from its sender whose failures it takes over.
     Family later = {}; // What its sender has sent in its place since: retries, or corrections.
+    bool isDiverted = false; // Whether such a correction has gone to another channel.
     std::vector<MessageSummary> otherRuns = {}; // Its originals and copies, for a repair.
     std::set<MetaDataId> passedOn = {}; // The destinations for which a copy answers.
 };
@@ -523,8 +524,9 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
     if (!isEdited) {
         ASSIGN_OR_RETURN(subject.otherRuns, otherRunsOf(m_reader, m_channel.id, message.messageId));
         ASSIGN_OR_RETURN(const auto rerouted,
-                         routedInPlaceOf(m_reader, m_channel.id, message.messageId));
-        std::ranges::transform(rerouted, std::back_inserter(subject.later), statusesOf);
+                         routedInPlaceOf(m_reader, m_channel.id, message.messageId, m_allChannels));
+        std::ranges::transform(rerouted.messages, std::back_inserter(subject.later), statusesOf);
+        subject.isDiverted = rerouted.isDiverted;
     }
     ASSIGN_OR_RETURN(const bool wasResent,
                      wasResentUpstream(m_reader, m_channel.id, message.messageId));
@@ -726,7 +728,8 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
     const auto supersedes = [row](const MessageSummary &run) {
         return row && hasFollowed(run, *row);
     };
-    if (std::ranges::any_of(subject.later, [id](const Message &m) { return standsIn(m, id); })
+    if (subject.isDiverted
+        || std::ranges::any_of(subject.later, [id](const Message &m) { return standsIn(m, id); })
         || std::ranges::any_of(subject.otherRuns, supersedes)) {
         facts.state = Retransmitted;
         return facts;
@@ -756,8 +759,10 @@ Result<MessageFacts> ReprocessPlanner::factsOf(const Subject &subject) const
     MessageFacts facts{stateOf(subject.family, subject.message)};
     facts.hasFailedLater = hasFailedLater(subject.family,
                                           [](const Continuation &) { return true; });
-    facts.isRetransmitted = std::ranges::any_of(
-        subject.later, [](const Message &later) { return standsIn(later, sourceMetaDataId); });
+    facts.isRetransmitted = subject.isDiverted
+        || std::ranges::any_of(subject.later, [](const Message &later) {
+                                return standsIn(later, sourceMetaDataId);
+                            });
     facts.isImported = subject.message.importId.has_value();
     for (const ConnectorConfig &destination : m_channel.destinations) {
         if (destination.enabled) {

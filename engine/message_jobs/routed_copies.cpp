@@ -123,10 +123,31 @@ Result<void> addCopies(MessageReader &reader, const ChannelId &channel,
     return {};
 }
 
-Result<std::vector<MessageSummary>> routedInPlaceOf(MessageReader &reader, const ChannelId &channel,
-                                                    MessageId id, size_t hopsLeft)
+// Returns whether `rerun` has routed to one of `channels` after `since`, although `origin` is not
+// known to have done so by then.
+Result<bool> hasRoutedToNewChannel(MessageReader &reader, const std::vector<ChannelId> &channels,
+                                   const MessageOrigin &origin, const MessageOrigin &rerun,
+                                   Timestamp since)
 {
-    std::vector<MessageSummary> later;
+    const auto isOld = [since](const MessageSummary &each) { return each.receivedDate <= since; };
+    const auto isTaken = [](const MessageSummary &each) {
+        return each.outcome() != MessageOutcome::Filtered;
+    };
+    for (const ChannelId &channel : channels) {
+        ASSIGN_OR_RETURN(const auto routed, routedBy(reader, channel, rerun));
+        if (std::ranges::none_of(routed, isTaken))
+            continue;
+        ASSIGN_OR_RETURN(const auto before, routedBy(reader, channel, origin));
+        if (rerun == origin ? std::ranges::none_of(before, isOld) : before.empty())
+            return true;
+    }
+    return false;
+}
+
+Result<RoutedInPlace> routedInPlaceOf(MessageReader &reader, const ChannelId &channel, MessageId id,
+                                      const std::vector<ChannelId> &allChannels, size_t hopsLeft)
+{
+    RoutedInPlace later;
     ASSIGN_OR_RETURN(const auto routed, oldestOriginalOf(reader, channel, id));
     if (!routed || !routed->origin || hopsLeft == 0)
         return later;
@@ -135,22 +156,34 @@ Result<std::vector<MessageSummary>> routedInPlaceOf(MessageReader &reader, const
                      oldestOriginalOf(reader, origin.channelId, origin.messageId));
     if (!first || first->receivedDate > routed->receivedDate)
         return later;
-    ASSIGN_OR_RETURN(auto senders,
-                     routedInPlaceOf(reader, origin.channelId, origin.messageId, hopsLeft - 1));
+    ASSIGN_OR_RETURN(
+        RoutedInPlace upstream,
+        routedInPlaceOf(reader, origin.channelId, origin.messageId, allChannels, hopsLeft - 1));
+    later.isDiverted = upstream.isDiverted;
+    std::vector<MessageSummary> &senders = upstream.messages;
     senders.push_back(*first);
     RETURN_IF_ERROR(addCopies(reader, origin.channelId, senders));
     for (const MessageSummary &sender : senders) {
-        const bool isOwnSender = sender.messageId == origin.messageId;
-        const Timestamp start = isOwnSender ? startOfLastRun(sender, origin.metaDataId)
-                                            : sender.receivedDate;
-        if (isOwnSender && start <= routed->receivedDate)
+        const MessageOrigin rerun{origin.channelId, sender.messageId, origin.metaDataId};
+        const Timestamp lastRun = startOfLastRun(sender, origin.metaDataId);
+        if (rerun == origin && lastRun <= routed->receivedDate)
             continue; // The rest of that run are other parts of its input.
-        ASSIGN_OR_RETURN(
-            const auto others,
-            routedBy(reader, channel, {origin.channelId, sender.messageId, origin.metaDataId}));
-        for (const MessageSummary &other : others) {
+        ASSIGN_OR_RETURN(auto others, routedBy(reader, channel, rerun));
+        const auto isOfLastRun = [lastRun](const MessageSummary &other) {
+            return other.receivedDate >= lastRun;
+        };
+        // Unless the sender splits its input, those in between are of runs that it has overwritten.
+        const bool splits = rerun == origin && std::ranges::count_if(others, isOfLastRun) > 1;
+        const Timestamp start = splits ? lastRun : sender.receivedDate;
+        const bool keepsRoute = std::ranges::any_of(others, isOfLastRun);
+        for (MessageSummary &other : others) {
             if (other.messageId > id && other.receivedDate >= start)
-                later.push_back(other);
+                later.messages.push_back(std::move(other));
+        }
+        if (!later.isDiverted && !keepsRoute && lastRun > routed->receivedDate) {
+            ASSIGN_OR_RETURN(
+                later.isDiverted,
+                hasRoutedToNewChannel(reader, allChannels, origin, rerun, routed->receivedDate));
         }
     }
     return later;
@@ -190,10 +223,10 @@ Result<bool> areRoutedFromOneOriginal(MessageReader &reader, const ChannelId &ch
         && route.back() == otherRoute.back();
 }
 
-Result<std::vector<MessageSummary>> routedInPlaceOf(MessageReader &reader, const ChannelId &channel,
-                                                    MessageId id)
+Result<RoutedInPlace> routedInPlaceOf(MessageReader &reader, const ChannelId &channel, MessageId id,
+                                      const std::vector<ChannelId> &allChannels)
 {
-    return routedInPlaceOf(reader, channel, id, maxRouteLength);
+    return routedInPlaceOf(reader, channel, id, allChannels, maxRouteLength);
 }
 
 Result<std::vector<MessageSummary>> otherRunsOf(MessageReader &reader, const ChannelId &channel,

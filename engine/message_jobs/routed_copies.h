@@ -20,10 +20,17 @@ Result<std::vector<MessageOrigin>> routeOf(MessageReader &reader, const ChannelI
 Result<bool> areRoutedFromOneOriginal(MessageReader &reader, const ChannelId &channel,
                                       MessageId first, MessageId second);
 
-/// Returns the newer messages of `channel` that came along the same route as the message `id`, from
-/// another run of a message on that route. Their content may differ.
-Result<std::vector<MessageSummary>> routedInPlaceOf(MessageReader &reader, const ChannelId &channel,
-                                                    MessageId id);
+/// What later runs of the messages on the route of a message have routed instead of it.
+struct RoutedInPlace
+{
+    std::vector<MessageSummary> messages; ///< Those in its channel. Their content may differ.
+    bool isDiverted = false; ///< Whether such a run has left the route for another channel.
+};
+
+/// Returns what may stand for the message `id`. An overwrite leaves no record of the runs before
+/// it, so another part of a split input can be taken for a later run.
+Result<RoutedInPlace> routedInPlaceOf(MessageReader &reader, const ChannelId &channel, MessageId id,
+                                      const std::vector<ChannelId> &allChannels);
 
 /// Returns the originals of the message `id` and all their other copies, including edited ones.
 Result<std::vector<MessageSummary>> otherRunsOf(MessageReader &reader, const ChannelId &channel,

@@ -73,6 +73,20 @@ def serve_with_queue(box, peer, *others):
     box.serve(file, *others)
 
 
+class RefusesWrong(Http):
+    def handle(self):
+        self.rfile.readline()
+        body = self.rfile.read(int(http.client.parse_headers(self.rfile)["Content-Length"]))
+        self.server.received.append(body)
+        answer = reply(400, b"final") if body == b"wrong" else reply(200)
+        self.wfile.write(self.server.answer or answer)
+
+
+def writer(box, name, target, text):
+    settings = {"channelId": target, "channelTemplate": text}
+    return box.channel(name, destination=("Channel Writer", "VmDispatcher", settings))
+
+
 @check
 def stored_content_is_sent_again_without_the_scripts(box):
     peer = refusing(box, box.channel("audit"), step=ROUTE, content="${UUID}")
@@ -199,23 +213,11 @@ def recovery_leaves_a_repaired_message_at_the_end_of_the_source_queue(box):
 
 @check
 def content_that_fails_after_its_correction_was_queued_is_left_out(box):
-    class RefusesWrong(Http):
-        def handle(self):
-            self.rfile.readline()
-            body = self.rfile.read(int(http.client.parse_headers(self.rfile)["Content-Length"]))
-            self.server.received.append(body)
-            answer = reply(400, b"final") if body == b"wrong" else reply(200)
-            self.wfile.write(self.server.answer or answer)
-
-    def writer(name, target, text):
-        settings = {"channelId": target, "channelTemplate": text}
-        return box.channel(name, destination=("Channel Writer", "VmDispatcher", settings))
-
     peer = Peer(box, RefusesWrong, reply(503))
-    middle = writer("middle", "out", "${message.rawData}")
-    serve_with_queue(box, peer, middle, writer("in", "middle", "wrong"))
+    middle = writer(box, "middle", "out", "${message.rawData}")
+    serve_with_queue(box, peer, middle, writer(box, "in", "middle", "wrong"))
     box.send_all("in", "abc")
-    box.serve(writer("in", "middle", "right"))
+    box.serve(writer(box, "in", "middle", "right"))
     reprocess(box, "--id", 1, "--resend", name="in")
     reprocess(box, "--id", 2, "--resend", "--overwrite", name="in")
     box.send_all("out", ["wrong"])
@@ -227,6 +229,37 @@ def content_that_fails_after_its_correction_was_queued_is_left_out(box):
     reprocess(box)
     box.wait_for("out", queued=0)
     expect(peer.received, [b"wrong"] * 2)  # 3 was not routed again, and 7 is the last copy.
+
+
+@check
+def a_correction_counts_if_it_was_overwritten_or_went_to_another_channel(box):
+    def sender(*routes):
+        calls = "".join(f"router.routeMessage('{to}', '{text}');" for to, text in routes)
+        return box.channel("in", step=calls or "1;")
+
+    def resend(*options):
+        reprocess(box, "--resend", "--id", *options, name="in")
+
+    peer = Peer(box, RefusesWrong, reply(503))
+    others = box.channel("audit"), box.channel("elsewhere"), writer(box, "middle", "out", "wrong")
+    serve_with_queue(box, peer, *others, sender(("audit", "seen"), ("middle", "x")))
+    box.send_all("in", "abcde")
+    box.serve(writer(box, "middle", "out", "right"))
+    resend(1, "--overwrite")
+    box.serve(sender(("audit", "seen"), ("elsewhere", "right")))
+    resend(2)
+    resend(3, "--overwrite")
+    box.serve(sender(("audit", "seen")))  # Nothing stands for 4 and 5.
+    resend(4)
+    for message in 1, 5:
+        resend(message, "--overwrite")
+    peer.answer = b""
+    box.wait_for("out", sent=1, error=5, queued=0)
+    expect(reprocess(box, "--dry-run")["retransmitted"]["messageIds"], [1, 2, 3])
+    peer.received = []
+    reprocess(box)
+    box.wait_for("out", queued=0)
+    expect(peer.received, [b"wrong"] * 2)
 
 
 @check
@@ -243,20 +276,15 @@ def content_is_removed_when_the_repair_completes_the_message(box):
 @check
 def routing_again_closes_the_failures_below_the_earlier_run(box):
     peer = Peer(box, Http)
-
-    def writer(name, target, text):
-        settings = {"channelId": target, "channelTemplate": text}
-        return box.channel(name, destination=("Channel Writer", "VmDispatcher", settings))
-
     box.serve(
-        writer("middle", "out", "${message.rawData}"),
+        writer(box, "middle", "out", "${message.rawData}"),
         box.channel("out", destination=http_sender(peer)),
     )
     for options in ["--only-changed"], ["--resend", "--overwrite"]:
-        box.serve(writer("in", "middle", "wrong"))
+        box.serve(writer(box, "in", "middle", "wrong"))
         peer.answer = reply(400)
         box.send_all("in", "a")
-        box.serve(writer("in", "middle", "right"))
+        box.serve(writer(box, "in", "middle", "right"))
         peer.answer, peer.received = reply(200), []
         reprocess(box, "--id", len(outcomes(box, "in")), *options, name="in")
         expect((unresolved(box), reprocess(box)["done"], peer.received), (0, 0, [b"right"]))
