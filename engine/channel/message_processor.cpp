@@ -73,6 +73,20 @@ void recordSkippedDestinations(const CompiledChannel &compiled,
     setSkippedDestinations(sourceMap, skipped);
 }
 
+// A transfer of version 1.1 does not know its destination. Returns whether `chosen` has all that
+// can have made it, enabled or not: the AS4 Senders, or any if none is left.
+bool coversUnknownTransfers(const ChannelConfig &channel, const std::vector<MetaDataId> &chosen)
+{
+    const auto isAs4 = [](const ConnectorConfig &destination) {
+        return destination.transportName == "AS4 Sender"_L1;
+    };
+    const bool hasAs4 = std::ranges::any_of(channel.destinations, isAs4);
+    return std::ranges::all_of(channel.destinations, [&](const ConnectorConfig &destination) {
+        return (hasAs4 && !isAs4(destination))
+            || std::ranges::count(chosen, destination.metaDataId) > 0;
+    });
+}
+
 } // namespace
 
 MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &pool,
@@ -358,10 +372,7 @@ void MessageProcessor::takeOverFailures(WriteBatch &batch) const
     WriteBatch::ResolveFailures failures{m_source.messageId, m_reprocessing->copies,
                                          destinationSet(), false};
     failures.earlier.push_back(m_reprocessing->messageId);
-    // A transfer of version 1.1 does not know its destination, which may be one that is disabled
-    // now.
-    failures.includesTransfers = failures.connectors.size()
-        == m_compiled.config.destinations.size();
+    failures.includesTransfers = coversUnknownTransfers(m_compiled.config, failures.connectors);
     if (failures.connectors.size() == m_compiled.destinations.size())
         failures.connectors.push_back(sourceMetaDataId);
     std::ranges::copy(m_reprocessing->repaired, std::back_inserter(failures.connectors));

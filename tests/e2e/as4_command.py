@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests `millrace as4`, and split, signed and encrypted transfers from file to file between two processes."""
+import contextlib
 import copy
 import hashlib
 import json
 import os
 import pathlib
 import random
+import sqlite3
 import sys
 import time
 import xml.etree.ElementTree as ET
@@ -184,6 +186,34 @@ def a_failed_transfer_is_the_outcome_of_its_message(box):
     expect((len(failed()), unresolved()), (2, 2))
     expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 2}])
     expect((failed(), unresolved()), ([], 0))
+
+
+@check
+def a_transfer_of_version_1_1_is_resolved_by_a_resend_to_the_as4_sender(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT, "push", action="Wrong")
+    with mock.patch.dict(REMOVES_ATTACHMENTS, clear=True):
+        serve(sender, receiver)
+    digests = {}
+    for _ in range(2):
+        drop(sender, digests, 10)
+    until(lambda: len(sender.transfers("state=failed")) == 2, "the failures")
+    connect(sender, receiver, SPLIT, "push")
+    box.engine.stop()
+    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
+        expect(database.execute("UPDATE path_entry SET metadata_id = NULL").rowcount, 2)
+    file = box.folder / "out.xml"
+    channel = ET.parse(file).getroot()
+    other = ET.parse(box.channel("other")).find("destinationConnectors/connector")
+    apply_settings(other, {"metaDataId": 2, "name": "other"})
+    channel.find("destinationConnectors").append(other)
+    apply_settings(channel, {"nextMetaDataId": 3})
+    file.write_bytes(ET.tostring(channel))
+    box.serve(file)
+    for each in 1, 2:
+        sender.run("reprocess", "--channel", "out", "--id", each, "--resend", "--destination", each)
+    expect([each["outcome"] for each in box.engine.messages("out")][1], "failed")
+    expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 1}])
 
 
 @check
