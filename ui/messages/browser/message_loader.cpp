@@ -15,8 +15,9 @@ MessageLoader::MessageLoader(MessageService &service, MessagePanes &panes, QObje
 
 void MessageLoader::load(const ChannelId &channel, MessageId id)
 {
-    if (std::exchange(m_channel, channel) != channel)
+    if (channel != m_channel)
         m_shown = 0; // IDs of the other channel mean nothing here.
+    m_channel = channel;
     m_wanted = id;
     if (id != m_shown)
         m_panes.expectMessage();
