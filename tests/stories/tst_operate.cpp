@@ -352,7 +352,7 @@ private Q_SLOTS:
         QVERIFY(m_user->see("listenerError"));
         QVERIFY(m_user->write("listenerPort", port) && m_user->click("listenerStart"));
         const auto *ongoing = m_user->window()->findChild<QLabel *>(u"statusOngoing"_s);
-        QVERIFY(ongoing->isVisible() && ongoing->text().endsWith(port));
+        QVERIFY(waitForIdle() && ongoing->isVisible() && ongoing->text().endsWith(port));
         QVERIFY(m_user->write("senderAddress", u"127.0.0.1:"_s + port));
         const auto exchange = [this] {
             m_user->click("senderSend");
