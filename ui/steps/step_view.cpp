@@ -141,7 +141,7 @@ void StepView::fitColumns()
     Widths widths;
     for (size_t column = 0; column < widths.size(); ++column) {
         const QString title = model()->headerData(int(column), Qt::Horizontal).toString();
-        widths[column] = header()->fontMetrics().horizontalAdvance(title) + scaled(16, this);
+        widths[column] = header()->fontMetrics().horizontalAdvance(title) + scaled(18, this);
     }
     Widths wanted = widths;
     measureRows({}, 0, widths, wanted);
