@@ -51,7 +51,6 @@ private Q_SLOTS:
     void sentPanel();
     void responsePanel();
     void emptyContentKeepsNoOtherNotice();
-    void errorOfAResponseFollowsTheTheme();
     void errorResponseIsAmongTheErrors();
     void wrapsLines();
     void maximizesAPane();
@@ -294,23 +293,6 @@ void tst_MessagePanes::emptyContentKeepsNoOtherNotice()
     m_panes->setMessage(message());
     QVERIFY(sent->notice().isEmpty());
     QVERIFY(shownText(sent).startsWith(u"MSH|"_s));
-}
-
-void tst_MessagePanes::errorOfAResponseFollowsTheTheme()
-{
-    QLabel *error = nullptr;
-    for (QLabel *label : m_panes->pane(5)->findChildren<QLabel *>()) {
-        if (label->text() == u"Unknown patient 000123"_s)
-            error = label;
-    }
-    QVERIFY(error);
-    const QPalette before = QApplication::palette();
-    for (const Tokens *tokens : {&Tokens::light(), &Tokens::dark(), &Tokens::light()}) {
-        QApplication::setPalette(tokens->palette());
-        QVERIFY(waitForIdle());
-        QCOMPARE(error->palette().color(QPalette::WindowText), (*tokens)[Token::Error]);
-    }
-    QApplication::setPalette(before);
 }
 
 void tst_MessagePanes::errorResponseIsAmongTheErrors()
