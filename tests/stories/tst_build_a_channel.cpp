@@ -113,7 +113,7 @@ void tst_BuildAChannel::filterAdmissions()
     QVERIFY(m_person->choose("step.condition", u"Equals"_s));
     auto *values = m_person->see<QTableWidget>("step.values");
     m_person->press(Qt::Key_S, Qt::ControlModifier);
-    QVERIFY(waitForIdle() && !m_person->see("editorSave")->isEnabled());
+    QVERIFY(waitForIdle() && !m_person->find("editorSave")->isEnabled());
     QVERIFY(m_person->clickItem(values, values->model()->index(0, 0)));
     m_person->type(u"'A01'"_s);
     QVERIFY(m_person->see("editorSave")->isEnabled());
