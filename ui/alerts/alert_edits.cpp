@@ -145,7 +145,7 @@ void AlertEdits::saveNext(std::vector<Edit> edits)
             Q_EMIT failed(*m_conflicts.begin(), tr("The alert was changed elsewhere."));
         else if (m_savesAgain)
             save();
-        else
+        else if (m_conflicts.empty()) // Otherwise the warning of changedExternally() must stay.
             Q_EMIT saved();
         return;
     }

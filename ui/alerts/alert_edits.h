@@ -33,7 +33,7 @@ public:
     void put(const Alert &alert, const QString &text, const QString &field = {});
     /// Removes an alert as an undoable edit.
     void remove(const QString &id);
-    /// Saves the edits one by one, until saved() or failed().
+    /// Saves the edits one by one, until saved(), failed() or changedExternally().
     void save();
     /// Drops the edits of the alerts that were changed elsewhere. This can be undone.
     void revertConflicts();
