@@ -134,9 +134,8 @@ void tst_MessageBrowser::marksAttachments()
 {
     send(1, 1);
     QByteArray xml = adtChannel(m_folder->path());
-    xml.replace("return;</postprocessingScript>",
-                "addAttachment('note', 'text/plain');</postprocessingScript>");
-    xml.replace("<storeAttachments>false", "<storeAttachments>true");
+    xml.replace("<preprocessingScript>",
+                "<preprocessingScript>addAttachment('note', 'text/plain');");
     QVERIFY(await(m_engine->channels().importXml(xml)).ok());
     QVERIFY(await(m_engine->deployment().apply(ChannelAction::Deploy, m_channel)).ok());
     send(2, 2);
