@@ -14,4 +14,5 @@ millrace_add_module(millrace_ui_commands AUTOMOC
         channel_maker.cpp
         channel_template.cpp
         importer.cpp
+        waiting_notice.cpp
 )

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/attention_list.h"
-#include "ui/shell/waiting_notice.h"
+#include "ui/commands/waiting_notice.h"
 
 #include "engine/base/literals.h"
 #include "engine/search/message_filter.h"

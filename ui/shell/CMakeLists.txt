@@ -63,7 +63,6 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         test_commands.cpp
         undo_commands.cpp
         unsaved_edits.cpp
-        waiting_notice.cpp
         window_menus.cpp
         workspace_commands.cpp
         workspace_pane.cpp

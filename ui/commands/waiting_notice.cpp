@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/shell/waiting_notice.h"
+#include "ui/commands/waiting_notice.h"
 
 #include "engine/base/literals.h"
 #include "ui/commands/channel_commands.h"
