@@ -46,9 +46,19 @@ std::shared_ptr<ScriptRealm> newRealm(const ScriptLimits &limits,
     std::shared_ptr<ScriptRealm> realm = ScriptRealm::create(limits, jvm, RuntimeCode::shared());
     if (!realm || !installApi(realm->host()))
         return nullptr;
-    realm->host().setEnvironment({RunControl::shouldStop,
-                                  [] { return RunControl::current()->realm()->memoryLeft(); },
-                                  limits.memoryBytes, limits.access, jvm, options.trace});
+    HostEnvironment environment{RunControl::shouldStop,
+                                [] { return RunControl::current()->realm()->memoryLeft(); },
+                                limits.memoryBytes,
+                                limits.access,
+                                jvm,
+                                options.trace};
+    if (options.trace) {
+        environment.onMissingKey = [trace = options.trace](const QString &function,
+                                                           const QString &key) {
+            trace->addMissingKey({function, key});
+        };
+    }
+    realm->host().setEnvironment(std::move(environment));
     if (!realm->jvm().prepare() || (options.trace && !installPreview(realm->host())))
         return nullptr;
     realm->finishSetup();

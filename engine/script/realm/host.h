@@ -121,6 +121,8 @@ struct HostEnvironment
     ScriptAccess access{};
     std::optional<ClassPath> jvm = {}; ///< Set if Java classes are those of the JVM.
     std::shared_ptr<ScriptTrace> trace = {}; ///< Set in a preview.
+    /// Set in a preview. It is told of each `key` that a map's `function`, such as "$g", misses.
+    std::function<void(const QString &function, const QString &key)> onMissingKey = {};
 };
 
 /// Provides the OIE script API (the message, the maps, `logger`, `router` and so on) in one QuickJS

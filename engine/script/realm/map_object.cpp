@@ -10,8 +10,6 @@
 #include "engine/script/realm/map_values.h"
 #include "engine/script/realm/run_control.h"
 #include "engine/script/realm/values.h"
-#include "engine/script/trace/script_trace.h"
-#include "engine/script/trace/tracing.h"
 #include "engine/text/java/java_hash_order.h"
 
 #include <algorithm>
@@ -140,8 +138,9 @@ public:
     {
         if (m_kind == MapKind::Channel && !m_isView && exists() && !contains(key))
             return MapAccess(m_context, MapKind::Source).get(key);
-        if (ScriptTrace *trace = traceOf(m_host); trace && m_store.shared && !contains(key))
-            trace->addMissingKey({m_kind == MapKind::Global ? u"$g"_s : u"$gc"_s, key});
+        const auto &onMissingKey = m_host.environment().onMissingKey;
+        if (onMissingKey && m_store.shared && !contains(key))
+            onMissingKey(m_kind == MapKind::Global ? u"$g"_s : u"$gc"_s, key);
         return get(resolved(key));
     }
 
@@ -649,8 +648,8 @@ JSValue anyMap(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         if (const Value *column = host.run() ? host.run()->context->processedRows.column(key)
                                              : nullptr)
             return valueToScript(host, *column);
-        if (ScriptTrace *trace = traceOf(host))
-            trace->addMissingKey({u"$"_s, key});
+        if (const auto &onMissingKey = host.environment().onMissingKey)
+            onMissingKey(u"$"_s, key);
     }
     return JS_NewStringLen(context, "", 0);
 }
