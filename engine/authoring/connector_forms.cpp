@@ -122,4 +122,9 @@ bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,
     return queueSettingApplies(key, properties);
 }
 
+bool reportsFileNames(const QString &transportName)
+{
+    return transportName == u"File Reader";
+}
+
 } // namespace millrace::authoring

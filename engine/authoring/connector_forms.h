@@ -26,4 +26,7 @@ void updateDependentSettings(const ConnectorTypeInfo &type, const QByteArray &ed
 /// Returns how the test sender reaches a source of this type, or nothing if it cannot.
 std::optional<TestProtocol> testProtocolFor(const QString &transportName);
 
+/// Returns whether a source puts the name of each file that it reads into the source map.
+bool reportsFileNames(const QString &transportName);
+
 } // namespace millrace::authoring

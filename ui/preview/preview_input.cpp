@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/preview_input.h"
 
+#include "engine/authoring/connector_forms.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/regular_file.h"
 #include "ui/commands/channel_template.h"
@@ -91,7 +92,7 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
             input.message.form = ContentForm::Binary;
         if (sample.test)
             input.message.sourceMap = sample.test->sourceMap;
-        if (!sample.file.isEmpty() && channel.source.transportName == u"File Reader")
+        if (!sample.file.isEmpty() && authoring::reportsFileNames(channel.source.transportName))
             input.message.sourceMap.insert(u"originalFilename"_s, Value(sample.name));
         return input;
     }
