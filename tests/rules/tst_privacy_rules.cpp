@@ -73,6 +73,7 @@ private Q_SLOTS:
             "global_script.cpp: text", // A warning, which quotes no content.
             "natives.cpp: text", // What a script asks to log.
             "partial_write.cpp: offset", // A position in a file.
+            "recovery.cpp: interruptedBy", // One of two literals.
             "revocation.cpp: problem", // About a CRL or responder, before any message is exchanged.
             "revocation.cpp: source", // "CRL" or "OCSP".
             "revocation.cpp: subject", // Of a peer's certificate.
