@@ -413,7 +413,7 @@ private Q_SLOTS:
             return outcomeText(run, 0, {false, nullptr}).text;
         };
         QVERIFY(resultOf("{\"a\":[\"x\"]}").endsWith(u"= (removed)"_s));
-        QVERIFY(resultOf("{\"a\":[\"x\",\"\"]}").endsWith(u"= ''"_s));
+        QVERIFY(resultOf("{\"a\":[\"x\",\"\"]}").endsWith(u"= \"\""_s));
     }
 };
 
