@@ -326,6 +326,8 @@ private Q_SLOTS:
         QFETCH(int, warnings);
         changeInbound(inbound);
         changeDataType(lab, TemplateSide::Outbound, outbound);
+        QCOMPARE(dataTypeWarnings(), QStringList()); // Nothing uses the encoded content yet.
+        set(1, "properties/content", "${message.encodedData}");
         QCOMPARE(dataTypeWarnings().size(), warnings);
         addStep(lab, StepKind::Mapper, "variable", "a");
         QCOMPARE(dataTypeWarnings().size(), warnings);
