@@ -70,11 +70,12 @@ class tst_Publishing : public QObject
 
     bool warnsAboutPortability(const QString &text)
     {
-        return std::ranges::any_of(f->engine->channels().checkChannel(f->channel()).result(),
-                                   [&](const ChannelProblem &problem) {
-                                       return problem.kind == ProblemKind::Portability
-                                           && problem.text.contains(text);
-                                   });
+        const QByteArray exported = writeProperties(f->channel().document);
+        return f->engine->configuration()
+            .checkPortability({exported})
+            .result()
+            .join(u'\n')
+            .contains(text);
     }
 
 private Q_SLOTS:
