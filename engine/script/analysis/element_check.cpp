@@ -78,7 +78,7 @@ std::optional<QString> looseOperator(const QByteArray &source, const char *alsoL
             return u"?"_s;
         else if (isOneOf({"==", "!=", "===", "!==", "<", ">", "<=", ">="}))
             return std::nullopt; // With a comparison of its own, it is meant to extend the test.
-        else if (!found && isOneOf({"||", "&&", ",", alsoLoose}))
+        else if (!found && isOneOf({"||", ",", alsoLoose}))
             found = QString::fromUtf8(tokens[i].text);
     }
     return found;
@@ -94,21 +94,24 @@ std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element)
     const bool isArgument = kind == "DestinationSetFilterStep" && condition.contains("EXIST");
     if ((kind != "RuleBuilderRule" && kind != "DestinationSetFilterStep") || isArgument)
         return {};
-    const QString problem =
-        u"as in OIE, \"%1\" combines with the whole condition, which may then always be true. "_s;
+    const auto problem = [](const QString &loose) {
+        return u"as in OIE, \"%1\" combines with the whole condition, which may then %2. "_s.arg(
+            loose, loose == u"&&" ? u"ignore a value"_s : u"always be true"_s);
+    };
     std::vector<DoubtfulField> fields;
-    // Other conditions append a member, which binds tighter than a concatenation.
+    // Other conditions append a member, which binds tighter than a concatenation. In a field,
+    // "&&" guards the test, as it is meant to.
     if (const auto loose = looseOperator(element.properties.value("field"),
                                          compares ? nullptr : "+"))
-        fields.push_back({"field", problem.arg(*loose) + u"Put the field in parentheses."_s});
+        fields.push_back({"field", problem(*loose) + u"Put the field in parentheses."_s});
     const PropertyTree *values = element.properties.child("values");
     if (!compares || !values)
         return fields;
     for (const PropertyTree &value : values->children) {
-        if (const auto loose = looseOperator(value.text, nullptr)) {
+        if (const auto loose = looseOperator(value.text, "&&")) {
             fields.push_back(
                 {"values",
-                 problem.arg(*loose) + u"Give each value a row, or put it in parentheses."_s});
+                 problem(*loose) + u"Give each value a row, or put it in parentheses."_s});
             break;
         }
     }

@@ -141,6 +141,8 @@ private Q_SLOTS:
         row({"'ORU'", "EQUALS", "'ORU' && msg.o[0].c == 'a'"}, true, false);
         row({"'ORU'", "EQUALS", "'ORU' && msg.o[0].c == 'b'"}, false, false);
         row({"'ORU'", "NOT_EQUAL", "1 > 0 ? 'ORU' : 'ADT'"}, true, false);
+        row({"msg.o && msg.o[0].c", "NOT_EQUAL", "'b'"}, true, false);
+        row({"'ORU'", "NOT_EQUAL", "'ADT' && 'ORU'"}, true, true);
         row({"'a' + 'b'", "EQUALS", "'ab'"}, true, false);
         row({"'a' + 'b'", "CONTAINS", "'x'"}, true, true);
         row({"'a' || ''", "NOT_EXIST", ""}, true, true);
