@@ -202,8 +202,15 @@ public:
                 schema.texts({"batchProperties/splitType"});
             const QByteArray field = element
                 + (isInbound ? "/inboundProperties" : "/outboundProperties");
-            add(schema.check(side->properties),
-                {config.metaDataId, ProblemPart::DataTypes, {}, 0, field},
+            std::vector<SettingProblem> problems = schema.check(side->properties);
+            // OIE's Administrator can leave the settings of the previous data type behind.
+            const QByteArray className = side->properties.attribute("class");
+            if (!className.isEmpty() && className != type->propertiesClass) {
+                std::erase_if(problems, [](const SettingProblem &problem) {
+                    return problem.severity == ProblemSeverity::Warning;
+                });
+            }
+            add(problems, {config.metaDataId, ProblemPart::DataTypes, {}, 0, field},
                 where + (isInbound ? u", inbound data type"_s : u", outbound data type"_s));
         }
     }
