@@ -29,6 +29,12 @@ ScriptRole roleOfScript(const ChannelScript &script)
     return script.location.item == u"Preprocessor"_s ? ScriptRole::Preprocessor : ScriptRole::Other;
 }
 
+// Whether the other server has a plugin is one fact, however many scripts and connectors need it.
+QString causeOfFinding(const QString &text)
+{
+    return text.contains(u"LookupHelper"_s) || text.contains(u"SSL plugin"_s) ? text : QString();
+}
+
 // Collects the findings of scripts that may define built-ins for each other.
 class ScriptWarnings
 {
@@ -45,8 +51,12 @@ public:
         m_provided += found.provided;
         const bool hasLines = !script.element || hasOwnScript(*script.element);
         for (const portability::Finding &finding : found.findings) {
-            ChannelProblem problem{ProblemSeverity::Warning, ProblemKind::Portability,
-                                   script.location, script.where, finding.text};
+            ChannelProblem problem{ProblemSeverity::Warning,
+                                   ProblemKind::Portability,
+                                   script.location,
+                                   script.where,
+                                   finding.text,
+                                   causeOfFinding(finding.text)};
             if (hasLines && finding.line > 0) {
                 problem.location.line = finding.line;
                 problem.where += u", line %1"_s.arg(finding.line);
@@ -138,7 +148,7 @@ std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
              connectorPortabilityProblems(*type, connector->properties)) {
             const ConnectorResource setting{{.key = problem.path}, connector, type};
             problems.push_back({problem.severity, ProblemKind::Portability, setting.location(),
-                                setting.where(), problem.text});
+                                setting.where(), problem.text, causeOfFinding(problem.text)});
         }
     }
     return problems;

@@ -54,7 +54,20 @@ public:
             found->channels << name;
     }
 
-    std::vector<FoundProblem> take() { return std::move(m_found); }
+    std::vector<FoundProblem> take()
+    {
+        // That more channels may want a port adds nothing to the error that two of them do.
+        QStringList takenPorts;
+        for (const FoundProblem &found : m_found) {
+            if (found.problem.kind == ProblemKind::PortClash && found.problem.isError())
+                takenPorts << found.problem.cause;
+        }
+        std::erase_if(m_found, [&takenPorts](const FoundProblem &found) {
+            return found.problem.kind == ProblemKind::PortClash && !found.problem.isError()
+                && takenPorts.contains(found.problem.cause);
+        });
+        return std::move(m_found);
+    }
 
 private:
     const bool m_isFolder;

@@ -448,11 +448,12 @@ private:
                            });
     }
 
-    void warn(ProblemKind kind, const UseSite &site, const QString &text)
+    ChannelProblem &warn(ProblemKind kind, const UseSite &site, const QString &text)
     {
         ChannelProblem &warning = m_report.warning(kind, site.location, site.where, text);
         if (!site.sharedPlace.isEmpty())
             warning.cause = site.sharedPlace + text;
+        return warning;
     }
 
     // For what has one remedy, however many scripts it affects.
@@ -508,11 +509,16 @@ private:
                  u"LookupHelper.%1() is not supported, and fails the script. Scripts can only read "
                  "the rows of lookup tables."_s.arg(use.name));
             break;
-        case In::AllMaps:
-            warn(ProblemKind::Variable, site,
-                 ProblemSubject{Subject::Variable, use.name}.phrase()
-                     + u" Map it first, add it to the configuration map, or correct the name."_s);
+        case In::AllMaps: {
+            ChannelProblem &warning = warn(
+                ProblemKind::Variable, site,
+                ProblemSubject{Subject::Variable, use.name}.phrase()
+                    + u" Map it first, add it to the configuration map, or correct the name."_s);
+            // What the settings of several channels lack is a key of the configuration map.
+            if (piece.context == CodeContext::None)
+                warning.cause = warning.text;
             break;
+        }
         case In::ChannelMap:
         case In::ConnectorMap:
         case In::ResponseMap:
@@ -609,18 +615,24 @@ private:
         declare({u"results"_s, u"resultMap"_s, u"mirth_attachments"_s}, allCodeContexts());
         for (const Piece &piece : m_pieces) {
             std::set<QString> seen;
+            std::set<int> reportedLines;
             for (const auto &[name, line] : piece.reads) {
                 const UseSite site(piece, line);
                 if (!seen.insert(name).second || isInUnavailableTemplate(site, name, piece)
                     || m_names.mayDefineAnything || !piece.hasLines || mayBeImported(name)
-                    || m_declared.contains(name) || isKnownWord(name))
+                    || m_declared.contains(name) || isKnownWord(name)
+                    || !reportedLines.insert(line).second)
                     continue;
-                const QString advice = name.front().isUpper()
+                const bool isClass = name.front().isUpper();
+                const QString advice = isClass
                     ? u" If a plugin of OIE defines it, it is not available here."_s
                     : QString();
-                warn(ProblemKind::Word, site,
-                     u"%1 is not declared in this channel or its code templates.%2"_s.arg(name,
-                                                                                          advice));
+                ChannelProblem &warning = warn(
+                    ProblemKind::Word, site,
+                    u"%1 is not declared in this channel or its code templates.%2"_s.arg(name,
+                                                                                         advice));
+                if (isClass) // One library or plugin has it for all channels.
+                    warning.cause = warning.text;
             }
         }
     }
