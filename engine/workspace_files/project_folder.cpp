@@ -77,23 +77,69 @@ int closeness(const authoring::DocumentField &field, const PropertyTree &element
     return isMeant ? 4 : 3;
 }
 
+// Returns the connector or channel that `location` is in, or null.
+const PropertyTree *ownerElement(const PropertyTree &channel, const ProblemLocation &location)
+{
+    if (const PropertyTree *list = channel.child("destinationConnectors")) {
+        int position = 0; // Destinations have no numbers in version 2.
+        for (const PropertyTree &connector : list->children) {
+            if (location.connector == connector.number("metaDataId", ++position))
+                return &connector;
+        }
+    }
+    return location.connector ? channel.child("sourceConnector") : &channel;
+}
+
+// Returns a step or rule in the format before version 3.5, or null.
+const PropertyTree *oldStepElement(const PropertyTree &channel, const ProblemLocation &location)
+{
+    static const std::map<ProblemPart, QByteArray> lists{
+        {ProblemPart::Filter, "filter/rules"},
+        {ProblemPart::Transformer, "transformer/steps"},
+        {ProblemPart::ResponseTransformer, "responseTransformer/steps"}};
+    const PropertyTree *owner = ownerElement(channel, location);
+    const auto path = lists.find(location.part);
+    if (const PropertyTree *list = owner && path != lists.end() ? owner->find(path->second)
+                                                                : nullptr) {
+        for (const PropertyTree &step : list->children) {
+            if (step.trimmed("sequenceNumber") == location.item)
+                return &step;
+        }
+    }
+    return nullptr;
+}
+
+// Returns the script that the migration takes from such a step, or null.
+const PropertyTree *oldScriptElement(const PropertyTree &step)
+{
+    if (const PropertyTree *data = step.child("data")) {
+        for (const PropertyTree &entry : data->children) {
+            if (entry.children.size() == 2 && entry.children[0].text.trimmed() == "Script")
+                return &entry.children[1];
+        }
+    }
+    return step.child("script");
+}
+
 // Returns the element of a setting outside scripts and steps, or the nearest one around it, or
 // null.
 const PropertyTree *settingElement(const PropertyTree &channel, const ProblemLocation &location)
 {
-    const PropertyTree *owner = location.connector ? channel.child("sourceConnector") : &channel;
-    if (const PropertyTree *list = channel.child("destinationConnectors")) {
-        for (const PropertyTree &connector : list->children) {
-            if (location.connector == connector.number("metaDataId", -1))
-                owner = &connector;
-        }
-    }
+    const PropertyTree *owner = ownerElement(channel, location);
     QByteArray path = location.item.toUtf8();
     switch (location.part) {
     case ProblemPart::Storage: return channel.find("properties/messageStorageMode");
     case ProblemPart::Dependencies: return channel.find("exportData/dependencyIds");
     case ProblemPart::DataTypes: path.prepend(QByteArray(location.field + '/')); break;
-    case ProblemPart::Properties: path = path.isEmpty() ? QByteArray("transportName") : path; break;
+    case ProblemPart::Properties:
+        if (const PropertyTree *properties = owner ? owner->child("properties") : nullptr) {
+            for (const PropertyTree &property : properties->children) {
+                if (property.name == "property" && property.attribute("name") == path)
+                    return &property; // Version 2.
+            }
+        }
+        path = path.isEmpty() ? QByteArray("transportName") : path;
+        break;
     case ProblemPart::Summary: break;
     default: return nullptr;
     }
@@ -182,6 +228,37 @@ PropertyTree withoutExportedNeighbors(PropertyTree channel)
     if (PropertyTree *data = channel.child("exportData"))
         std::erase_if(data->children, [](const auto &child) { return child.name != "metadata"; });
     return channel;
+}
+
+// Keeps the last copy of each channel and of the global scripts. Returns notes on those that
+// differ.
+QStringList useLastCopies(std::vector<FoundItem> &items)
+{
+    std::map<ChannelId, std::vector<FoundItem>> earlier;
+    std::vector<FoundItem> kept;
+    QStringList notes;
+    for (auto each = items.begin(); each != items.end(); ++each) {
+        if (std::ranges::find(each + 1, items.end(), each->key, &FoundItem::key) != items.end()) {
+            earlier[each->key.id].push_back(std::move(*each));
+            continue;
+        }
+        QStringList paths;
+        for (const FoundItem &copy : earlier[each->key.id]) {
+            if (withoutExportedNeighbors(copy.item->document)
+                != withoutExportedNeighbors(each->item->document))
+                paths << copy.path;
+        }
+        if (!paths.isEmpty()) {
+            const QString what = each->key.kind == FolderItemKind::GlobalScripts
+                ? u"the global scripts are used instead of those"_s
+                : u"the channel \"%1\" is used instead of those with the same ID"_s.arg(
+                      each->item->name());
+            notes << u"%1: %2 in %3"_s.arg(each->path, what, paths.join(u", "_s));
+        }
+        kept.push_back(std::move(*each));
+    }
+    items = std::move(kept);
+    return notes;
 }
 
 // Calls `visit` with the library's ID, the element and the meaning of each code template in `tree`.
@@ -336,6 +413,10 @@ Result<ProjectFolder> ProjectFolder::readExports(const QString &path)
         project.addExport(file,
                           top.isDir() ? QDir(top.absoluteFilePath()).relativeFilePath(file) : file);
     std::ranges::stable_partition(project.m_exports, &ExportedFile::hasChannels);
+    std::ranges::stable_partition(project.m_items, [&project](const FoundItem &found) {
+        return std::ranges::find(project.m_exports, found.path, &ExportedFile::path)->hasChannels;
+    });
+    project.m_omissions = useLastCopies(project.m_items);
     // Any file can have code templates, and placeOfTemplate() takes the last item that has one.
     std::map<QString, FoundItem> unchanged;
     for (const ExportedFile &file : project.m_exports) {
@@ -370,22 +451,11 @@ void ProjectFolder::addExport(const QString &file, const QString &shownPath)
     for (const ChannelConfig &channel : content->channels) {
         found.key.id = channel.id;
         found.item = FolderItem{channel.document};
-        if (const auto other = std::ranges::find(m_items, found.key, &FoundItem::key);
-            other != m_items.end()) {
-            if (withoutExportedNeighbors(other->item->document)
-                != withoutExportedNeighbors(channel.document)) {
-                m_omissions
-                    << u"%1: the channel \"%2\" is left out, because %3 has another version "
-                       "of it"_s.arg(other->path, other->item->name(), shownPath);
-            }
-            m_items.erase(other);
-        }
         m_items.push_back(found);
     }
     if (content->globalScripts) {
         found.key = {FolderItemKind::GlobalScripts};
-        found.item = FolderItem();
-        std::erase_if(m_items, [&found](const FoundItem &each) { return each.key == found.key; });
+        found.item = FolderItem{globalScriptsDocument(*content->globalScripts)};
         m_items.push_back(found);
     }
 }
@@ -432,6 +502,12 @@ std::optional<FilePlace> ProjectFolder::placeOf(const ChannelId &channel,
     FilePlace place = placeOfElement(*found, xmlPath, document, 0);
     if (const PropertyTree *setting = settingElement(document, location))
         return placeOfElement(*found, xmlPath, *setting, location.line);
+    if (const PropertyTree *step = oldStepElement(document, location)) {
+        const bool isInScript = location.line > 0 && location.field.isEmpty();
+        const PropertyTree *script = isInScript ? oldScriptElement(*step) : nullptr;
+        return placeOfElement(*found, xmlPath, script ? *script : *step,
+                              script ? location.line : 0);
+    }
     int best = 0;
     for (const authoring::DocumentField &field : authoring::documentFields(document)) {
         const PropertyTree *element = &document;

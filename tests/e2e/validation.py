@@ -21,7 +21,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from certificates import tls_plugin
 from driver import TESTS, reserve_port
 from git_folders import GitSandbox
-from harness import check, configure, expect, main
+from harness import apply_settings, check, configure, expect, main
 from import_sandbox import libraries
 from session import PROTOCOL
 
@@ -475,6 +475,50 @@ def each_fact_is_reported_once_at_its_place(w):
 
 
 @check
+def what_channels_lack_together_is_one_fact(w):
+    listener = "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": reserve_port()}
+    settings = {"host": "${TARGET}", "outputPattern": "a", "template": "a"}
+    writer = "File Writer", "FileDispatcher", settings
+    step = "new Bundle();\nfirst, second;\nLookupHelper.get('Sex', 'F');"
+    files = [
+        w.channel(name, listener, writer, step, {"properties/initialState": state})
+        for name, state in (("a", "STARTED"), ("b", "STARTED"), ("c", "STOPPED"))
+    ]
+    texts = [p["text"] for p in problems(w, folder_of(w, *files), code=1)]
+    for phrase in "listens on port", "TARGET", "Bundle is", "OIE has no LookupHelper":
+        expect((phrase, sum(phrase in text for text in texts)), (phrase, 1))
+    expect(
+        [text.split()[0] for text in texts if text.startswith(("first", "second"))], ["first"] * 3
+    )
+
+
+@check
+def places_are_right_in_old_steps_paths_and_data_types(w):
+    (folder := w.folder / "exports").mkdir()
+    old = (TESTS / "cases/old_channel_3_4/channel.xml").read_text()
+    (folder / "old.xml").write_text(old.replace("channelMap.put('both'", "\nlost();\n$c('both'"))
+    hl7 = ET.parse(TESTS / "bench/channels/load_production_8.xml").find(".//inboundProperties")
+    settings = {
+        "deployScript": "\nlogger.info('C:/lab');",
+        "sourceConnector//inboundDataType": "XML",
+        "sourceConnector//outboundDataType": "JSON",
+    }
+    channel = ET.parse(w.channel("a", settings=settings))
+    transformer = channel.find("sourceConnector/transformer")
+    transformer.find("elements").clear()
+    apply_settings(transformer, {"inboundProperties": hl7})
+    channel.write(folder / "a.xml")
+    found = problems(w, folder, code=None)
+    for phrase, word in ("lost()", "lost"), ("Windows", "C:/lab"), ("converts XML", ">JSON<"):
+        [problem] = [p for p in found if phrase in p["text"]]
+        assert word in line_of(folder / problem["file"], problem["line"]), problem
+    assert not [p for p in found if "is unknown" in p["text"]], found
+    assert "Script</string>" in line_of(
+        folder / "old.xml", next(p["line"] for p in found if "lost()" in p["text"]) - 2
+    )
+
+
+@check
 def a_plugin_is_one_warning_in_a_folder_and_an_error_in_a_workspace(w):
     settings = {"sourceConnector/transportName": "Vendor Listener"}
     file = w.channel("a", settings=settings | {"sourceConnector//inboundDataType": "ASTM"})
@@ -637,6 +681,7 @@ def the_newest_of_several_exports_counts(w):
         (folder := w.folder / f"with {newest}").mkdir()
         (folder / newest).write_text(exported("lab", 5, new))
         (folder / "m.xml").write_text(exported("lab", 2, old))
+        (folder / "l.xml").write_text(exported("lab", 1, old))
         (folder / "n.xml").write_text(exported("ward", 2, old))
         [found] = problems(w, folder)
         expect(found["file"], newest)
@@ -644,10 +689,24 @@ def the_newest_of_several_exports_counts(w):
         workspace = "--data-dir", w.folder / f"workspace {newest}"
         said = in_folder(w, folder, "import", *workspace, ".", code=0).stderr
         assert said.count(f'{newest}: the code template "code"') == 1, said
+        [note] = [line for line in said.splitlines() if "the same ID" in line]
+        assert f'{newest}: the channel "lab"' in note and "l.xml, m.xml" in note, said
         assert "held back" not in said, said
         for name, revision, options in ("lab", 5, ()), ("ward", 2, ()), ("lab", 5, workspace):
             done = in_folder(w, folder, "preview", *options, "--channel", name, w.file("x"), code=0)
             assert f"channel {revision}, code 5" in done.stdout, done
+
+
+@check
+def the_global_scripts_that_count_are_named(w):
+    (folder := w.folder / "exports").mkdir()
+    (folder / "c.xml").write_text(w.channel("c").read_text())
+    for name in "ab":
+        entry = f"<entry><string>Deploy</string><string>{name}();</string></entry>"
+        (folder / f"{name}.xml").write_text(f"<map>{entry}</map>")
+    done = in_folder(w, folder, "validate", code=0)
+    assert "no function b()" in done.stdout and "no function a()" not in done.stdout, done
+    assert "b.xml: the global scripts are used instead of those in a.xml" in done.stderr, done
 
 
 @check

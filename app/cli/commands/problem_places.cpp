@@ -42,6 +42,12 @@ std::optional<FilePlace> ProblemPlaces::placeOf(const ChannelId &channel,
         return m_project->placeOfTemplate(location.item, location.line);
     if (location.part == ProblemPart::GlobalScripts)
         return placeOf({}, scriptNamed(location.item), location.line);
+    // The window opens the transformer for a pair of data types that does not fit.
+    if (problem.kind == ProblemKind::DataType && location.part != ProblemPart::DataTypes) {
+        location = {location.connector, ProblemPart::DataTypes, u"outboundDataType"_s, 0,
+                    location.part == ProblemPart::Transformer ? "transformer"
+                                                              : "responseTransformer"};
+    }
     // A connector may name the setting only in its text, as in "url: the port is missing".
     static const QRegularExpression keyInText(uR"(^([\w/]+):)"_s);
     if (location.part == ProblemPart::Properties && location.item.isEmpty())

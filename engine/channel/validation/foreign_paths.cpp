@@ -6,6 +6,7 @@
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/jdbc_paths.h"
+#include "engine/script/analysis/element_check.h"
 #include "engine/script/analysis/script_tokens.h"
 #include "engine/settings/property_values.h"
 
@@ -103,13 +104,16 @@ std::vector<ChannelProblem> checkScriptPaths(const ChannelConfig &config,
             script.element ? script.element->properties.trimmed("scriptPath") : QString());
         const QByteArray text = script.text.value_or(QByteArray());
         const ScriptTokens tokens(text);
+        ProblemLocation location = script.location;
         for (size_t i = 0; local && i < tokens.size(); ++i) {
-            if (tokens[i].text.startsWith('"') || tokens[i].text.startsWith('\''))
-                local = mapStringLiteral(tokens[i].text, strings);
+            if (!tokens[i].text.startsWith('"') && !tokens[i].text.startsWith('\''))
+                continue;
+            local = mapStringLiteral(tokens[i].text, strings);
+            if (!local && (!script.element || hasOwnScript(*script.element)))
+                location.line = 1 + int(text.first(tokens[i].start).count('\n'));
         }
         if (!local)
-            report.warning(ProblemKind::File, script.location, script.where,
-                           local.error().message + u'.');
+            report.warning(ProblemKind::File, location, script.where, local.error().message + u'.');
     }
     return report.take();
 }
