@@ -108,12 +108,22 @@ std::set<MetaDataId> failingConnectorsOf(const Message &message)
     return ids;
 }
 
+bool reachesDestination(const Message &message)
+{
+    return std::ranges::any_of(message.connectorMessages, [](const ConnectorMessage &row) {
+        return !row.isSource() && row.status != MessageStatus::Filtered;
+    });
+}
+
 // Returns whether the connectors that have stopped failing pass the message on, and the others send
 // what they did. Leaving a message out is no repair.
 bool isPureRepair(const Message &before, const Message &after,
                   const std::vector<TestDifference> &differences)
 {
     static const QStringList outputs{u"status"_s, u"encoded"_s, u"sent"_s, u"settings"_s};
+    if (before.connectorMessages.front().status == MessageStatus::Error
+        && !reachesDestination(after))
+        return false;
     const std::set<MetaDataId> failed = failingConnectorsOf(before);
     QStringList sound;
     for (const ConnectorMessage &row : before.connectorMessages) {

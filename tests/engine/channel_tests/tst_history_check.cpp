@@ -200,6 +200,8 @@ private Q_SLOTS:
         QCOMPARE(verdict(start + "if (id == 'N3') throw 'three';").summary,
                  u"1 repaired, 1 newly failing, 0 with other output, 1 unchanged"_s);
         QCOMPARE(harmOf(m_report).size(), 1);
+        QCOMPARE(verdict(start + "if (id == 'N2') destinationSet.removeAll();").summary,
+                 u"0 repaired, 0 newly failing, 1 with other output, 2 unchanged"_s);
 
         QCOMPARE(verdict(QByteArray(start).replace("'rare', 1", "'rare', 2")).kind,
                  Kind::PartlyChecked);
