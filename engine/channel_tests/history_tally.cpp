@@ -9,9 +9,16 @@
 #include <QDateTime>
 #include <QRegularExpression>
 
+#include <functional>
+
 namespace millrace {
 
 namespace {
+
+bool isFailedDeployment(const TestDifference &difference)
+{
+    return difference.part == u"deploy/error" && !difference.isIgnored;
+}
 
 QByteArray textOf(const ChannelCode &code)
 {
@@ -346,7 +353,9 @@ std::vector<TestDifference> HistoryTally::compareRuns(const ReplayedMessage &bef
                                                 *difference.actual, after.span)
                 && !losesGivenUuid(difference, m_formerCode, raw ? raw->data : QByteArray());
     }
-    std::ranges::copy(std::exchange(m_deployDifferences, {}), std::back_inserter(differences));
+    std::ranges::copy(m_deployDifferences, std::back_inserter(differences));
+    // A channel that cannot be deployed processes none of the later messages either.
+    std::erase_if(m_deployDifferences, std::not_fn(isFailedDeployment));
     return differences;
 }
 
@@ -357,7 +366,8 @@ void HistoryTally::countDirection(const Message &stored, const Message &before,
     const std::set<MetaDataId> fails = failingConnectorsOf(after);
     if (differences.isEqual())
         ++m_report.unchanged;
-    else if (!std::ranges::includes(failed, fails))
+    else if (!std::ranges::includes(failed, fails)
+             || std::ranges::any_of(differences.list, isFailedDeployment))
         ++m_report.newlyFailing;
     else if (failed != fails && !failingConnectorsOf(stored).empty()
              && isPureRepair(before, after, differences.list))

@@ -202,6 +202,8 @@ private Q_SLOTS:
         QCOMPARE(harmOf(m_report).size(), 1);
         QCOMPARE(verdict(start + "if (id == 'N2') destinationSet.removeAll();").summary,
                  u"0 repaired, 0 newly failing, 1 with other output, 2 unchanged"_s);
+        QCOMPARE(verdict(start, {{"deployScript", "throw 'no';"}}).summary,
+                 u"0 repaired, 3 newly failing, 0 with other output, 0 unchanged"_s);
 
         QCOMPARE(verdict(QByteArray(start).replace("'rare', 1", "'rare', 2")).kind,
                  Kind::PartlyChecked);
