@@ -15,10 +15,12 @@ QStringList assumptionsIn(const PreviewResult &trace, const ChannelConfig &chann
         if (context == CodeContext::GlobalDeploy || context == CodeContext::Deploy)
             sentences += u"%1 has failed: %2"_s.arg(error.position.toString(channel), error.text);
     }
-    for (const MissingKey &key : trace.missingKeys)
-        sentences +=
-            u"%1 had no value. If another channel sets it, add it to the test's maps."_s.arg(
-                key.toString());
+    for (const MissingKey &key : trace.missingKeys) {
+        const QString remedy = key.function == u"$cfg"
+            ? u"If it should have one, add it to the configuration map."_s
+            : u"If another channel sets it, add it to the test's maps."_s;
+        sentences += u"%1 had no value. %2"_s.arg(key.toString(), remedy);
+    }
     for (const ListedCall &call : trace.calls) {
         if (call.handling != ListedCall::Handling::Skipped)
             continue;

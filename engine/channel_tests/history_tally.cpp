@@ -279,7 +279,7 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
             countDirection(message, before->message, rerun.message, differences);
     } else if (lacksKeys && m_baseline && m_version == Version::Unedited) {
         ++m_report.notReproduced;
-        excuse(u"A script has read a key that the global maps here lack"_s);
+        excuse(u"A script has read a key that the maps here lack"_s);
     } else if (!isReproduced && knowsVersion && m_version == Version::Unedited) {
         ++m_report.notReproduced;
         if (isOlder)

@@ -42,9 +42,12 @@ QStringList limitsOfReplay(const HistoryCheckReport &report)
         u"%1 failed both on the server and here. Whether the cause is the same could not be checked."_s);
     add(report.notReproduced,
         u"For %1, the channel has another result here than the stored one, even without an edit."_s);
-    for (const MissingKey &key : report.missingKeys)
-        limits += u"%1 has no value here. On the server, another channel may have set it."_s.arg(
-            key.toString());
+    for (const MissingKey &key : report.missingKeys) {
+        const QString there = key.function == u"$cfg"
+            ? u"If the server has one, pull its configuration map."_s
+            : u"On the server, another channel may have set it."_s;
+        limits += u"%1 has no value here. %2"_s.arg(key.toString(), there);
+    }
     limits.removeDuplicates();
     if (report.repaired > 0 && report.succeeded == 0)
         limits += u"No message that had succeeded was checked, so the edit may break those."_s;

@@ -51,9 +51,11 @@ def a_recording_says_what_it_has_assumed(box):
             'org.postgresql.Driver', 'jdbc:postgresql://127.0.0.1:1/lab', 'lab', 'lab');
         if (db.executeUpdate('update visits set seen = 1') == 0)
             db.executeUpdate('insert into visits values (1)');
+        if (!globalChannelMap.containsKey('seen')) $c('site', $cfg('site'));
         throw 'no such ward';
     """
     said = record(box, step)
+    assert "$gc('seen') had no value" in said and "$cfg('site') had no value" in said, said
     for expected in "$g('NEXT')", "route null", "seen = 1", "changed 1 row", "no such ward":
         assert expected in said, said
 

@@ -138,10 +138,15 @@ public:
     {
         if (m_kind == MapKind::Channel && !m_isView && exists() && !contains(key))
             return MapAccess(m_context, MapKind::Source).get(key);
-        const auto &onMissingKey = m_host.environment().onMissingKey;
-        if (onMissingKey && m_store.shared && !contains(key))
-            onMissingKey(m_kind == MapKind::Global ? u"$g"_s : u"$gc"_s, key);
+        reportIfMissing(key);
         return get(resolved(key));
+    }
+
+    // Implements containsKey() for scripts.
+    bool hasKey(const QString &key) const
+    {
+        reportIfMissing(key);
+        return contains(resolved(key));
     }
 
     // Returns the previous value.
@@ -236,6 +241,18 @@ public:
     bool isWritable() const { return m_store.writable || m_store.shared; }
 
 private:
+    // Tells a preview of a key that a server may have, because no message puts it.
+    void reportIfMissing(const QString &key) const
+    {
+        const auto &onMissingKey = m_host.environment().onMissingKey;
+        if (!onMissingKey || contains(key))
+            return;
+        if (m_store.shared)
+            onMissingKey(m_kind == MapKind::Global ? u"$g"_s : u"$gc"_s, key);
+        else if (m_kind == MapKind::Configuration)
+            onMissingKey(u"$cfg"_s, key);
+    }
+
     // Maps are writable only during a run, and every run has a budget.
     static bool retain(qint64 bytes) { return Budget::current()->tryRetain(bytes); }
 
@@ -389,7 +406,7 @@ JSValue mapContainsKey(JSContext *context, JSValueConst self, int argc, JSValueC
     if (!js::toQString(context, argv[0], key))
         return JS_EXCEPTION;
     const MapAccess map(context, *object);
-    return JS_NewBool(context, map.contains(map.resolved(key)));
+    return JS_NewBool(context, map.hasKey(key));
 }
 
 JSValue mapSize(JSContext *context, JSValueConst self, int, JSValueConst *)
