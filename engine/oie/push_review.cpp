@@ -5,6 +5,8 @@
 #include "engine/oie/packed_code.h"
 #include "engine/oie/proof.h"
 
+#include <QRegularExpression>
+
 #include <limits>
 
 namespace millrace::oie {
@@ -100,6 +102,33 @@ Result<std::vector<CodeTemplateLibrary>> librariesAfter(const PushRecord &push,
     return libraries;
 }
 
+QByteArray settingsAndTemplatesOf(const PropertyTree *channel, const ChannelId &id,
+                                  const std::vector<CodeTemplateLibrary> &libraries)
+{
+    if (!channel)
+        return {};
+    QByteArray text = writeProperties(*channel);
+    for (const CodeTemplate &each : codeTemplatesOf(id, libraries))
+        text += each.code;
+    return text;
+}
+
+// Returns the keys that only `after` names, in quotes or as a ${variable}.
+QStringList newlyUsedKeys(const ConfigurationMap &map, const QByteArray &before,
+                          const QByteArray &after)
+{
+    const QString was = QString::fromUtf8(before);
+    const QString is = QString::fromUtf8(after);
+    QStringList keys;
+    for (const ConfigurationEntry &entry : map) {
+        const QRegularExpression use(uR"((?:['"{]|&apos;|&quot;)%1(?:['"}]|&apos;|&quot;))"_s.arg(
+            QRegularExpression::escape(entry.key)));
+        if (is.contains(use) && !was.contains(use))
+            keys += entry.key;
+    }
+    return keys;
+}
+
 // The other channels are proved as the server has them, because their edits here are not pushed.
 Result<void> proveOtherUsers(const PushPlan &plan, const ServerState &server,
                              const std::vector<CodeTemplateLibrary> &libraries,
@@ -173,6 +202,14 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
     // Only what is pushed counts, which the global scripts here are not.
     ASSIGN_OR_RETURN(const std::vector<CodeTemplateLibrary> libraries,
                      librariesAfter(plan.record, server, workbench));
+    const QStringList keys = newlyUsedKeys(
+        workbench.configuration.configurationMap(),
+        settingsAndTemplatesOf(server.channel(id), id, server.libraries),
+        settingsAndTemplatesOf(&channel.document, id, libraries));
+    if (!keys.isEmpty())
+        review.warnings +=
+            u"The checks have used the configuration map of this workspace, which is not pushed. Make sure that the server has these keys: %1."_s
+                .arg(keys.join(u", "_s));
     const std::map<ChannelId, ChannelCode> pushed{
         {id, ChannelCode{channel, libraries, server.globalScripts}}};
     ASSIGN_OR_RETURN(const Proof proof,

@@ -135,6 +135,19 @@ def only_harm_needs_consent(box):
 
 
 @check
+def a_new_configuration_key_is_named(box):
+    prepare(box, "good", "bad")
+    box.edit_here(SCRIPT, "if (msg == 'bad') msg += $cfg('ward');")
+    said = box.do("push")
+    assert "PARTLY CHECKED" in said and "$cfg('ward') has no value" in said, said
+    file = box.folder / "configuration.properties"
+    file.write_text("ward=north\nunused=1\n")
+    box.run("import", "--accept", "all", file)
+    said = box.do("push")
+    assert "REPAIRED" in said and "the server has these keys: ward." in said, said
+
+
+@check
 def syntax_that_oie_cannot_compile_is_refused(box):
     box.save_template(WARD)
     prepare(box)
