@@ -61,7 +61,8 @@ class tst_RoomForScripts : public QObject
         const CodeArea *area = m_person->area();
         const int right = area->viewport()->width() - area->send(CodeArea::SCI_GETMARGINRIGHT);
         int columns = 0;
-        while (area->pointAt(columns + 1).x() <= right && area->lineOf(columns + 1) == 0)
+        while (columns < area->send(CodeArea::SCI_GETLINEENDPOSITION, 0)
+               && area->pointAt(columns + 1).x() <= right)
             ++columns;
         return {columns, area->viewport()->height() / area->send(CodeArea::SCI_TEXTHEIGHT)};
     }
@@ -195,7 +196,7 @@ private Q_SLOTS:
 
     void treesAppearWhenNeededAndCollapse()
     {
-        start(threeSteps("tmp.birthDate = '1944-02-11';"));
+        start(threeSteps("tmp.birthDate = '1944-02-11'; // " + QByteArray(100, 'x')));
         QVERIFY(!m_person->find("outboundTree"));
         const int wide = m_person->editor()->width();
         QVERIFY(m_person->chooseFromMenu("outboundType", {u"JSON"_s}));
