@@ -32,6 +32,9 @@ STEP = "com.mirth.connect.plugins.javascriptstep.JavaScriptStep"
 RULE = "com.mirth.connect.plugins.javascriptrule.JavaScriptRule"
 TEMPLATE = ".//codeTemplate/properties/code"
 ATTACHMENTS = "properties/attachmentProperties/"
+ATTACHMENT_HANDLER = (
+    "com.mirth.connect.server.attachments.javascript.JavaScriptAttachmentHandlerProvider"
+)
 TARGET, OTHER_TARGET = (f"00000000-0000-4000-8000-00000000000{digit}" for digit in "ab")
 
 
@@ -122,6 +125,7 @@ class Channel:
             self.tree.find("nextMetaDataId").text = "3"
             self.tree.find(SOURCE + "/processBatch").text = "true"
             self.tree.find(ATTACHMENTS + "type").text = "JavaScript"
+            ET.SubElement(self.tree.find(ATTACHMENTS + "."), "className").text = ATTACHMENT_HANDLER
             entry = ET.SubElement(self.tree.find(ATTACHMENTS + "properties"), "entry")
             for text in "javascript.script", "":
                 ET.SubElement(entry, "string").text = text
