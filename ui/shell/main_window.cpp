@@ -448,6 +448,7 @@ void MainWindow::makePageCommands()
 {
     m_registry->add(u"file.save"_s, {tr("&Save"), {}, u"Ctrl+S"_s, tr("Save the current page")},
                     [this] { m_unsaved->save(); });
+    new CellTyping(this, [this] { currentTextChanged(); });
     m_registry->add(u"file.saveAll"_s,
                     {tr("Save &all"), {}, u"Ctrl+Shift+S"_s, tr("Save all open pages")},
                     [this] { m_unsaved->saveAll(); });
@@ -761,7 +762,8 @@ void MainWindow::currentTextChanged()
 {
     const Page *page = m_pages->current();
     m_status->setPageText(page ? page->statusText() : QString());
-    m_registry->find(u"file.save"_s)->setEnabled(m_pages->modifiedInCurrentTab());
+    m_registry->find(u"file.save"_s)
+        ->setEnabled(m_pages->modifiedInCurrentTab() || isCellBeingTyped(this));
     QList<NavigationTarget> modified;
     for (const Page *each : m_pages->modifiedPages())
         modified << each->location();

@@ -41,6 +41,12 @@ void commitEditedCell()
         view->setFocus(); // The delegate commits when its editor loses the focus.
 }
 
+bool isCellBeingTyped(const QWidget *widget)
+{
+    const auto *line = qobject_cast<QLineEdit *>(QApplication::focusWidget());
+    return viewAround(line) && line->isModified() && line->window() == widget->window();
+}
+
 CellTyping::CellTyping(QWidget *owner, std::function<void()> changed)
     : QObject(owner), m_owner(owner), m_changed(std::move(changed))
 {
@@ -55,9 +61,7 @@ CellTyping::CellTyping(QWidget *owner, std::function<void()> changed)
 
 void CellTyping::update()
 {
-    const auto *line = qobject_cast<QLineEdit *>(QApplication::focusWidget());
-    const bool isActive = viewAround(line) && line->isModified()
-        && line->window() == m_owner->window();
+    const bool isActive = isCellBeingTyped(m_owner);
     if (std::exchange(m_isActive, isActive) != isActive)
         m_changed();
 }

@@ -17,6 +17,9 @@ QWidget *focusTarget(QWidget *pane);
 /// a command that saves or closes must call this first. UI thread only.
 void commitEditedCell();
 
+/// Returns whether a table cell in the window of `widget` has typed text that is not committed.
+bool isCellBeingTyped(const QWidget *widget);
+
 /// Tells a Save button that a table cell in its window has text that is not committed yet. UI
 /// thread only.
 class CellTyping : public QObject
