@@ -14,6 +14,8 @@
 #include "engine/services/request_runner.h"
 #include "engine/workspace/channel_repository.h"
 
+#include <QScopeGuard>
+
 namespace millrace {
 
 namespace {
@@ -35,6 +37,17 @@ bool searchesUnstoredStages(const MessageQuery &query, StorageMode mode)
             return condition.types.empty() ? mode == StorageMode::Disabled
                                            : std::ranges::none_of(condition.types, isStored);
         });
+}
+
+// Returns a guard that emits messagesChanged(). A deletion needs it, because it leaves the counts
+// that ChangeNotifier watches as they are.
+auto announcingChange(MessageService &service, const ChannelId &id)
+{
+    return qScopeGuard([&service, id] {
+        QMetaObject::invokeMethod(
+            &service, [&service, id] { Q_EMIT service.messagesChanged({id}); },
+            Qt::QueuedConnection);
+    });
 }
 
 } // namespace
@@ -215,6 +228,7 @@ QFuture<Result<std::vector<ReprocessJob>>> LocalMessageService::reprocessJobs(
 QFuture<Result<qint64>> LocalMessageService::deleteMessages(const DeleteRequest &request)
 {
     const auto work = [this, request](const JobControl &control) -> Result<qint64> {
+        const auto announce = announcingChange(*this, request.messages.query.channelId);
         ASSIGN_OR_RETURN(const auto counts, m_jobs.deleteMessages(request, control));
         return counts.messages;
     };
@@ -224,9 +238,12 @@ QFuture<Result<qint64>> LocalMessageService::deleteMessages(const DeleteRequest 
 
 QFuture<Result<void>> LocalMessageService::deleteAllMessages(const DeleteAllRequest &request)
 {
-    return m_runner.job(
-        u"Message Delete Thread"_s, channelAudit(u"Remove all messages"_s, request.channelId),
-        [this, request](const JobControl &control) { return m_jobs.deleteAll(request, control); });
+    return m_runner.job(u"Message Delete Thread"_s,
+                        channelAudit(u"Remove all messages"_s, request.channelId),
+                        [this, request](const JobControl &control) {
+                            const auto announce = announcingChange(*this, request.channelId);
+                            return m_jobs.deleteAll(request, control);
+                        });
 }
 
 QFuture<Result<qint64>> LocalMessageService::exportMessages(const ExportRequest &request)
