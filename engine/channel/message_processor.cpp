@@ -16,6 +16,7 @@
 #include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/unfinished_message.h"
+#include "engine/model/as4_summary.h"
 #include "engine/model/repair_records.h"
 #include "engine/model/skipped_destination.h"
 
@@ -71,20 +72,6 @@ void recordSkippedDestinations(const CompiledChannel &compiled,
         skipped.back().orderId = position.orderId;
     }
     setSkippedDestinations(sourceMap, skipped);
-}
-
-// A transfer of version 1.1 does not know its destination. Returns whether `chosen` has all that
-// can have made it, enabled or not: the AS4 Senders, or any if none is left.
-bool coversUnknownTransfers(const ChannelConfig &channel, const std::vector<MetaDataId> &chosen)
-{
-    const auto isAs4 = [](const ConnectorConfig &destination) {
-        return destination.transportName == "AS4 Sender"_L1;
-    };
-    const bool hasAs4 = std::ranges::any_of(channel.destinations, isAs4);
-    return std::ranges::all_of(channel.destinations, [&](const ConnectorConfig &destination) {
-        return (hasAs4 && !isAs4(destination))
-            || std::ranges::count(chosen, destination.metaDataId) > 0;
-    });
 }
 
 } // namespace
@@ -372,7 +359,8 @@ void MessageProcessor::takeOverFailures(WriteBatch &batch) const
     WriteBatch::ResolveFailures failures{m_source.messageId, m_reprocessing->copies,
                                          destinationSet(), false};
     failures.earlier.push_back(m_reprocessing->messageId);
-    failures.includesTransfers = coversUnknownTransfers(m_compiled.config, failures.connectors);
+    failures.includesTransfers = as4::coversUnknownTransfers(m_compiled.config,
+                                                             failures.connectors);
     if (failures.connectors.size() == m_compiled.destinations.size())
         failures.connectors.push_back(sourceMetaDataId);
     std::ranges::copy(m_reprocessing->repaired, std::back_inserter(failures.connectors));

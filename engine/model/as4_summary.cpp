@@ -3,6 +3,7 @@
 
 #include <QDataStream>
 
+#include <algorithm>
 #include <tuple>
 
 namespace millrace::as4 {
@@ -37,6 +38,18 @@ bool readSummary(QDataStream &stream, Transfer &transfer)
     stream >> format;
     std::apply([&](auto &...fields) { (stream >> ... >> fields); }, summaryFields(transfer));
     return format == recordFormat && stream.status() == QDataStream::Ok;
+}
+
+bool coversUnknownTransfers(const ChannelConfig &channel, const std::vector<MetaDataId> &chosen)
+{
+    const auto isAs4 = [](const ConnectorConfig &destination) {
+        return destination.transportName == u"AS4 Sender";
+    };
+    const bool hasAs4 = std::ranges::any_of(channel.destinations, isAs4);
+    return std::ranges::all_of(channel.destinations, [&](const ConnectorConfig &destination) {
+        return (hasAs4 && !isAs4(destination))
+            || std::ranges::count(chosen, destination.metaDataId) > 0;
+    });
 }
 
 } // namespace millrace::as4

@@ -5,6 +5,7 @@
 /// The stored form of an as4::Transfer, with which its record begins. The functions are reentrant.
 
 #include "engine/model/as4.h"
+#include "engine/model/channel_config.h"
 
 class QDataStream;
 
@@ -14,5 +15,9 @@ namespace millrace::as4 {
 void writeSummary(QDataStream &stream, const Transfer &transfer);
 /// Sets the version of `stream`, and reads `transfer`. Returns false if the data is damaged.
 bool readSummary(QDataStream &stream, Transfer &transfer);
+
+/// A transfer that version 1.1 has stored does not know its destination. Returns whether `chosen`
+/// has all that can have made it, enabled or not: the AS4 Senders, or any if none is left.
+bool coversUnknownTransfers(const ChannelConfig &channel, const std::vector<MetaDataId> &chosen);
 
 } // namespace millrace::as4
