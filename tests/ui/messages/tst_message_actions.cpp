@@ -106,6 +106,7 @@ private Q_SLOTS:
     void exportsAndImportsWholeMessages();
     void exportsOneContentByteForByte();
     void deletesSelection();
+    void formClosesWhenOtherMessagesAreChosen();
     void deletesAllThatMatch();
     void deletesOneQueueAndSaysSo();
     void resendsTheRawContent();
@@ -690,6 +691,33 @@ void tst_MessageActions::deletesSelection()
     QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(model()->idAt(0), MessageId(4));
     QCOMPARE(model()->idAt(1), MessageId(1));
+}
+
+void tst_MessageActions::formClosesWhenOtherMessagesAreChosen()
+{
+    using enum MessageActions::Command;
+    send(1, 3);
+    open();
+    QVERIFY(waitForIdle());
+    const std::function<void()> changes[] = {
+        [this] { select({1}); },
+        [this] { QTest::keyClick(find<QLineEdit>("filterLine"), Qt::Key_Return); },
+        [this] { m_browser->setFilterText(u"id:1..3"_s); },
+        [this] { m_browser->showMessage(1); },
+    };
+    const MessageActions *actions = m_browser->messageActions();
+    for (const MessageActions::Command command : {Delete, Export, Resend}) {
+        for (const std::function<void()> &change : changes) {
+            focusTable();
+            select({0});
+            actions->action(command)->trigger();
+            QVERIFY(waitForIdle());
+            QVERIFY(actions->panel()->isVisible());
+            change();
+            QVERIFY(actions->panel()->isHidden());
+            QVERIFY(waitForIdle());
+        }
+    }
 }
 
 void tst_MessageActions::deletesAllThatMatch()

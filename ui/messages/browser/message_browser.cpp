@@ -173,7 +173,8 @@ MessageBrowser::~MessageBrowser()
 
 void MessageBrowser::setChannels(const std::vector<ChannelId> &ids)
 {
-    m_searchedIds = ids;
+    if (std::exchange(m_searchedIds, ids) != ids)
+        m_actions->panel()->dismiss();
     loadChannel();
     runFilter();
 }
@@ -394,7 +395,15 @@ void MessageBrowser::connectSearchBar()
     connect(m_searchBar, &SearchBar::liveChanged, this, [this](bool isLive) {
         m_model->setLive(isLive ? MessageListModel::Live::On : MessageListModel::Live::Off);
     });
-    connect(m_filterLine, &FilterLine::run, this, &MessageBrowser::runFilter);
+    // An open form would still apply to the messages of the earlier search.
+    const auto searchAgain = [this] {
+        const bool isTyping = m_filterLine->hasFocus();
+        m_actions->panel()->dismiss();
+        if (isTyping)
+            m_filterLine->setFocus(Qt::OtherFocusReason);
+        runFilter();
+    };
+    connect(m_filterLine, &FilterLine::run, this, searchAgain);
     m_filterLine->setColumnValues([this](const QString &column) {
         return isMaskOn() ? QStringList() : m_model->valuesOf(column);
     });
@@ -406,7 +415,7 @@ void MessageBrowser::connectSearchBar()
     });
     auto *reload = new QShortcut(QKeySequence(Qt::Key_F5), this);
     reload->setContext(Qt::WidgetWithChildrenShortcut);
-    connect(reload, &QShortcut::activated, this, &MessageBrowser::runFilter);
+    connect(reload, &QShortcut::activated, this, searchAgain);
 }
 
 void MessageBrowser::connectActions()
@@ -504,6 +513,12 @@ void MessageBrowser::connectActions()
                 runFilter();
             });
     connect(m_actions, &MessageActions::done, this, &MessageBrowser::jobEnded);
+    // A form applies to the rows that were selected when it opened. Without the focus, the change
+    // is not the user's, and comes from a refresh or from one of the form's own links.
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        if (m_table->hasFocus())
+            m_actions->panel()->dismiss();
+    });
     connect(m_actions->panel(), &JobPanel::dismissed, m_table,
             [this] { m_table->setFocus(Qt::OtherFocusReason); });
 }
@@ -924,6 +939,7 @@ void MessageBrowser::rowsArrived()
 
 void MessageBrowser::showMessage(MessageId id)
 {
+    m_actions->panel()->dismiss();
     setView(View::List);
     const QModelIndex row = rowOf(id);
     if (row.isValid()) {
@@ -947,6 +963,7 @@ void MessageBrowser::setFilter(const std::vector<MessageStatus> &statuses,
 
 void MessageBrowser::setFilterText(const QString &line)
 {
+    m_actions->panel()->dismiss();
     setView(View::List);
     m_filterLine->setText(line);
     if (!m_filterLine->text().isEmpty()) // Clearing the text has already run the filter.
