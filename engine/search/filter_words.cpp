@@ -63,13 +63,20 @@ void readKey(const QString &line, int &at, FilterTerm &term)
     term.keyLength = at - term.start;
 }
 
+// Mail programs and word processors replace the quotes around a phrase with these.
+bool isTypographicQuote(QChar c)
+{
+    return c == u'“' || c == u'”' || c == u'„';
+}
+
 void readValue(const QString &line, int &at, FilterTerm &term)
 {
+    const bool isTypographic = at < line.size() && isTypographicQuote(line[at]);
     bool inQuotes = false;
     qsizetype choiceStart = 0;
     for (; at < line.size() && (inQuotes || !line[at].isSpace()); ++at) {
-        const bool isQuote = line[at] == QLatin1Char('"');
-        if (isQuote && inQuotes && at + 1 < line.size() && line[at + 1] == QLatin1Char('"')) {
+        const bool isQuote = isTypographic ? isTypographicQuote(line[at]) : line[at] == u'"';
+        if (isQuote && inQuotes && at + 1 < line.size() && line[at + 1] == line[at]) {
             term.value += line[++at];
         } else if (isQuote) {
             inQuotes = !inQuotes;
@@ -244,6 +251,7 @@ QString quotedFilterValue(const QString &value)
 {
     const bool isPlain = !value.isEmpty() && !value.contains(QLatin1Char('"'))
         && !value.contains(u',') && !value.startsWith(QLatin1Char('-'))
+        && !isTypographicQuote(value.front())
         && std::none_of(value.begin(), value.end(), [](QChar c) { return c.isSpace(); });
     return isPlain ? value
                    : QLatin1Char('"')

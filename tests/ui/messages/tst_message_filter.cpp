@@ -192,6 +192,8 @@ void tst_MessageFilter::asks_data()
     row("processed:no", "no processed");
     row("-processed:no", "processed");
     row("TESTFAMILY GIVEN", "text 'TESTFAMILY'; text 'GIVEN'");
+    row("“Jane Doe” „Doe, John“", "text 'Jane Doe'; text 'Doe, John'");
+    row("\"“a” b\"", "text '“a” b'");
     row("Doe, Jane ,", "text 'Doe'; text 'Jane'");
     row("\"Doe,\" 1,5", "text 'Doe,'; text '1,5'");
     row("a status:S b", "status S; text 'a'; text 'b'");
@@ -424,6 +426,7 @@ void tst_MessageFilter::termsAreReadBack()
     const MetaDataColumn &mrn = config.metaDataColumns[0], &weight = config.metaDataColumns[1],
                          &admitted = config.metaDataColumns[3];
     QCOMPARE(read(columnTerm(mrn, u"a \"b\" c"_s, Wanted::Present)), u"MRN = a \"b\" c"_s);
+    QCOMPARE(read(columnTerm(mrn, u"“a”"_s, Wanted::Present)), u"MRN = “a”"_s);
     QCOMPARE(read(columnTerm(mrn, u"12*"_s, Wanted::Present)), u"MRN = 12* exactly"_s);
     QCOMPARE(read(columnTerm(mrn, u"x"_s, Wanted::Absent)), u"not MRN = x"_s);
     QCOMPARE(read(columnTerm(mrn, {}, Wanted::Present)), u"not MRN has value"_s);
