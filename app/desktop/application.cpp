@@ -9,6 +9,7 @@
 #include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/log_buffer.h"
 #include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
 #include "engine/services/workspace_damage.h"
@@ -185,6 +186,7 @@ Result<void> Application::openWorkspace(const QString &chosen, const QString &ke
     options.keyFile = keyFile;
     options.keyring = std::make_shared<DesktopKeyring>();
     options.haltTimeout = EngineProcess::haltTimeout;
+    const qint64 logBeforeOpening = Log::position();
     auto opened = openOrOfferRepair(options);
     if (!opened && opened.error().code == ErrorCode::Busy) {
         const Result<void> attached = attach([folder] { return connectToEngine(folder); }, {},
@@ -203,7 +205,12 @@ Result<void> Application::openWorkspace(const QString &chosen, const QString &ke
     }
 
     const bool isSafeStart = QFile::exists(startMarkerIn(folder)) && asksForSafeStart();
+    const qint64 logAfterOpening = Log::position();
+    const bool replacesAnother = m_window != nullptr;
     close();
+    // The other workspace's entries may quote its messages, and would link to those of this one.
+    if (replacesAnother)
+        Log::keepBetween(logBeforeOpening, logAfterOpening);
     m_isSafeStart = isSafeStart;
     m_engine = std::move(*opened);
     (void)writeFileAtomically(startMarkerIn(folder), {},

@@ -2,6 +2,7 @@
 #include "engine/base/log.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log_buffer.h"
 #include "engine/base/log_format.h"
 #include "engine/base/log_redirect.h"
 #include "engine/base/private_files.h"
@@ -324,6 +325,20 @@ std::vector<LogEntry> Log::after(qint64 number)
             entries.push_back(entry);
     }
     return entries;
+}
+
+qint64 Log::position()
+{
+    const std::lock_guard lock(sinks().mutex);
+    return sinks().lastNumber;
+}
+
+void Log::keepBetween(qint64 from, qint64 to)
+{
+    const std::lock_guard lock(sinks().mutex);
+    std::erase_if(sinks().ring, [from, to](const LogEntry &entry) {
+        return entry.number <= from || entry.number > to;
+    });
 }
 
 } // namespace millrace

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/desktop/application.h"
+#include "engine/base/log.h"
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -67,6 +68,28 @@ private Q_SLOTS:
                 Engine::open({.dataDir = QFileInfo(home.filePath(databases[0])).path()}));
             QCOMPARE(engine->channels().channelIdByName(QString::fromLatin1(name)), u"a"_s);
         }
+    }
+
+    void forgetsTheLogOfThePreviousWorkspace()
+    {
+        TestWorkspace first;
+        TestWorkspace second;
+        ui::test::Workspace::useSettings(first.path(u"settings"_s));
+        first.close();
+        second.close();
+        const auto count = [](const QString &text) {
+            return int(std::ranges::count(Log::after(0), text, &LogEntry::text));
+        };
+        Application application;
+        QVERIFY(application.openWorkspace(first.path(u"data"_s)));
+        Log::info("test", u"In the first"_s);
+        QVERIFY(!application.openWorkspace(first.path(u"data/millrace.db/none"_s)));
+        QCOMPARE(count(u"In the first"_s), 1);
+
+        QVERIFY(application.openWorkspace(second.path(u"data"_s)));
+        Log::info("test", u"In the second"_s);
+        QCOMPARE(count(u"In the first"_s), 0);
+        QCOMPARE(count(u"In the second"_s), 1);
     }
 
     void offersASafeStartAfterACrash()
