@@ -56,6 +56,7 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
         mapping/table.cpp
         mapping/table_problems.cpp
         mapping/template_items.cpp
+        message_file.cpp
         patient_fields.cpp
         schema_file.cpp
         scripts.cpp

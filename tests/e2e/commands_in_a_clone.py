@@ -325,5 +325,19 @@ def the_shell_completes_channels_and_choices(w):
     assert "--watch" in offered("test", "--accept", "--w")
 
 
+@check
+def a_sample_is_read_in_the_encoding_of_the_source(w):
+    source = "TCP Listener", "TcpReceiver", {"charsetEncoding": "ISO-8859-1"}
+    w.run("import", w.channel("lab", source, step="msg = msg.toUpperCase();"))
+    for encoding in "latin-1", "utf-8":
+        (file := w.folder / encoding).write_bytes("Müller".encode(encoding))
+        message = json.loads(w.output("preview", "--channel", "lab", file))
+        assert "MÜLLER" in str(message["connectorMessages"][0]["content"]["encoded"]), message
+    recorded = w.output(
+        "test", "--channel", "lab", "--record", "a", "--input", w.folder / "latin-1"
+    )
+    assert "warning" not in recorded, recorded
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox))

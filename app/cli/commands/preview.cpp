@@ -5,6 +5,7 @@
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/terminal.h"
 #include "app/cli/message_json.h"
+#include "engine/authoring/message_file.h"
 #include "engine/authoring/sent_content.h"
 #include "engine/base/literals.h"
 
@@ -65,7 +66,8 @@ Result<void> completeRequest(const CommandLine &line, const OpenedWorkspace &wor
     request.setup.channel = std::move(channel);
     for (qsizetype i = 0; i < line.files.size(); ++i) {
         ASSIGN_OR_RETURN(const QByteArray content, readInput(line.files[i]));
-        request.inputs[size_t(i)].content = content;
+        request.inputs[size_t(i)].content = authoring::decodeMessageFile(
+            content, request.setup.channel.source);
     }
     return {};
 }

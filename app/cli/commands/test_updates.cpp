@@ -4,6 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/test_report.h"
+#include "engine/authoring/message_file.h"
 #include "engine/base/literals.h"
 
 namespace millrace::commands {
@@ -12,10 +13,11 @@ namespace {
 
 // Returns the test to record, without its results.
 Result<ChannelTest> testToRecord(const CommandLine &line, const EngineServices &services,
-                                 const ChannelId &channel)
+                                 const ChannelConfig &channel)
 {
     const QString name = line.value(u"--record"_s).trimmed();
-    ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests, services.tests.tests(channel).result());
+    ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests,
+                     services.tests.tests(channel.id).result());
     const std::optional<ChannelTest> existing = findItemBy(tests, &ChannelTest::name, name);
     if (existing && line.has(u"--input"_s)) {
         return Error{
@@ -28,7 +30,8 @@ Result<ChannelTest> testToRecord(const CommandLine &line, const EngineServices &
     }
     ChannelTest test = existing.value_or(ChannelTest{.name = name});
     if (!existing) {
-        ASSIGN_OR_RETURN(test.input, readInput(line.value(u"--input"_s)));
+        ASSIGN_OR_RETURN(const QByteArray content, readInput(line.value(u"--input"_s)));
+        test.input = authoring::decodeMessageFile(content, channel.source);
     }
     ASSIGN_OR_RETURN(const ValueMap sourceMap, sourceMapValues(line));
     test.sourceMap.insert(sourceMap);
@@ -91,7 +94,7 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
     PreviewSetup setup = given;
     setup.recorded = line.has(u"--record-calls"_s) ? recordableEffects
                                                    : setup.allowed & recordableEffects;
-    ASSIGN_OR_RETURN(ChannelTest test, testToRecord(line, services, setup.channel.id));
+    ASSIGN_OR_RETURN(ChannelTest test, testToRecord(line, services, setup.channel));
     if (line.has(u"--deidentify"_s)) {
         if (setup.recorded) { // The peers know only the real patient.
             ASSIGN_OR_RETURN(const TestRecording real,
