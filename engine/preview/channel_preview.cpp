@@ -313,7 +313,7 @@ void ChannelPreview::receiveLogEntry(const LogEntry &entry) const
 {
     if (entry.level < LogLevel::Warning || !entry.field(u"category").isEmpty())
         return;
-    const QString reason = entry.field(u"reason");
+    const QString reason = entry.field(u"reason") + entry.field(u"warning"); // It has at most one.
     m_trace->addLogEntry(
         {entry.level, reason.isEmpty() ? entry.text : entry.text + u": "_s + reason, {}});
 }

@@ -339,5 +339,13 @@ def a_sample_is_read_in_the_encoding_of_the_source(w):
     assert "warning" not in recorded, recorded
 
 
+@check
+def a_new_test_names_the_warning_of_its_message(w):
+    w.run("import", w.channel("lab"))
+    (file := w.folder / "broken").write_bytes(b"\xff")
+    recorded = w.output("test", "--channel", "lab", "--record", "a", "--input", file)
+    assert "bytes that are invalid" in recorded, recorded
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox))
