@@ -111,6 +111,12 @@ def records_again_for_existing_tests_and_into_a_file(w):
     expect(encoded(w.run_in(w.repo, *preview)), "b")
     (w.folder / "calls.json").write_text("{\n[")
     assert "calls.json: line 2" in w.run_in(w.repo, *preview, code=2).stderr
+    w.run_in(w.repo, *preview, "--record-calls", code=2)
+    expect((w.folder / "calls.json").read_text(), "{\n[")
+    (w.folder / "calls.json").unlink()
+    (w.folder / "calls.json").symlink_to(w.folder / "elsewhere")
+    assert "symbolic link" in w.run_in(w.repo, *preview, "--record-calls", code=2).stderr
+    assert not (w.folder / "elsewhere").exists()
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/engine_access.h"
+#include "app/cli/commands/report_file.h"
 #include "app/cli/message_selection.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
@@ -72,6 +73,8 @@ Result<void> readCallOptions(const CommandLine &line, PreviewSetup &setup)
     if (line.has(u"--record-calls"_s)) {
         if (path.isEmpty())
             return Error{ErrorCode::Invalid, u"--record-calls needs --calls FILE"_s};
+        // An existing file is replaced only if it can be read as a recording, below.
+        RETURN_IF_ERROR(checkNotRedirected(path));
         setup.recorded = recordableEffects;
     }
     if (path.isEmpty() || (setup.recorded && !QFile::exists(path)))

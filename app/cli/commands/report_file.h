@@ -25,13 +25,20 @@ inline bool isRedirectedByLink(const QString &path)
             && !QString(folder + u'/').startsWith(current));
 }
 
-/// Like checkTargetFile(), for a report that each run writes anew. It may replace only an earlier
-/// report, which has `marker` near its start, and fails with Invalid if isRedirectedByLink().
-inline Result<void> checkReportFile(const QString &path, QByteArrayView marker)
+/// Fails with Invalid if isRedirectedByLink().
+inline Result<void> checkNotRedirected(const QString &path)
 {
     if (isRedirectedByLink(path))
         return Error{ErrorCode::Invalid,
                      u"%1 leads through a symbolic link; enter the real path"_s.arg(path)};
+    return {};
+}
+
+/// Like checkTargetFile(), for a report that each run writes anew. It may replace only an earlier
+/// report, which has `marker` near its start, and fails with Invalid if isRedirectedByLink().
+inline Result<void> checkReportFile(const QString &path, QByteArrayView marker)
+{
+    RETURN_IF_ERROR(checkNotRedirected(path));
     constexpr qint64 headBytes = 200;
     QFile file(path);
     const bool isReport = QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly)
