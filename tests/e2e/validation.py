@@ -733,5 +733,15 @@ def the_embedded_broker_needs_a_queue_only_on_a_database_server(w):
     )
 
 
+@check
+def a_longer_word_in_another_channel_sets_no_variable(w):
+    settings = {"remoteAddress": "127.0.0.1", "remotePort": "${lis.port}"}
+    w.run("import", w.channel("a", destination=("TCP Sender", "TcpDispatcher", settings)))
+    for key, count in ("list", 1), ("lis", 0):
+        w.run("import", "--replace", w.channel("b", step=f"globalMap.put('{key}', 1);"))
+        found = map(json.loads, w.output("validate", "--json").splitlines())
+        expect(sum('variable "lis"' in p["text"] for p in found), count)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox, faults=len(FAULTS), seed=1, kilobytes=25))

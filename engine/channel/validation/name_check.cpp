@@ -180,7 +180,13 @@ bool maySetVariable(const PropertyTree &tree, const QByteArray &name)
 {
     constexpr std::array reads{"${", "$!{", "$('", "$(\"", "$cfg('", "$cfg(\""};
     const QByteArray &text = tree.text;
+    const auto isInName = [&text](qsizetype at) {
+        return at >= 0 && at < text.size()
+            && (QChar::isLetterOrNumber(char32_t(uchar(text[at]))) || text[at] == '_');
+    };
     for (qsizetype at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
+        if (isInName(at - 1) || isInName(at + name.size())) // "localhost" does not set `host`.
+            continue;
         const QByteArrayView before = QByteArrayView(text).first(at);
         if (std::ranges::none_of(reads, [&](const char *read) { return before.endsWith(read); }))
             return true;
