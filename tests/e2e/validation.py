@@ -743,5 +743,15 @@ def a_longer_word_in_another_channel_sets_no_variable(w):
         expect(sum('variable "lis"' in p["text"] for p in found), count)
 
 
+@check
+def a_channel_that_is_left_out_has_its_file(w):
+    (folder := w.folder / "exports").mkdir()
+    for name in "ab":
+        (folder / f"{name}.xml").write_text(w.channel(name, settings={"name": "lab"}).read_text())
+    (folder / "c.xml").write_text("<channel>\n<id>c</id>\n</broken>")
+    found = [(p["file"], p["line"]) for p in problems(w, folder, code=1)]
+    expect(sorted(found), [("b.xml", 1), ("c.xml", 3)])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox, faults=len(FAULTS), seed=1, kilobytes=25))

@@ -5,8 +5,11 @@
 #include "engine/base/literals.h"
 #include "engine/model/problem_subject.h"
 
+#include <QDir>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonObject>
+#include <QRegularExpression>
 
 namespace millrace::commands {
 
@@ -85,6 +88,29 @@ bool repeatsMissingDriver(const ChannelProblem &problem, const std::vector<Chann
            });
 }
 
+// Returns the error for one of OpenedWorkspace::leftOut, at the file that `reason` starts with.
+FoundProblem leftOutProblem(const OpenedWorkspace &workspace, const QString &reason)
+{
+    static const QRegularExpression lineNumber(uR"(^[^"]*?\b[Ll]ine (\d+))"_s);
+    FoundProblem found{{},
+                       {ProblemSeverity::Error,
+                        ProblemKind::Setting,
+                        {{}, ProblemPart::LinkedFolder},
+                        {},
+                        reason,
+                        reason}};
+    const QString path = reason.section(u": "_s, 0, 0);
+    if (!workspace.project)
+        return found;
+    const QString &root = workspace.project->root(); // It may be a single exported file.
+    if (path == root || QFileInfo(QDir(root), path).isFile()) {
+        found.problem.text = reason.section(u": "_s, 1);
+        const int line = lineNumber.match(found.problem.text).captured(1).toInt();
+        found.place = FilePlace{path, std::max(line, 1)};
+    }
+    return found;
+}
+
 QString severityName(const ChannelProblem &problem)
 {
     return problem.isError() ? u"error"_s : u"warning"_s;
@@ -121,14 +147,6 @@ std::vector<FoundProblem> checkWorkspace(const OpenedWorkspace &workspace,
 {
     ChannelService &service = workspace.services.channels;
     FactList facts(workspace, places);
-    for (const QString &reason : workspace.leftOut)
-        facts.add({}, {},
-                  {ProblemSeverity::Error,
-                   ProblemKind::Setting,
-                   {{}, ProblemPart::LinkedFolder},
-                   {},
-                   reason,
-                   reason});
     for (const ChannelProblem &problem : service.checkWorkspace().result())
         facts.add({}, {}, problem);
     for (const ChannelConfig &channel : channels) {
@@ -138,7 +156,11 @@ std::vector<FoundProblem> checkWorkspace(const OpenedWorkspace &workspace,
                 facts.add(channel.id, channel.name, problem);
         }
     }
-    return facts.take();
+    std::vector<FoundProblem> found;
+    for (const QString &reason : workspace.leftOut)
+        found.push_back(leftOutProblem(workspace, reason));
+    std::ranges::move(facts.take(), std::back_inserter(found));
+    return found;
 }
 
 } // namespace millrace::commands
