@@ -470,6 +470,7 @@ const std::vector<TlsPlugin> &tlsPlugins()
         {.path =
              "pluginProperties/com.mirth.connect.plugins.ssl.model.SSLConnectorPluginProperties",
          .switchKey = "enabled",
+         .hostNameKey = "hostnameVerificationEnabled",
          .specs = sslManagerSpecs(),
          .otherSettings = SettingSchema()
                               .flags(
@@ -479,6 +480,7 @@ const std::vector<TlsPlugin> &tlsPlugins()
          .read = &readSslManager},
         {.path = "pluginProperties/com.mirth.connect.plugins.ssl.SSLSettingsProperties",
          .switchKey = "sslEnabled",
+         .hostNameKey = "verifyHostname",
          .specs = sslSettingsSpecs(),
          .otherSettings = SettingSchema()
                               .flags({"mutualTlsMigrated", "clientCertValidationEnabled",
@@ -491,6 +493,7 @@ const std::vector<TlsPlugin> &tlsPlugins()
         {.path = "pluginProperties/"
                  "org.openintegrationengine.tlsmanager.shared.properties.TLSConnectorProperties",
          .switchKey = "isTlsManagerEnabled",
+         .hostNameKey = "isHostnameVerificationEnabled",
          .specs = tlsManagerSpecs(),
          // The plugin verifies servers whatever this says.
          .otherSettings = SettingSchema().flags({"isServerCertificateValidationEnabled"}),

@@ -33,6 +33,7 @@ struct TlsPlugin
 {
     QByteArray path; ///< The plugin's element, below `<properties>`.
     QByteArray switchKey; ///< The flag that enables it.
+    QByteArray hostNameKey; ///< The flag that verifies the server's host name.
     std::vector<PropertySpec> specs; ///< The first one decides whether the element exists.
     SettingSchema otherSettings;
     QByteArrayList unsupported; ///< Settings that must be empty or off.

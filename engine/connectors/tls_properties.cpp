@@ -83,7 +83,9 @@ TlsRequest readTlsElement(const TlsPlugin &plugin, const PropertyTree &element, 
     else if (!config.verifiesPeer)
         warn(u"the peer's certificate is not verified, so anyone can pose as the peer."_s);
     else if (role == TlsRole::Client && !config.verifiesHostName)
-        warn(u"the host name is not verified, so any trusted certificate is accepted."_s);
+        request.problems.push_back(
+            {ProblemSeverity::Warning, plugin.hostNameKey,
+             u"the host name is not verified, so any trusted certificate is accepted."_s});
     else if (role == TlsRole::Server && config.trustsSystemAuthorities)
         warn(u"any client with a certificate from a public authority is accepted."_s);
     if (!config.verifiesPeer)

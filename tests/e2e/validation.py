@@ -753,5 +753,17 @@ def a_channel_that_is_left_out_has_its_file(w):
     expect(sorted(found), [("b.xml", 1), ("c.xml", 3)])
 
 
+@check
+def an_unverified_host_name_is_reported_at_its_setting(w):
+    plugin = tls_plugin(trusted=["peer"], hostnameVerificationEnabled="false")
+    tls = ET.fromstring(
+        f"<pluginProperties>{plugin}</pluginProperties>".replace("><host", ">\n<host")
+    )
+    settings = {"remoteAddress": "127.0.0.1", "remotePort": 1, "pluginProperties": tls}
+    folder = folder_of(w, w.channel("a", destination=("TCP Sender", "TcpDispatcher", settings)))
+    [found] = [p for p in problems(w, folder) if "host name is not" in p["text"]]
+    assert "hostnameVerification" in line_of(folder / found["file"], found["line"]), found
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox, faults=len(FAULTS), seed=1, kilobytes=25))
