@@ -189,6 +189,15 @@ def a_channel_in_two_files_is_counted_once(w):
 
 
 @check
+def a_key_in_two_files_is_counted_once(w):
+    w.run("import", write(w.folder / "a.properties", "site = North\nward = 4"))
+    backup = write(w.folder / "backup.xml", w.output("export", "--all"))
+    other = write(w.folder / "b.properties", "site = North\nroom = 1")
+    summary = on_terminal(w, "import", "--accept", "all", backup, other)
+    assert "3 configuration keys" in summary, summary
+
+
+@check
 def a_folder_is_imported_again_after_a_pull(w):
     mirth_sync_clone(w)
     summary = on_terminal(w, "import", "--accept", "all", w.repo)

@@ -71,8 +71,27 @@ Result<File> readImportedFile(const QString &name)
     return prepared ? Result<File>(File{name, *prepared}) : inFile(name, prepared.error());
 }
 
+// Returns the keys of the configuration map that importing `file` has stored.
+QSet<QString> importedKeys(const File &file, const ImportOutcome &outcome)
+{
+    if (outcome.configurationEntries == 0)
+        return {};
+    const Result<PropertyTree> root = authoring::readElement(file.content.xml);
+    if (!root)
+        return {};
+    const PropertyTree *inBackup = root->child("configurationMap");
+    QSet<QString> keys;
+    for (const PropertyTree &entry : (inBackup ? *inBackup : *root).children)
+        keys << entry.string("string");
+    for (const HeldChange &change : outcome.held) {
+        if (change.part == ImportPart::ConfigurationMap)
+            keys.remove(change.name);
+    }
+    return keys;
+}
+
 // Returns, for example, "Imported 2 channels and 1 alert".
-QString importSummary(const std::vector<ImportOutcome> &outcomes)
+QString importSummary(const std::vector<ImportOutcome> &outcomes, qsizetype keys)
 {
     QStringList parts;
     // Several files can have the same item.
@@ -92,9 +111,6 @@ QString importSummary(const std::vector<ImportOutcome> &outcomes)
     add(u"alert"_s, &ImportOutcome::alerts);
     add(u"resource"_s, &ImportOutcome::resources);
     add(u"lookup table"_s, &ImportOutcome::lookupTables);
-    qsizetype keys = 0;
-    for (const ImportOutcome &outcome : outcomes)
-        keys += outcome.configurationEntries;
     if (keys > 0)
         parts << counted(keys, u"configuration key"_s);
     if (std::ranges::any_of(outcomes, &ImportOutcome::globalScripts))
@@ -256,6 +272,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
         return failed(resolved.error());
     std::vector<ChannelId> imported;
     std::vector<ImportOutcome> outcomes;
+    QSet<QString> keys;
     ExitCode code = ExitCode::Done;
     for (const File &file : files) {
         const auto reply = awaitResult(
@@ -266,12 +283,13 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
             printError(u"%1: warning: %2"_s.arg(file.name, warning));
         imported.insert(imported.end(), reply->channels.begin(), reply->channels.end());
         outcomes.push_back(*reply);
+        keys += importedKeys(file, *reply);
         if (reply->skipped > 0)
             code = failed(
                 inFile(file.name, {ErrorCode::Invalid, u"only part of it was imported"_s}));
     }
     printPathCommand(line, services, imported);
-    printSuccess(importSummary(outcomes));
+    printSuccess(importSummary(outcomes, keys.size()));
     return code;
 }
 
