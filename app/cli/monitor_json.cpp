@@ -88,7 +88,12 @@ QString attentionReason(const AttentionItem &item)
     const bool mayQuote = item.kind == AttentionItem::Kind::Failing
         || item.kind == AttentionItem::Kind::Failures
         || item.kind == AttentionItem::Kind::Postprocessor;
-    return mayQuote ? errorCategory(item.reason) : item.reason;
+    if (!mayQuote || item.reason.isEmpty())
+        return item.reason;
+    if (const QString category = errorCategory(item.reason); !category.isEmpty())
+        return category;
+    // A source that cannot poll, listen or connect gives its reason without a category.
+    return item.metaDataId == sourceMetaDataId ? u"Source error"_s : u"Processing error"_s;
 }
 
 // Leaves out what does not apply to the kind.

@@ -13,7 +13,7 @@ import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS
+from driver import TESTS, until
 from git_folders import STEPS, GitSandbox, commit, dose, git
 from harness import check, expect, main
 
@@ -354,6 +354,18 @@ def a_new_test_names_the_warning_of_its_message(w):
     (file := w.folder / "broken").write_bytes(b"\xff")
     recorded = w.output("test", "--channel", "lab", "--record", "a", "--input", file)
     assert "bytes that are invalid" in recorded, recorded
+
+
+@check
+def a_failing_file_reader_has_a_reason(w):
+    reader = "File Reader", "FileReceiver", {"host": str(write(w.folder / "not a folder", ""))}
+    w.serve(w.channel("lab", reader))
+
+    def reasons():
+        return [item["reason"] for item in json.loads(w.output("status"))["attention"]["items"]]
+
+    until(reasons, "the failure")
+    expect(reasons(), ["Source error"])
 
 
 if __name__ == "__main__":
