@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_forms.h"
 #include "engine/authoring/documents.h"
+#include "engine/authoring/message_file.h"
 #include "engine/base/regular_file.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/message_text.h"
@@ -87,8 +88,11 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
                                          MetaDataId edited)
 {
     if (sample.kind == PreviewSample::Kind::Content) {
-        PreviewInput input = inputOf(sample.name, sample.content);
-        if (!isReadableText(startOfText(sample.content, 4096)))
+        const QByteArray content = sample.file.isEmpty()
+            ? sample.content
+            : authoring::decodeMessageFile(sample.content, channel.source);
+        PreviewInput input = inputOf(sample.name, content);
+        if (!isReadableText(startOfText(content, 4096)))
             input.message.form = ContentForm::Binary;
         if (sample.test)
             input.message.sourceMap = sample.test->sourceMap;

@@ -261,6 +261,14 @@ private Q_SLOTS:
         QCOMPARE(request.inputs.at(0).sourceMap.value(u"from"_s).toText(), u"lab"_s);
     }
 
+    void aFileIsReadInTheEncodingOfTheSource()
+    {
+        const PreviewSample sample = need(readSampleFile(m_workspace->file(u"a.txt"_s, "J\xf6rg")));
+        ChannelConfig reader;
+        reader.source.properties.set("charsetEncoding", "ISO-8859-1");
+        QCOMPARE(previewInput(reader, sample, sourceMetaDataId)->message.content, "J\xc3\xb6rg");
+    }
+
     void aFileKeepsItsNameAndOutlastsARestart()
     {
         const PreviewSample sample = need(readSampleFile(m_workspace->file(u"labs.csv"_s, "a,b")));
