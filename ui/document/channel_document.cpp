@@ -133,6 +133,10 @@ void ChannelDocument::apply(const TreeChange &change, const PropertyTree &elemen
     }
     PropertyTree document = m_channel.document;
     elementAt(document, change.path) = element;
+    // Messages may be queued under the number of a saved destination, so Undo must not free it.
+    const qint64 savedNext = m_saved.number("nextMetaDataId", 0);
+    if (document.number("nextMetaDataId", 0) < savedNext)
+        document.set("nextMetaDataId", QByteArray::number(savedNext));
     auto read = authoring::readChannel(std::move(document));
     Q_ASSERT(read.ok()); // Both versions have been parsed before.
     if (!read)

@@ -376,6 +376,28 @@ private Q_SLOTS:
         QCOMPARE(document->channel().nextMetaDataId, copy + 1);
     }
 
+    void undoDoesNotFreeTheNumberOfASavedDestination()
+    {
+        const auto document = open();
+        MetaDataId added = 0;
+        const auto add = [&](PropertyTree &tree) {
+            added = addDestination(tree, u"Lab"_s, type("Channel Writer"));
+        };
+        QVERIFY(document->edit(u"Add"_s, add).ok());
+        document->undoStack()->undo();
+        QVERIFY(!document->isModified());
+        document->undoStack()->redo();
+        document->save();
+        QVERIFY(waitForIdle() && !document->isModified());
+        const MetaDataId saved = added;
+        document->undoStack()->undo();
+        document->undoStack()->redo();
+        QVERIFY(!document->isModified());
+        document->undoStack()->undo();
+        QVERIFY(document->edit(u"Add"_s, add).ok());
+        QCOMPARE(added, saved + 1);
+    }
+
     void anotherConnectorTypeKeepsTheQueue()
     {
         const auto document = open();
