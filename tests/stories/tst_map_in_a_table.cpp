@@ -281,6 +281,20 @@ private Q_SLOTS:
         VERIFY_CONTAINS(user->status(), u"Valid FHIR"_s);
     }
 
+    void savingTakesWhatIsBeingTyped()
+    {
+        const QByteArray admit = admitHeader + "PID|1||7||Doe||19440211\r";
+        start(u"HL7V2"_s, admit);
+        QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"U"_s));
+        QVERIFY(press(Qt::Key_S, Qt::ControlModifier) && waitForIdle());
+        QVERIFY(!document()->isModified());
+        QCOMPARE(output(admit), "PID|1||7||Doe||19440211|U\r");
+        QVERIFY(select(u"PID-8"_s) && m_user->enter(u"F"_s));
+        QVERIFY(press(Qt::Key_S, Qt::ControlModifier) && waitForIdle());
+        QVERIFY(!document()->isModified());
+        QCOMPARE(output(admit), "PID|1||7||Doe||19440211|F\r");
+    }
+
     void typingLeavesNoUnfinishedRow()
     {
         start(u"HL7V2"_s, admitHeader + "PID|1||7||Doe||19440211\r");

@@ -214,12 +214,14 @@ void StepListPane::makeTargetEdit()
     m_target->setObjectName(u"stepTarget"_s);
     m_target->setFrame(false);
     m_target->setAcceptDrops(false);
+    m_target->setProperty("cellOf", QVariant::fromValue<QObject *>(m_view)); // commitEditedCell()
     m_target->raise();
     for (QWidget *watched : std::initializer_list<QWidget *>{m_target, m_view})
         watched->installEventFilter(this);
     connect(m_target, &QLineEdit::returnPressed, this, [this] {
         if (m_target->text().trimmed().isEmpty())
             return;
+        m_target->setModified(false);
         if (m_typedTarget->isHidden())
             Q_EMIT targetTyped(m_target->text());
         else
@@ -276,6 +278,14 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
             clearTarget();
         event->accept();
         return true;
+    }
+    // Like a cell, a complete row is committed when the user leaves it.
+    if (watched == m_target && event->type() == QEvent::FocusOut && m_target->isModified()
+        && !m_typedTarget->isHidden()) {
+        const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
+        if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason)
+            QMetaObject::invokeMethod(
+                this, [this] { Q_EMIT m_target->returnPressed(); }, Qt::QueuedConnection);
     }
     if (watched == m_target ? event->type() == QEvent::FocusOut : event->type() == QEvent::Resize)
         QMetaObject::invokeMethod(this, &StepListPane::arrangeTable, Qt::QueuedConnection);
@@ -433,6 +443,11 @@ void StepListPane::fillAddMenu()
 
 void StepListPane::setList(const StepList &list)
 {
+    // The answer to an open question would write the former list's table into this one.
+    for (QMenu *menu : findChildren<QMenu *>(Qt::FindDirectChildrenOnly)) {
+        if (menu->isVisible())
+            menu->close();
+    }
     m_list = list;
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setAccessibleName(isFilter ? tr("Rules") : tr("Steps"));

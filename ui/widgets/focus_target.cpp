@@ -23,8 +23,11 @@ QWidget *focusTarget(QWidget *pane)
 
 namespace {
 
+// An editor outside its view, such as the line for a new row, names it in the property "cellOf".
 QAbstractItemView *viewAround(const QWidget *editor)
 {
+    if (QObject *named = editor ? editor->property("cellOf").value<QObject *>() : nullptr)
+        return qobject_cast<QAbstractItemView *>(named);
     for (QWidget *outer = editor ? editor->parentWidget() : nullptr; outer;
          outer = outer->parentWidget()) {
         if (auto *view = qobject_cast<QAbstractItemView *>(outer))
@@ -37,8 +40,13 @@ QAbstractItemView *viewAround(const QWidget *editor)
 
 void commitEditedCell()
 {
-    if (QAbstractItemView *view = viewAround(QApplication::focusWidget()))
-        view->setFocus(); // The delegate commits when its editor loses the focus.
+    QAbstractItemView *view = viewAround(QApplication::focusWidget());
+    if (!view)
+        return;
+    view->setFocus(); // The delegate commits when its editor loses the focus.
+    // An owner that rebuilds its rows takes the edit in a queued call.
+    if (QObject *owner = view->parent())
+        QCoreApplication::sendPostedEvents(owner, QEvent::MetaCall);
 }
 
 bool isCellBeingTyped(const QWidget *widget)
