@@ -301,10 +301,12 @@ void ChannelCommands::deploy(const ChannelId &id)
         for (const ChannelId &channel : saved) {
             const ChannelSnapshot *snapshot = m_channels.find(channel);
             const bool wasReported = snapshot && reportQueuedMessages(*snapshot);
+            // The list may not have the name that has just been saved.
+            const auto stored = m_channelService.channelConfig(channel);
+            const QString name = stored ? stored->name : m_channels.name(channel);
             whenReady(this,
                       m_deploymentService.apply(ChannelAction::Deploy, channel, acceptedQueues),
-                      [this, channel, wasReported,
-                       name = m_channels.name(channel)](const Result<void> &done) {
+                      [this, channel, wasReported, name](const Result<void> &done) {
                           if (!done)
                               reportNotRunning(channel, tr("%1 could not be deployed.").arg(name),
                                                done.error());

@@ -723,6 +723,12 @@ void tst_MainWindow::deployingSavesFirst()
     QCOMPARE(reported.front().front().toString(), u"Edited is deployed."_s);
     QVERIFY(!m_window->pages()->current()->isModified());
     QVERIFY(channel(u"Edited"_s)->connectors.front().endpoint.endsWith(QString::number(port)));
+
+    const auto rename = [](PropertyTree &tree) { tree.set("name", "Renamed"); };
+    QVERIFY(m_window->documents().open(id)->edit(u"Rename"_s, rename).ok());
+    QTest::keyClick(m_window.get(), Qt::Key_F9);
+    QVERIFY(waitForIdle());
+    QCOMPARE(reported.back().front().toString(), u"Renamed is deployed."_s);
 }
 
 void tst_MainWindow::offersNewAddressForQueuedMessages()
