@@ -93,6 +93,15 @@ class Oracle:
         channels = [channel, *(each.target for each in path if each.target)]
         return any(self._runs(each.name, DROPPED, message_id) for each in channels)
 
+    def _is_dropped_above(self, channel, message_id):
+        """Returns whether a duplicate filter has kept the message from reaching `channel` again."""
+        return any(
+            self._is_dropped(self.entry, path[: at + 1], message_id)
+            for path in paths_from(self.entry, message_id)
+            for at, link in enumerate(path)
+            if link.target is channel
+        )
+
     def _is_unconfirmed(self, link, message_id):
         return is_blind(link, message_id) or (
             not link.target and bool(self.peers[link.name].ignored(message_id))
@@ -286,6 +295,7 @@ class Oracle:
                     message_id in self.corrected  # The receiver may have the earlier version.
                     or len(self.rows_of(channel, message_id)) > 1  # A later try was delivered.
                     or self._is_dropped(channel, channel.links, message_id)
+                    or self._is_dropped_above(channel, message_id)
                     or any(self._is_in_doubt(channel, d, message_id) for d in channel.destinations)
                 ):
                     yield Rule.ONCE, message_id, f"it counts as failed in {channel.name}, where nothing went wrong"
