@@ -412,7 +412,7 @@ QString lossOf(int seed)
     for (const DraggedMapping::Input &input : mapping.inputs) {
         const auto outcomes = runner.outcomes(mapping.transformer, input.messages);
         if (const QString problem = mapping.problemOf(input, outcomes); !problem.isEmpty())
-            return problem;
+            return problem + u'\n' + QString::fromUtf8(writeProperties(mapping.transformer));
         inputs += input.messages;
         for (const TransformerRunner::Outcome &outcome : outcomes)
             outputs << outcome.encoded;
