@@ -627,8 +627,8 @@ def a_file_that_cannot_be_used_does_not_end_validation(w):
         needs = f"<exportData><dependencyIds><string>{other}</string></dependencyIds></exportData>"
         channels[name] = w.channel(name).read_text().replace("</channel>", needs + "</channel>")
     found = problems(w, write_mirth_sync(w.folder / "sync", channels), code=1)
-    errors = [p["text"] for p in found if p["severity"] == ERROR]
-    expect(sorted(re.search(r"(\w)\.xml", text)[1] for text in errors), ["b", "c", "f"])
+    files = [p["file"] for p in found if p["severity"] == ERROR]
+    expect(sorted(re.search(r"(\w)\.xml", file)[1] for file in files), ["b", "c", "f"])
     assert any("missing()" in p["text"] for p in found), found
 
 
