@@ -86,10 +86,12 @@ void StepView::keyPressEvent(QKeyEvent *event)
     const QString text = event->text().trimmed();
     const bool isTyped = !text.isEmpty() && text.front().isPrint()
         && !(event->modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier));
-    if (QLineEdit *editor = isTyped ? editRole(currentIndex(), CellTextRole) : nullptr)
-        editor->setText(text);
-    else
+    if (QLineEdit *editor = isTyped ? editRole(currentIndex(), CellTextRole) : nullptr) {
+        editor->selectAll();
+        editor->insert(text); // Unlike setText(), this counts as the user's edit.
+    } else {
         QTreeView::keyPressEvent(event);
+    }
 }
 
 void StepView::resizeEvent(QResizeEvent *event)
