@@ -290,7 +290,7 @@ void MessageBrowser::showView()
     if (const MessageId id = view() == View::List ? m_table->currentMessage() : 0) {
         enterChannel(m_table->currentChannel());
         loadMessage(id);
-    } else if (view() != View::Fields) {
+    } else {
         m_loader->clear({}); // The message was selected in another view.
     }
     loadReport();
