@@ -159,6 +159,9 @@ class tst_BrowseAtRandom : public QObject
             if (said.contains(line) != expected.contains(line))
                 found += (said.contains(line) ? u"stale "_s : u"missing "_s) + line;
         }
+        if (!found.isEmpty())
+            found.prepend(
+                u"at %1, in view %2"_s.arg(place.toString()).arg(old.views->currentIndex()));
         return found;
     }
 
