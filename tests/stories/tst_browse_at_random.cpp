@@ -15,6 +15,7 @@
 #include <QLineEdit>
 #include <QRandomGenerator>
 #include <QRegularExpression>
+#include <QSettings>
 #include <QTabBar>
 
 namespace tst_browse_at_random {
@@ -136,6 +137,7 @@ class tst_BrowseAtRandom : public QObject
                 uR"(^(status|bar): .|^enabled: messages\.(trace|compare|preview|saveAsTest)$)"_s));
         }
 
+        QSettings().remove(u"session"_s); // It would open the tabs of the previous new window.
         MainWindow window(m_window->engine().services());
         window.resize((*m_window)->size());
         window.show();
