@@ -65,6 +65,15 @@ struct ShownTime
     TimeFormats inAnyZone() const { return local | utc; }
 };
 
+// Rules out most values, such as UUIDs, without the costly conversion to local time. Each format of
+// more than six characters has the year, which in any zone is that of the day before or after.
+bool mayShowMoment(const QString &value, const QString &digits, Timestamp time)
+{
+    const QDate date = QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).date();
+    return value.size() <= 6 || digits.contains(QString::number(date.addDays(-1).year()))
+        || digits.contains(QString::number(date.addDays(1).year()));
+}
+
 ShownTime shownTime(const QString &value, const TimeSpan &span)
 {
     constexpr qsizetype longestValue = 100; // A longer text has more to say than the time.
@@ -76,6 +85,8 @@ ShownTime shownTime(const QString &value, const TimeSpan &span)
     ShownTime shown;
     shown.utc[EpochTime] = showsEpochTime(value, span);
     for (const Timestamp time : {span.from, span.to}) {
+        if (!mayShowMoment(value, digits, time))
+            continue;
         const QDateTime local = QDateTime::fromMSecsSinceEpoch(time);
         shown.local |= formatsOfMoment(value, digits, local);
         shown.utc |= formatsOfMoment(value, digits, local.toUTC());
