@@ -164,7 +164,7 @@ std::vector<ChannelProblem> ChannelCompiler::checkSharedCode() const
     return problems;
 }
 
-// Starting anew after each edit of a template keeps the cache from growing.
+// Clearing the cache after each edit of a template keeps it from growing.
 std::shared_ptr<AnalysisCache> ChannelCompiler::analysesOf(
     const std::vector<CodeTemplateLibrary> &libraries) const
 {

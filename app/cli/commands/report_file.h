@@ -34,7 +34,7 @@ inline Result<void> checkNotRedirected(const QString &path)
     return {};
 }
 
-/// Like checkTargetFile(), for a report that each run writes anew. It may replace only an earlier
+/// Like checkTargetFile(), for a report that each run rewrites. It may replace only an earlier
 /// report, which has `marker` near its start, and fails with Invalid if isRedirectedByLink().
 inline Result<void> checkReportFile(const QString &path, QByteArrayView marker)
 {

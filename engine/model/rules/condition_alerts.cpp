@@ -270,7 +270,7 @@ std::vector<ConditionNotice> updateConditions(const std::vector<AttentionItem> &
             const auto channel = std::ranges::find(
                 seen.channels, each.item.channelId,
                 [](const ObservedChannel &one) { return one.snapshot.id; });
-            // These rows disappear with the deployment, although nothing has been mended.
+            // These rows disappear with the deployment, although nothing has been fixed.
             const bool needsDeployment = kind == AttentionItem::Kind::Silence
                 || kind == AttentionItem::Kind::Postprocessor;
             if (channel == seen.channels.end()
