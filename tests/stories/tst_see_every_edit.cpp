@@ -205,6 +205,16 @@ private Q_SLOTS:
         QVERIFY(m_user->see<QLabel>("stepsEmpty")->text().contains(u"written as XML"));
     }
 
+    void theStatusBarFollowsAChangeOfType()
+    {
+        QVERIFY(open(u"channel"_s, u"destinations/1"_s));
+        for (const QString &type : {u"File Writer"_s, u"TCP Sender"_s, u"HTTP Sender"_s}) {
+            QVERIFY(m_user->choose("connectorType", type) && waitForIdle());
+            VERIFY_CONTAINS(status(), m_user->page()->statusText());
+        }
+        QVERIFY2(!status().contains(u"must"), qPrintable(status()));
+    }
+
     void changingATypeAndBackKeepsWhatWasEntered()
     {
         QVERIFY(open(u"channel"_s, u"destinations/1"_s));

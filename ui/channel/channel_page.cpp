@@ -206,7 +206,7 @@ void ChannelPage::connectPane(ConnectorPane *pane)
     pane->addActions({m_showHelp, m_importConnector, m_exportConnector});
     pane->setHelpShown(m_showHelp->isChecked());
     connect(m_showHelp, &QAction::toggled, pane, &ConnectorPane::setHelpShown);
-    connect(pane, &ConnectorPane::fieldEntered, this, &Page::statusTextChanged);
+    connect(pane, &ConnectorPane::statusTextChanged, this, &Page::statusTextChanged);
     connect(pane, &ConnectorPane::textPageRequested, this, [this, pane](const QByteArray &key) {
         Q_EMIT navigationRequested(
             {PageId::ConnectorText, m_document->id(), ConnectorPlace{pane->connector(), key}});

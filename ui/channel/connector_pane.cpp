@@ -119,7 +119,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
         m_currentKey = spec.key.startsWith(propertiesPrefix) ? spec.key.mid(propertiesPrefix.size())
                                                              : spec.key;
         m_help->setField(spec);
-        Q_EMIT fieldEntered();
+        Q_EMIT statusTextChanged();
     });
     connect(m_help, &FieldHelp::variableChosen, this, [this](const QString &text) {
         if (mayInsertAtCaret(m_form->currentField(), m_help))
@@ -179,6 +179,7 @@ void ConnectorPane::syncWithDocument()
                 rebuild();
                 if (hadFocus && !goTo(key))
                     focusForm();
+                Q_EMIT statusTextChanged();
             },
             Qt::QueuedConnection);
     }

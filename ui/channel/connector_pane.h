@@ -58,7 +58,8 @@ public:
     QString statusText() const;
 
 Q_SIGNALS:
-    void fieldEntered();
+    /// statusText() may have changed for another reason than an edit of the document.
+    void statusTextChanged();
     /// The form has other fields, and so needs another height.
     void rebuilt();
     /// The user wants to edit the script or template `key` on a page of its own.
