@@ -295,6 +295,32 @@ private Q_SLOTS:
         QCOMPARE(output(admit), "PID|1||7||Doe||19440211|F\r");
     }
 
+    void aQuestionAboutANewRowComesFirst_data()
+    {
+        QTest::addColumn<QKeySequence>("keys");
+        for (const char *keys : {"F9", "Ctrl+S", "Ctrl+W", ""})
+            QTest::newRow(*keys ? keys : "another transformer")
+                << QKeySequence(QLatin1String(keys));
+    }
+    void aQuestionAboutANewRowComesFirst()
+    {
+        QFETCH(QKeySequence, keys);
+        start(u"HL7V2"_s, twoOrders);
+        QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"U\n"_s));
+        const NavigationTarget place = m_user->page()->location();
+        QVERIFY(typeTarget(u"OBX-11"_s) && m_user->enter(u"X"_s));
+        if (keys.isEmpty())
+            m_user->window()->navigateTo(
+                targetAt(u"steps"_s, m_channel, {u"1"_s, u"transformer"_s}));
+        else
+            press(keys[0].key(), keys[0].keyboardModifiers());
+        QVERIFY(waitForIdle() && !m_user->question().isEmpty());
+        QVERIFY(document()->isModified() && m_user->page()->location() == place);
+        QVERIFY(
+            m_user->answer(m_user->question().filter(u"for each"_s, Qt::CaseInsensitive).value(0)));
+        QCOMPARE(output(twoOrders).count("|X\r"), 3);
+    }
+
     void typingLeavesNoUnfinishedRow()
     {
         start(u"HL7V2"_s, admitHeader + "PID|1||7||Doe||19440211\r");

@@ -158,7 +158,8 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     connect(m_send, &QPushButton::clicked, &commands,
             [&commands, channel] { Q_EMIT commands.sendRequested(channel); });
     connect(m_save, &QPushButton::clicked, this, [this] {
-        commitEditedCell();
+        if (!commitEditedCell())
+            return;
         if (ChannelDocument *document = m_channel.document())
             document->save();
     });

@@ -163,7 +163,8 @@ void ChannelCommands::updateActions()
 
 void ChannelCommands::trigger(Command command)
 {
-    commitEditedCell();
+    if (!commitEditedCell())
+        return;
     const std::vector<ChannelId> fitting = targetsOf(command);
     if (fitting.empty())
         return;

@@ -28,8 +28,8 @@ SaveBar::SaveBar(const QString &hint, Page *page) : QWidget(page)
     save->setFocusPolicy(Qt::TabFocus); // A click leaves the cursor in the editor.
     save->setEnabled(false);
     connect(save, &QPushButton::clicked, page, [page] {
-        commitEditedCell();
-        page->save();
+        if (commitEditedCell())
+            page->save();
     });
     const auto *typing = new CellTyping(save, [page] { Q_EMIT page->titleChanged(); });
     connect(page, &Page::titleChanged, save,

@@ -1047,7 +1047,10 @@ void MainWindow::keyPressEvent(QKeyEvent *event)
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    commitEditedCell();
+    if (!commitEditedCell()) {
+        event->ignore();
+        return;
+    }
     if (!m_isCloseConfirmed
         && (!m_pages->modifiedPages().isEmpty() || !shutdownConsequence().isEmpty())) {
         event->ignore();

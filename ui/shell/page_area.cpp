@@ -216,7 +216,8 @@ Page *PageArea::modifiedInCurrentTab() const
 
 void PageArea::close(const QList<Page *> &pages)
 {
-    commitEditedCell();
+    if (!commitEditedCell())
+        return;
     m_closesWhenSaved.clear();
     m_closing.clear();
     for (Page *page : pages)

@@ -35,7 +35,8 @@ UnsavedEdits::UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent)
 
 void UnsavedEdits::save()
 {
-    commitEditedCell();
+    if (!commitEditedCell())
+        return;
     delete m_pendingAction;
     if (Page *page = m_pages->modifiedInCurrentTab())
         page->save();
@@ -43,7 +44,8 @@ void UnsavedEdits::save()
 
 void UnsavedEdits::saveAll()
 {
-    commitEditedCell();
+    if (!commitEditedCell())
+        return;
     delete m_pendingAction;
     for (Page *page : m_pages->modifiedPages())
         page->save();
@@ -52,7 +54,8 @@ void UnsavedEdits::saveAll()
 void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void()> then,
                                   const QString &consequence)
 {
-    commitEditedCell();
+    if (!commitEditedCell())
+        return;
     delete m_pendingAction;
     const QList<Page *> modified = m_pages->modifiedPages();
     if (modified.isEmpty()) {

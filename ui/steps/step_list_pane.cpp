@@ -280,12 +280,10 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
         return true;
     }
     // Like a cell, a complete row is committed when the user leaves it.
-    if (watched == m_target && event->type() == QEvent::FocusOut && m_target->isModified()
-        && !m_typedTarget->isHidden()) {
+    if (watched == m_target && event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
         if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason)
-            QMetaObject::invokeMethod(
-                this, [this] { Q_EMIT m_target->returnPressed(); }, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(this, [this] { commitNewRow(); }, Qt::QueuedConnection);
     }
     if (watched == m_target ? event->type() == QEvent::FocusOut : event->type() == QEvent::Resize)
         QMetaObject::invokeMethod(this, &StepListPane::arrangeTable, Qt::QueuedConnection);
@@ -311,6 +309,14 @@ void StepListPane::askForSource()
     m_typedTarget->show();
     m_target->clear();
     arrangeTable();
+}
+
+bool StepListPane::commitNewRow()
+{
+    if (m_target->isModified() && !m_typedTarget->isHidden())
+        Q_EMIT m_target->returnPressed();
+    const QList<QMenu *> menus = findChildren<QMenu *>(Qt::FindDirectChildrenOnly);
+    return m_typedTarget->isHidden() || std::ranges::none_of(menus, &QMenu::isVisible);
 }
 
 void StepListPane::clearTarget()

@@ -58,6 +58,9 @@ public:
                   const FurtherEdit &further = {});
     /// After targetTyped(), lets the same line take the source. No row exists before rowTyped().
     void askForSource();
+    /// Adds the row in that line, if it is complete. Returns false while a question about it is
+    /// open.
+    bool commitNewRow();
     /// Empties that line.
     void clearTarget();
     /// Opens the editor of a cell in the current row.

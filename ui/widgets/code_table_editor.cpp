@@ -55,8 +55,8 @@ protected:
         QMetaObject::invokeMethod(
             button,
             [button] {
-                commitEditedCell();
-                button->click();
+                if (commitEditedCell())
+                    button->click();
             },
             Qt::QueuedConnection);
         return true;

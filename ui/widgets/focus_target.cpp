@@ -38,15 +38,17 @@ QAbstractItemView *viewAround(const QWidget *editor)
 
 } // namespace
 
-void commitEditedCell()
+bool commitEditedCell()
 {
     QAbstractItemView *view = viewAround(QApplication::focusWidget());
     if (!view)
-        return;
+        return true;
+    const QWidget *popup = QApplication::activePopupWidget();
     view->setFocus(); // The delegate commits when its editor loses the focus.
     // An owner that rebuilds its rows takes the edit in a queued call.
     if (QObject *owner = view->parent())
         QCoreApplication::sendPostedEvents(owner, QEvent::MetaCall);
+    return !QApplication::activePopupWidget() || QApplication::activePopupWidget() == popup;
 }
 
 bool isCellBeingTyped(const QWidget *widget)

@@ -14,8 +14,9 @@ namespace millrace::ui {
 QWidget *focusTarget(QWidget *pane);
 
 /// Commits the table cell that the user is editing, if any. A shortcut does not move the focus, so
-/// a command that saves or closes must call this first. UI thread only.
-void commitEditedCell();
+/// a command that saves or closes must call this first. Returns false if the table asks a question
+/// about the edit. The command must then not run, as it would leave the edit out. UI thread only.
+[[nodiscard]] bool commitEditedCell();
 
 /// Returns whether a table cell in the window of `widget` has typed text that is not committed.
 bool isCellBeingTyped(const QWidget *widget);
