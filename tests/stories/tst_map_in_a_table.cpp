@@ -285,7 +285,8 @@ private Q_SLOTS:
     {
         const QByteArray admit = admitHeader + "PID|1||7||Doe||19440211\r";
         start(u"HL7V2"_s, admit);
-        QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"U"_s));
+        QVERIFY(m_user->write("stepTarget", u"PID-8"_s) && press(Qt::Key_Tab));
+        QVERIFY(m_user->enter(u"U"_s));
         QVERIFY(press(Qt::Key_S, Qt::ControlModifier) && waitForIdle());
         QVERIFY(!document()->isModified());
         QCOMPARE(output(admit), "PID|1||7||Doe||19440211|U\r");

@@ -279,6 +279,12 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
         event->accept();
         return true;
     }
+    if (watched == m_target && event->type() == QEvent::KeyPress
+        && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Tab && m_typedTarget->isHidden()
+        && !m_target->text().trimmed().isEmpty()) {
+        Q_EMIT m_target->returnPressed();
+        return true;
+    }
     // Like a cell, a complete row is committed when the user leaves it.
     if (watched == m_target && event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
