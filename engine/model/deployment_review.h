@@ -29,8 +29,8 @@ struct DeploymentReview
     std::vector<PendingChange> changes;
     /// One sentence for each script that routes to a name that a renamed channel is about to lose.
     QStringList lostRoutes = {};
-    /// One sentence for each queue whose messages would go to a destination of another name, or
-    /// stay unsent. Empty unless a folder is linked.
+    /// One sentence for each queue whose messages would go to a destination of another name or,
+    /// if a folder is linked, stay unsent.
     QStringList endangeredQueues = {};
 
     bool isEmpty() const

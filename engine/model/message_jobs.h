@@ -107,8 +107,8 @@ struct ReprocessPlan
     qint64 imported = 0; ///< Another engine has processed them. A repair needs their IDs.
     qint64 inProgress = 0;
     qint64 unreadable = 0; ///< Their raw content is missing or damaged.
-    /// Their sender was answered with an error, and has sent the same content again. The later
-    /// message stands for them, at one destination or more.
+    /// A later message stands for them, at one destination or more: their sender's retry after an
+    /// error, or what a later run of their origin has routed.
     PlannedMessages retransmitted = {};
     /// Those that an unfinished job has sent, or a running one is about to send. See
     /// ReprocessRequest::alreadyResent for whether they are left out.

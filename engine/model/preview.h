@@ -215,7 +215,7 @@ struct ListedCall
 /// A key that the global maps of a preview lack. On a server, another channel may have put it.
 struct MissingKey
 {
-    QString function; ///< "$g", "$gc", or "$" if no map at all has the key.
+    QString function; ///< "$g", "$gc", "$cfg", or "$" if no map at all has the key.
     QString key; ///< It may come from the message.
 
     /// Returns text such as "$g('ward')".
