@@ -130,6 +130,7 @@ class Soak:
                 window = resources("Window", self.user.window.process)
                 for pair in zip(engine.items(), window.items()):
                     sample.update(pair)
+                sample.update(resources("AS4 partner", self.hospital.partner.box.engine.process))
                 sample["Time to acknowledge, ms"] = take_median_ms(self.senders)
                 sample["Time to deliver, ms"] = take_median_ms(self.receivers)
                 sample["Workspace, MB"] = sum(map(folder_bytes, self.folders)) / (1 << 20)
@@ -165,7 +166,8 @@ class Soak:
 
         def is_done():
             self.hospital.repair()
-            return not any(each.missing() for each in self.receivers)
+            queues = [self.box.engine.statistics(name)["queued"] for name in self.hospital.channels]
+            return not any(queues) and not any(each.missing() for each in self.receivers)
 
         poll(is_done, PATIENCE, pause=2)
         for engine in self.box.engine, self.hospital.partner.box.engine:
@@ -178,10 +180,15 @@ def check(soak):
     rate = options.rate or soak.measure_capacity() / 3
     print(f"{rate:.0f} messages per second for {options.minutes:g} minutes", flush=True)
     last_third = time.time() + soak.seconds * 2 / 3
+    before = [len(each.acknowledged) for each in soak.senders]
     reached = soak.run(rate)
     actions = soak.user.count_actions(last_third)
     soak.drain()
-    yield reached >= 0.9 * rate, f"{reached:.0f} messages per second were acknowledged"
+    lowest = min(
+        (len(each.acknowledged) - count) / (rate * each.share * soak.seconds)
+        for each, count in zip(soak.senders, before)
+    )
+    yield lowest >= 0.9, f"{reached:.0f} messages per second, and {lowest:.0%} or more of each sender's rate"
     yield soak.completed_cycles == soak.cycles, f"{soak.completed_cycles} of {soak.cycles} cycles"
     yield min(actions.values()) >= soak.cycles / 3, f"the window, in the last third: {actions}"
     for name, receiver in soak.hospital.receivers.items():

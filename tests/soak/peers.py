@@ -97,8 +97,7 @@ class Receiver(MllpPeer):
         found = re.search(rb"K(\d+)K", content := request[1])
         number, code = int(found[1]) if found else -1, b"AA"
         is_sent = 0 <= number < len(self.sender.sent_at)
-        if content in self.unanswered:
-            self.excused[number] += self.unanswered.pop(content)
+        unanswered = self.unanswered.pop(content, 0)
         if not is_sent or not self.sender.kind.is_intact(number, content):
             self.altered.append(number)
         if self.refuses_every and number % self.refuses_every == 0 and number not in self.refused:
@@ -106,6 +105,7 @@ class Receiver(MllpPeer):
             code = b"AE"
         elif is_sent:
             self.arrived.append(number)
+            self.excused[number] += unanswered
             self.delays.append(time.monotonic() - self.sender.sent_at[number])
         return b"\vMSH|^~\\&|||||20260102||ACK|1|P|2.5\rMSA|%s|%s\r\x1c\r" % (code, label(number))
 
