@@ -310,16 +310,36 @@ private Q_SLOTS:
         QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"U\n"_s));
         const NavigationTarget place = m_user->page()->location();
         QVERIFY(typeTarget(u"OBX-11"_s) && m_user->enter(u"X"_s));
-        if (keys.isEmpty())
-            m_user->window()->navigateTo(
-                targetAt(u"steps"_s, m_channel, {u"1"_s, u"transformer"_s}));
-        else
-            press(keys[0].key(), keys[0].keyboardModifiers());
-        QVERIFY(waitForIdle() && !m_user->question().isEmpty());
-        QVERIFY(document()->isModified() && m_user->page()->location() == place);
+        for (const bool cancels : {true, false}) {
+            if (keys.isEmpty())
+                m_user->window()->navigateTo(
+                    targetAt(u"steps"_s, m_channel, {u"1"_s, u"transformer"_s}));
+            else
+                press(keys[0].key(), keys[0].keyboardModifiers());
+            QVERIFY(waitForIdle() && !m_user->question().isEmpty());
+            QVERIFY(document()->isModified() && m_user->page()->location() == place);
+            if (cancels) {
+                QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
+                QVERIFY(m_user->activate() && waitForIdle());
+            }
+        }
         QVERIFY(
             m_user->answer(m_user->question().filter(u"for each"_s, Qt::CaseInsensitive).value(0)));
         QCOMPARE(output(twoOrders).count("|X\r"), 3);
+    }
+
+    void leavingTakesACellAndWaitsForARefusedRow()
+    {
+        const QByteArray admit = admitHeader + "PID|1||7||Doe||19440211\r";
+        start(u"HL7V2"_s, admit);
+        QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"U\n"_s));
+        QVERIFY(typeTarget(u"PID-2"_s) && m_user->enter(u"PID5.1"_s));
+        QVERIFY(press(Qt::Key_F9) && waitForIdle() && document()->isModified());
+        VERIFY_CONTAINS(m_user->see<MessageBar>("stepsNotice")->text(), u"not an inbound field"_s);
+        QVERIFY(press(Qt::Key_Escape) && select(u"PID-8"_s) && m_user->enter(u"F"_s));
+        m_user->window()->navigateTo(targetAt(u"steps"_s, m_channel, {u"1"_s, u"transformer"_s}));
+        QVERIFY(waitForIdle());
+        QCOMPARE(output(admit), "PID|1||7||Doe||19440211|F\r");
     }
 
     void typingLeavesNoUnfinishedRow()

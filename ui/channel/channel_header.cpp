@@ -163,8 +163,10 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
         if (ChannelDocument *document = m_channel.document())
             document->save();
     });
-    connect(m_deploy, &QPushButton::clicked, &commands,
-            [&commands, channel] { commands.run(ChannelCommands::Command::Deploy, channel); });
+    connect(m_deploy, &QPushButton::clicked, &commands, [&commands, channel] {
+        if (commitEditedCell())
+            commands.run(ChannelCommands::Command::Deploy, channel);
+    });
     connect(m_push, &QPushButton::clicked, this, &ChannelHeader::saveAndPush);
     connect(&m_channel, &EditedChannel::changed, this, &ChannelHeader::refresh);
 }
@@ -190,6 +192,8 @@ void ChannelHeader::setOrigin(Origin origin)
 
 void ChannelHeader::saveAndPush()
 {
+    if (!commitEditedCell())
+        return;
     ChannelDocument *document = m_channel.document();
     if (document)
         document->flush();

@@ -163,7 +163,10 @@ void ChannelCommands::updateActions()
 
 void ChannelCommands::trigger(Command command)
 {
-    if (!commitEditedCell())
+    const bool needsEdits = command == Command::Deploy || command == Command::DeployAll
+        || command == Command::RedeployAll || command == Command::Export
+        || command == Command::Clone;
+    if (!commitEditedCell() && needsEdits)
         return;
     const std::vector<ChannelId> fitting = targetsOf(command);
     if (fitting.empty())

@@ -317,6 +317,8 @@ void PageArea::closeNow(Page *page)
 
 void PageArea::goBack()
 {
+    if (!commitEditedCell())
+        return;
     m_isNavigating = true;
     while (m_history.canGoBack() && !open(m_history.back())) {
     }
@@ -325,6 +327,8 @@ void PageArea::goBack()
 
 void PageArea::goForward()
 {
+    if (!commitEditedCell())
+        return;
     m_isNavigating = true;
     while (m_history.canGoForward() && !open(m_history.forward())) {
     }

@@ -214,7 +214,7 @@ void StepListPane::makeTargetEdit()
     m_target->setObjectName(u"stepTarget"_s);
     m_target->setFrame(false);
     m_target->setAcceptDrops(false);
-    m_target->setProperty("cellOf", QVariant::fromValue<QObject *>(m_view)); // commitEditedCell()
+    m_target->setProperty("cellOf", QVariant::fromValue<QObject *>(m_view)); // isCellBeingTyped()
     m_target->raise();
     for (QWidget *watched : std::initializer_list<QWidget *>{m_target, m_view})
         watched->installEventFilter(this);
@@ -287,9 +287,13 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
     }
     // Like a cell, a complete row is committed when the user leaves it.
     if (watched == m_target && event->type() == QEvent::FocusOut) {
+        const auto commit = [this] {
+            if (m_target->isModified() && !m_typedTarget->isHidden())
+                Q_EMIT m_target->returnPressed();
+        };
         const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
         if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason)
-            QMetaObject::invokeMethod(this, [this] { commitNewRow(); }, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(this, commit, Qt::QueuedConnection);
     }
     if (watched == m_target ? event->type() == QEvent::FocusOut : event->type() == QEvent::Resize)
         QMetaObject::invokeMethod(this, &StepListPane::arrangeTable, Qt::QueuedConnection);
@@ -317,12 +321,23 @@ void StepListPane::askForSource()
     arrangeTable();
 }
 
-bool StepListPane::commitNewRow()
+bool StepListPane::commitTyping()
 {
-    if (m_target->isModified() && !m_typedTarget->isHidden())
+    const auto asks = [this] {
+        return std::ranges::any_of(findChildren<QMenu *>(Qt::FindDirectChildrenOnly),
+                                   &QMenu::isVisible);
+    };
+    const int failuresBefore = m_failureCount;
+    if (m_view->isAncestorOf(window()->focusWidget())) {
+        m_view->setFocus(); // The delegate commits, and the edit arrives in a queued call.
+        QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
+    }
+    if (!m_typedTarget->isHidden() && !asks()) {
         Q_EMIT m_target->returnPressed();
-    const QList<QMenu *> menus = findChildren<QMenu *>(Qt::FindDirectChildrenOnly);
-    return m_typedTarget->isHidden() || std::ranges::none_of(menus, &QMenu::isVisible);
+        if (m_failureCount != failuresBefore)
+            m_target->setFocus(); // To correct the row, or to cancel it with Esc.
+    }
+    return m_failureCount == failuresBefore && !asks();
 }
 
 void StepListPane::clearTarget()
@@ -554,6 +569,7 @@ bool StepListPane::writeTable(const QString &text, const mapping::Table &table,
 
 void StepListPane::showFailure(const Error &error)
 {
+    ++m_failureCount;
     m_notice->show(MessageBar::Kind::Error, tr("Nothing was changed."), error.message);
 }
 

@@ -5,6 +5,7 @@
 #include "ui/steps/field_drag.h"
 #include "ui/steps/step_list_model.h"
 #include "ui/steps/step_view.h"
+#include "ui/widgets/focus_target.h"
 
 #include <QWidget>
 
@@ -24,7 +25,7 @@ class PaneHeader;
 ///
 /// Each change is one undo step in the document, which must outlive the pane. A failed edit, paste,
 /// import or export changes nothing and is reported in notice(). UI thread only.
-class StepListPane : public QWidget
+class StepListPane : public QWidget, public TypedInput
 {
     Q_OBJECT
 
@@ -58,11 +59,9 @@ public:
                   const FurtherEdit &further = {});
     /// After targetTyped(), lets the same line take the source. No row exists before rowTyped().
     void askForSource();
-    /// Adds the row in that line, if it is complete. Returns false while a question about it is
-    /// open.
-    bool commitNewRow();
     /// Empties that line.
     void clearTarget();
+    bool commitTyping() override;
     /// Opens the editor of a cell in the current row.
     void editCell(StepColumn column);
     /// Says that nothing was changed, and why.
@@ -181,6 +180,7 @@ private:
     StepPath m_revealed;
     std::vector<QAction *> m_ofSelection; ///< Actions that need a selection.
     StepPath m_next; ///< The step to select after the next document change.
+    int m_failureCount = 0; ///< How often showFailure() has been called.
     int m_nextCount = 1; ///< The number of steps to select from m_next.
     bool m_isRefreshing = false;
 };

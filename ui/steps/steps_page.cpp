@@ -352,8 +352,8 @@ void StepsPage::goTo(const NavigationTarget &location)
     const StepPlace here{m_list.connector, m_list.part};
     const StepPlace *place = location.at<StepPlace>() ? location.at<StepPlace>() : &here;
     if (const StepList list{place->connector, place->part}; list != m_list) {
-        if (!m_steps->commitNewRow()) {
-            Q_EMIT moved(); // Returns the outline to this list, where the question is.
+        if (!m_steps->commitTyping()) {
+            Q_EMIT moved(); // Returns the outline to this list.
             return;
         }
         setList(list);

@@ -4,6 +4,7 @@
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QLineEdit>
+#include <QPointer>
 #include <QWidget>
 
 #include <utility>
@@ -40,15 +41,22 @@ QAbstractItemView *viewAround(const QWidget *editor)
 
 bool commitEditedCell()
 {
-    QAbstractItemView *view = viewAround(QApplication::focusWidget());
-    if (!view)
-        return true;
-    const QWidget *popup = QApplication::activePopupWidget();
-    view->setFocus(); // The delegate commits when its editor loses the focus.
-    // An owner that rebuilds its rows takes the edit in a queued call.
-    if (QObject *owner = view->parent())
-        QCoreApplication::sendPostedEvents(owner, QEvent::MetaCall);
-    return !QApplication::activePopupWidget() || QApplication::activePopupWidget() == popup;
+    QList<QPointer<QWidget>> inputs; // A commit may delete widgets.
+    for (QWidget *widget : QApplication::allWidgets()) {
+        if (widget->isVisible() && dynamic_cast<TypedInput *>(widget))
+            inputs << widget;
+    }
+    for (QWidget *input : inputs) {
+        if (input && !dynamic_cast<TypedInput *>(input)->commitTyping())
+            return false;
+    }
+    if (QAbstractItemView *view = viewAround(QApplication::focusWidget())) {
+        view->setFocus(); // The delegate commits when its editor loses the focus.
+        // An owner that rebuilds its rows takes the edit in a queued call.
+        if (QObject *owner = view->parent())
+            QCoreApplication::sendPostedEvents(owner, QEvent::MetaCall);
+    }
+    return true;
 }
 
 bool isCellBeingTyped(const QWidget *widget)

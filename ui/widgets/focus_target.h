@@ -13,9 +13,21 @@ namespace millrace::ui {
 /// else the first control. Returns null if there is none. UI thread only.
 QWidget *focusTarget(QWidget *pane);
 
-/// Commits the table cell that the user is editing, if any. A shortcut does not move the focus, so
-/// a command that saves or closes must call this first. Returns false if the table asks a question
-/// about the edit. The command must then not run, as it would leave the edit out. UI thread only.
+/// A widget that may not be able to take what the user has typed into its table. UI thread only.
+class TypedInput
+{
+public:
+    /// Commits the typed text, wherever the focus is. Returns false if the widget now shows a
+    /// question about it, or why it is refused.
+    virtual bool commitTyping() = 0;
+
+protected:
+    ~TypedInput() = default;
+};
+
+/// Commits the table cell that the user is editing, if any, and each visible TypedInput. A shortcut
+/// does not move the focus, so a command that saves or closes must call this first. If it returns
+/// false, the command must not run, as it would leave the edit out. UI thread only.
 [[nodiscard]] bool commitEditedCell();
 
 /// Returns whether a table cell in the window of `widget` has typed text that is not committed.
