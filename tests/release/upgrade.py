@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests that --millrace delivers what the earlier version --old left waiting in a workspace.
+"""Tests that --millrace delivers what the earlier version --old left waiting or failed in a workspace.
 
 The earlier version fills the workspace while every receiver is down, and is then stopped or killed.
 packaging/check_packages.sh runs this with the programs of the packages.
@@ -45,6 +45,10 @@ def raw_contents(box, channel):
     return [each["content"]["raw"]["text"] for each in sources]
 
 
+def failures(box):
+    return box.json("messages", "--channel", "direct", "--query", "has:failure")
+
+
 def broker_client(box):
     url = box.json("broker", "status")[0]["url"]
     return contextlib.closing(Client(int(url.rpartition(":")[2]), container="lab"))
@@ -77,16 +81,19 @@ def upgrade(box, end):
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT, "push")
     port = reserve_port()
-    settings = {"remotePort": port, "ignoreResponse": True, "charsetEncoding": "UTF-8"} | QUEUED
+    settings = {"remotePort": port, "ignoreResponse": True, "charsetEncoding": "UTF-8"}
+    settings["keepConnectionOpen"] = True  # The receiver then keeps the order.
     broker = ["--broker-port", "0"]
     box.serve(
-        box.channel("relay", destination=("TCP Sender", "TcpDispatcher", settings)),
+        box.channel("relay", destination=("TCP Sender", "TcpDispatcher", settings | QUEUED)),
+        box.channel("direct", destination=("TCP Sender", "TcpDispatcher", settings)),
         sender.receiving_channel(),
         sender.sending_channel("files"),
         options=broker,
     )
     for text in TEXTS:
         box.send("relay", text.encode())
+        box.run("send", "--channel", "direct", "-", stdin=text.encode(), code=None)
     for name, content in FILES.items():
         sender.drop(name, content)
     until(lambda: len(sender.transfers()) == len(FILES), "the transfers")
@@ -98,6 +105,7 @@ def upgrade(box, end):
     box.serve(options=broker)
     expect(raw_contents(box, "relay"), TEXTS)
     expect(box.engine.statistics("relay")["queued"], len(TEXTS))
+    expect(len(failures(box)), len(TEXTS))
     expect_broker_delivers(box)
 
     listener = {"port": port, "responseVariable": "None", "charsetEncoding": "UTF-8"}
@@ -107,7 +115,9 @@ def upgrade(box, end):
     )
     box.wait_for("relay", sent=len(TEXTS), queued=0)
     wait_for_sent(receiver.box, "target", len(TEXTS))
-    expect(raw_contents(receiver.box, "target"), TEXTS)
+    box.run("reprocess", "--channel", "direct", "--all")
+    wait_for_sent(receiver.box, "target", 2 * len(TEXTS))
+    expect((raw_contents(receiver.box, "target"), failures(box)), (2 * TEXTS, []))
 
     until(lambda: sender.count_acknowledged() == len(FILES), "the receipts")
     wait_for_sent(receiver.box, "in", len(FILES))
