@@ -71,11 +71,6 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         server/service_notifier.cpp
 )
 
-# Every command starts by declaring all options, which takes 45 ms unless CLI11 is optimized.
-if(MILLRACE_UI_OPTIMIZATION STREQUAL "-O0")
-    set_source_files_properties(cli/command_line.cpp PROPERTIES COMPILE_OPTIONS -O1)
-endif()
-
 # Every build looks up the commit. A new one recompiles only version.cpp.
 set(generated "${PROJECT_BINARY_DIR}/generated")
 add_custom_target(millrace_write_version

@@ -18,8 +18,11 @@ if(MILLRACE_FUZZ)
     add_subdirectory(fuzz)
 endif()
 
-# Test code runs once, so optimizing it costs more time than it saves.
-add_compile_options(-O0)
+# Test code runs once, so it gets the level that compiles fastest. That is not -O0, which emits a
+# copy of every inline function. The preset "debug" keeps its own level.
+if(CMAKE_UNITY_BUILD)
+    add_compile_options(-Og)
+endif()
 
 millrace_use_precompiled_header(tests DEPENDS Qt6::Test HEADERS <QTest> <QSignalSpy>)
 add_subdirectory(support)

@@ -9,7 +9,7 @@
 # into one unit per folder with UNITY_PER_FOLDER, or into units of UNITY_BATCH_SIZE sources.
 # MILLRACE_LARGE_UNITS undoes that, unless the module is ALWAYS_DIVIDED.
 #
-# COLD marks a module that takes no part in processing messages. The preset "release" optimizes it
+# COLD marks a module that takes no part in processing messages. Most presets optimize it
 # less, which shortens the build.
 function(millrace_add_module target)
     cmake_parse_arguments(ARG "ALWAYS_DIVIDED;AUTOMOC;COLD;UNITY_PER_FOLDER" "UNITY_BATCH_SIZE"
