@@ -9,6 +9,7 @@ import argparse
 import contextlib
 import os
 import pathlib
+import subprocess
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -78,6 +79,7 @@ def upgrade(box, end):
     """`end` ends the engine of the earlier version. The AS4 partner stays on that version."""
     new = box.binary
     use(box, box.options.old)
+    is_from_1_0 = subprocess.check_output([box.binary, "--version"]).startswith(b"Millrace 1.0.")
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT, "push")
     port = reserve_port()
@@ -115,7 +117,11 @@ def upgrade(box, end):
     )
     box.wait_for("relay", sent=len(TEXTS), queued=0)
     wait_for_sent(receiver.box, "target", len(TEXTS))
-    box.run("reprocess", "--channel", "direct", "--all")
+    repair = "reprocess", "--channel", "direct", "--all"
+    if is_from_1_0:  # That version did not record whether a failed attempt had sent anything.
+        expect(box.json(*repair)[0]["skipped"], len(TEXTS))
+        repair += "--include", "may-have-arrived"
+    box.run(*repair)
     wait_for_sent(receiver.box, "target", 2 * len(TEXTS))
     expect((raw_contents(receiver.box, "target"), failures(box)), (2 * TEXTS, []))
 
