@@ -24,6 +24,7 @@
     <binary>millrace</binary>
   </provides>
   <releases>
+    <release version="1.2.0" date="2026-12-31"/>
     <release version="1.1.0" date="2026-12-30"/>
     <release version="1.0.0" date="2026-12-27"/>
   </releases>
