@@ -12,9 +12,12 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 # All modules end up in one executable. Without this, -fPIC keeps their functions from being inlined.
 add_compile_options($<$<CONFIG:RelWithDebInfo,Release>:-fno-semantic-interposition>)
-# GCC reports this for sound uses of std::optional and std::variant, and most presets make warnings
-# errors.
-add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-maybe-uninitialized>)
+# GCC reports this for sound uses of std::optional and std::variant, and warnings are errors in the
+# preset "dev" and in nightly.sh. GCC 12 keeps the check in "dev" and "ci", without false alarms.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
+        AND (CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 OR CMAKE_BUILD_TYPE MATCHES "^Rel"))
+    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wno-maybe-uninitialized>)
+endif()
 
 option(MILLRACE_TESTS "Build the tests" ON)
 option(MILLRACE_BENCH "Build the benchmarks" OFF)

@@ -22,6 +22,8 @@ endif()
 # copy of every inline function. The preset "debug" keeps its own level.
 if(CMAKE_UNITY_BUILD)
     add_compile_options(-Og)
+    # At this level, GCC 12 takes the constructor of std::stop_source for a read of the object.
+    add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-maybe-uninitialized>)
 endif()
 
 millrace_use_precompiled_header(tests DEPENDS Qt6::Test HEADERS <QTest> <QSignalSpy>)
