@@ -12,11 +12,11 @@ namespace millrace {
 
 namespace {
 
-constexpr qint64 maxInt = std::numeric_limits<qint32>::max();
+constexpr qint64 maxSetting = std::numeric_limits<qint32>::max();
 
 QString rangeSentence(qint64 minimum, qint64 maximum)
 {
-    if (maximum == maxInt)
+    if (maximum == maxSetting)
         return u"must be a whole number, %1 or more"_s.arg(minimum);
     return u"must be a whole number from %1 to %2"_s.arg(minimum).arg(maximum);
 }
@@ -234,7 +234,7 @@ std::vector<PropertySpec> sourceConnectorSpecs(const SourceDefaults &defaults)
          .help = SpecText::tr("The number of queued messages held in memory. 0 uses the default."),
          .shownWhenKey = "sourceConnectorProperties/respondAfterProcessing",
          .shownWhenValues = {"false"},
-         .validate = numberBetween(0, maxInt),
+         .validate = numberBetween(0, maxSetting),
          .rank = PropertyRank::Rare},
     };
 }
@@ -280,7 +280,7 @@ std::vector<PropertySpec> pollConnectorSpecs()
          .help = SpecText::tr("Milliseconds from the beginning of one poll to the next."),
          .shownWhenKey = type,
          .shownWhenValues = {"INTERVAL"},
-         .validate = numberBetween(1, maxInt)},
+         .validate = numberBetween(1, maxSetting)},
         {.key = poll + "pollingHour",
          .kind = PropertyKind::Number,
          .defaultValue = "0",
@@ -371,7 +371,7 @@ std::vector<PropertySpec> destinationConnectorSpecs(const DestinationDefaults &d
          .defaultValue = "10000",
          .label = SpecText::tr("Retry interval"),
          .help = SpecText::tr("Milliseconds to wait before retrying a failed message."),
-         .validate = numberBetween(0, maxInt)},
+         .validate = numberBetween(0, maxSetting)},
         {.key = "destinationConnectorProperties/regenerateTemplate",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -387,7 +387,7 @@ std::vector<PropertySpec> destinationConnectorSpecs(const DestinationDefaults &d
          .label = SpecText::tr("Retry count"),
          .help = SpecText::tr("The number of times a failed send is retried before the message "
                               "is queued or marked as an error."),
-         .validate = numberBetween(0, maxInt)},
+         .validate = numberBetween(0, maxSetting)},
         {.key = "destinationConnectorProperties/rotate",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -436,7 +436,7 @@ std::vector<PropertySpec> destinationConnectorSpecs(const DestinationDefaults &d
          .help = SpecText::tr("The number of queued messages held in memory. 0 uses the default."),
          .shownWhenKey = queueKey,
          .shownWhenValues = {"true"},
-         .validate = numberBetween(0, maxInt),
+         .validate = numberBetween(0, maxSetting),
          .rank = PropertyRank::Rare},
         {.key = "destinationConnectorProperties/reattachAttachments",
          .kind = PropertyKind::Flag,

@@ -146,13 +146,15 @@ bool Codec<T>::decode(const QJsonValue &json, T &value, Conversion &conversion)
 #define ENUMERATOR(name) {#name, int(Enum::name)},
 #define MEMBER(name) {#name, described.name},
 
-// The switch and the structured binding only check that the list is complete.
+// The switch and the structured binding only check that the list is complete. Clang would not check
+// a switch on a constant.
 #define ENUM(Type, ...)                                            \
     namespace {                                                    \
     template<> Enumerators enumeratorsOf<Type>()                   \
     {                                                              \
         using Enum = Type;                                         \
-        switch (Enum()) { FOR_EACH(CASE, __VA_ARGS__) break; }     \
+        Enum variable{};                                           \
+        switch (variable) { FOR_EACH(CASE, __VA_ARGS__) break; }   \
         return {FOR_EACH(ENUMERATOR, __VA_ARGS__)};                \
     }                                                              \
     }                                                              \

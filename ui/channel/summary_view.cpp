@@ -40,7 +40,7 @@ namespace {
 
 constexpr double leftWidth = 452;
 constexpr double stackedWidth = 720;
-constexpr double labelWidth = 104;
+constexpr double summaryLabelWidth = 104;
 const QByteArray pruning = "exportData/metadata/pruningSettings/";
 
 std::optional<QString> daysProblem(const QByteArray &value)
@@ -190,7 +190,7 @@ QWidget *SummaryView::makeRow(const QString &label, QWidget *field)
     layout->setSpacing(scaled(12, this));
     auto *name = new QLabel(label, row);
     name->setForegroundRole(QPalette::PlaceholderText);
-    name->setFixedWidth(scaled(labelWidth, this));
+    name->setFixedWidth(scaled(summaryLabelWidth, this));
     name->setMinimumHeight(scaled(28, this));
     name->setBuddy(field);
     layout->addWidget(name, 0, Qt::AlignTop);

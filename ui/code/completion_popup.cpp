@@ -20,7 +20,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int maxShownRows = 9;
+constexpr int maxShownCompletions = 9;
 
 QString letterOf(CompletionItem::Kind kind)
 {
@@ -173,7 +173,7 @@ void CompletionPopup::open(std::vector<CompletionItem> items, const QPoint &at, 
 
 void CompletionPopup::showNear(const QPoint &at, int lineHeight)
 {
-    const int rows = std::min(maxShownRows, m_model->rowCount());
+    const int rows = std::min(maxShownCompletions, m_model->rowCount());
     int width = 0;
     for (int row = 0; row < std::min(m_model->rowCount(), 100); ++row)
         width = std::max(width, m_list->sizeHintForIndex(m_model->index(row)).width());
@@ -210,8 +210,8 @@ bool CompletionPopup::moveBy(const QKeyEvent &event)
     switch (event.key()) {
     case Qt::Key_Down: row = row == last ? 0 : row + 1; break;
     case Qt::Key_Up: row = row <= 0 ? last : row - 1; break;
-    case Qt::Key_PageDown: row = std::min(last, row + maxShownRows); break;
-    case Qt::Key_PageUp: row = std::max(0, row - maxShownRows); break;
+    case Qt::Key_PageDown: row = std::min(last, row + maxShownCompletions); break;
+    case Qt::Key_PageUp: row = std::max(0, row - maxShownCompletions); break;
     default: return false;
     }
     if (event.modifiers() & ~Qt::KeypadModifier)

@@ -16,7 +16,6 @@ namespace millrace::ui {
 
 enum class SearchOption { CaseSensitive = 1, WholeWord = 2, Regex = 4 };
 Q_DECLARE_FLAGS(SearchOptions, SearchOption)
-Q_DECLARE_OPERATORS_FOR_FLAGS(SearchOptions)
 
 /// One occurrence of the search term. `start` and `end` are UTF-8 byte offsets.
 struct TextMatch
@@ -40,3 +39,6 @@ QString replacementFor(const QRegularExpressionMatch &match, const QString &repl
                        SearchOptions options);
 
 } // namespace millrace::ui
+
+// Inside the namespace, these would hide Qt's own operators, as in Qt::CTRL | Qt::Key_Return.
+Q_DECLARE_OPERATORS_FOR_FLAGS(millrace::ui::SearchOptions)

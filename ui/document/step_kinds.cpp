@@ -14,7 +14,7 @@ namespace {
 
 using Defaults = std::vector<std::pair<QByteArray, QByteArray>>;
 
-struct Kind
+struct KindRow
 {
     StepKind kind;
     QByteArray stepClass; // Empty if not available as a step.
@@ -25,9 +25,9 @@ struct Kind
 };
 
 // In the order of the menu.
-const std::vector<Kind> &kinds()
+const std::vector<KindRow> &kinds()
 {
-    static const std::vector<Kind> table{
+    static const std::vector<KindRow> table{
         {StepKind::RuleBuilder,
          "",
          "com.mirth.connect.plugins.rulebuilder.RuleBuilderRule",
@@ -95,10 +95,10 @@ const std::vector<Kind> &kinds()
     return table;
 }
 
-const Kind *find(StepKind kind)
+const KindRow *find(StepKind kind)
 {
     const auto found = std::find_if(kinds().begin(), kinds().end(),
-                                    [&](const Kind &row) { return row.kind == kind; });
+                                    [&](const KindRow &row) { return row.kind == kind; });
     return found == kinds().end() ? nullptr : &*found;
 }
 
@@ -107,7 +107,7 @@ const Kind *find(StepKind kind)
 std::vector<StepKind> stepKinds(StepPart part, MetaDataId connector)
 {
     std::vector<StepKind> result;
-    for (const Kind &row : kinds()) {
+    for (const KindRow &row : kinds()) {
         const bool exists = !(part == StepPart::Filter ? row.ruleClass : row.stepClass).isEmpty();
         const bool fits = row.kind != StepKind::DestinationSetFilter
             || connector == sourceMetaDataId;
@@ -119,7 +119,7 @@ std::vector<StepKind> stepKinds(StepPart part, MetaDataId connector)
 
 StepKind stepKind(const QByteArray &className)
 {
-    for (const Kind &row : kinds()) {
+    for (const KindRow &row : kinds()) {
         if (className == row.stepClass || className == row.ruleClass)
             return row.kind;
     }
@@ -133,7 +133,7 @@ bool isRule(const QByteArray &className)
 
 PropertyTree newStep(StepKind kind, StepPart part)
 {
-    const Kind *row = find(kind);
+    const KindRow *row = find(kind);
     Q_ASSERT(row);
     const bool forFilter = part == StepPart::Filter;
     PropertyTree step;
@@ -153,14 +153,14 @@ PropertyTree newStep(StepKind kind, StepPart part)
 
 QString stepKindName(StepKind kind)
 {
-    const Kind *row = find(kind);
+    const KindRow *row = find(kind);
     return row ? QCoreApplication::translate("StepKind", row->name)
                : QCoreApplication::translate("StepKind", "Unknown type");
 }
 
 QString stepKindIcon(StepKind kind)
 {
-    const Kind *row = find(kind);
+    const KindRow *row = find(kind);
     return QLatin1String(row ? row->icon : "info");
 }
 

@@ -641,8 +641,8 @@ void ServersPage::offerToFinish()
 {
     if (m_isBusy || profile()->unfinishedPushes.isEmpty() || m_bar->asks())
         return;
-    const auto channel = std::ranges::find_if(m_overview.channels, isUnfinished,
-                                              &ServerChannel::push);
+    const auto channel = std::ranges::find_if(
+        m_overview.channels, [](const ServerChannel &each) { return isUnfinished(each.push); });
     std::vector<MessageBar::Link> links{
         {tr("Edit the server"), [this] { editProfile(*profile()); }}};
     if (channel != m_overview.channels.end()) {

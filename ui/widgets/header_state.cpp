@@ -14,7 +14,7 @@ namespace {
 // Records the scale of the current widths, because the font may change before they are saved.
 constexpr const char *scaleProperty = "scaleOfWidths";
 
-QString scaleKey(const QString &key)
+QString headerScaleKey(const QString &key)
 {
     return key + u"Scale"_s;
 }
@@ -30,7 +30,7 @@ void saveHeader(const QHeaderView *header, const QString &key)
 {
     QSettings settings;
     settings.setValue(key, header->saveState());
-    settings.setValue(scaleKey(key), header->property(scaleProperty));
+    settings.setValue(headerScaleKey(key), header->property(scaleProperty));
     settings.setValue(countKey(key), header->count());
 }
 
@@ -44,7 +44,7 @@ void restoreHeader(QHeaderView *header, const QString &key)
     if (settings.value(countKey(key), header->count()).toInt() != header->count()
         || !header->restoreState(settings.value(key).toByteArray()))
         return;
-    const int before = settings.value(scaleKey(key)).toInt();
+    const int before = settings.value(headerScaleKey(key)).toInt();
     if (before <= 0 || before == now)
         return;
     header->setMinimumSectionSize(minValue);

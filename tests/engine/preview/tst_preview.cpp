@@ -231,7 +231,7 @@ private Q_SLOTS:
         f->destination().set("properties/outputPattern", "g");
         PreviewFixture::addStep(f->destination(), "throw 'secret';", "responseTransformer");
 
-        const auto state = [this, &deployed] {
+        const auto state = [this] {
             f->engine->flushEvents();
             MonitorService &monitor = f->engine->monitor();
             QByteArray text = QByteArray::number(qsizetype(Log::after(0).size())) + ' '
