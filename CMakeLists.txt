@@ -12,15 +12,8 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 # All modules end up in one executable. Without this, -fPIC keeps their functions from being inlined.
 add_compile_options($<$<CONFIG:RelWithDebInfo,Release>:-fno-semantic-interposition>)
-# GCC reports this for sound uses of std::optional and std::variant, and warnings are errors in the
-# preset "dev" and in nightly.sh. GCC 12 keeps the check in "dev" and "ci", without false alarms.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
-        AND (CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 OR CMAKE_BUILD_TYPE MATCHES "^Rel"))
-    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wno-maybe-uninitialized>)
-endif()
 
 option(MILLRACE_TESTS "Build the tests" ON)
-option(MILLRACE_BENCH "Build the benchmarks" OFF)
 option(MILLRACE_FUZZ "Build the fuzzers; needs clang, as the preset \"fuzz\" has it" OFF)
 set(MILLRACE_QUICKJS "${PROJECT_SOURCE_DIR}/build/quickjs" CACHE PATH
     "Where packaging/quickjs.sh put QuickJS; not used where the system has a new enough one")
@@ -56,6 +49,7 @@ find_package(DCMTK CONFIG REQUIRED)
 find_package(Threads REQUIRED)
 
 include(BuildSpeed)
+include(CompilerChecks)
 include(EmbedJava)
 include(Modules)
 

@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The programs. millrace-server has the commands; millrace has the commands and the UI.
 
-add_compile_options(${MILLRACE_UI_OPTIMIZATION})
-
-millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
+millrace_use_precompiled_header(engine)
+millrace_add_module(millrace_commands AUTOMOC COLD
     DEPENDS
         millrace_authoring
         millrace_rpc
@@ -85,10 +84,11 @@ add_dependencies(millrace_version millrace_write_version)
 
 add_executable(millrace-server server/server_main.cpp)
 target_link_libraries(millrace-server PRIVATE millrace_commands millrace_version)
+millrace_compile_as(COLD millrace-server)
 millrace_link_optimized_code_first(millrace-server)
 
 millrace_use_precompiled_header(ui)
-millrace_add_module(millrace_app AUTOMOC
+millrace_add_module(millrace_app AUTOMOC COLD
     DEPENDS
         millrace_commands
         millrace_ui_shell
@@ -101,6 +101,7 @@ millrace_add_module(millrace_app AUTOMOC
 
 add_executable(millrace desktop/main.cpp)
 target_link_libraries(millrace PRIVATE millrace_app millrace_version)
+millrace_compile_as(COLD millrace)
 millrace_link_optimized_code_first(millrace)
 
 add_subdirectory(render)

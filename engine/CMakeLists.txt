@@ -42,3 +42,13 @@ add_subdirectory(workspace_files)
 add_subdirectory(oie)
 add_subdirectory(test_peer)
 add_subdirectory(services)
+
+# The modules that share a translation unit. A group should have at most about 20,000 lines, and
+# no module outside it should lie between two of its members in the layers.
+millrace_group_modules(foundation base text xml)
+millrace_group_modules(model model settings search events)
+millrace_group_modules(net net net_files)
+millrace_group_modules(messaging amqp broker broker_server publisher)
+millrace_group_modules(as4 ebms as4 as4_http)
+millrace_group_modules(tools preview authoring channel_tests)
+millrace_group_modules(application workspace_files oie test_peer services metrics)

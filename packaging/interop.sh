@@ -5,7 +5,7 @@
 #   packaging/interop.sh              every test in tests/interop
 #   packaging/interop.sh sftp smb     only these
 #
-# Builds the dev preset unless MILLRACE names a program. Ends with "N passed, N failed", and exits
+# Builds the preset "release" unless MILLRACE names a program. Ends with "N passed, N failed", and exits
 # non-zero if a test fails. Debian enables some of the servers as services when it installs them,
 # so prefer a container. jms_outages and rabbitmq_pika also need micromamba, to fetch RabbitMQ 4
 # from conda-forge.
@@ -34,8 +34,8 @@ install_packages python3 "${packages[@]}"
 if [ -z "${MILLRACE:-}" ]; then
     install_packages "${build_packages[@]}" "${speed_packages[@]}"
     install_quickjs
-    configure_and_build dev millrace
-    MILLRACE=$PWD/build/dev/app/millrace
+    configure_and_build release millrace
+    MILLRACE=$PWD/build/release/app/millrace
 fi
 
 output=$(mktemp)

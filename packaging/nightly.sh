@@ -5,7 +5,8 @@
 #   packaging/nightly.sh [PART...]
 #
 #   suite         runs all tests with their further seeds, themes, sizes and languages
-#   release       builds the optimized programs without warnings, and runs the golden cases on them
+#   release       builds the programs of the packages and the benchmarks, and runs the golden cases
+#   gcc           builds everything with plain CMake and the system's compiler, and runs the quick tests
 #   non-unity     compiles every source by itself, which finds missing includes
 #   asan, tsan    runs all tests under the sanitizer
 #   tidy          runs clang-tidy on the changes of the last week
@@ -25,16 +26,14 @@ prepare() {
 
 build_optimized() {
     prepare
-    # In a folder of its own, because warnings must not stop packaging/package.sh.
-    cmake --preset package -B build/nightly -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
-    configure_and_build nightly millrace millrace-server
+    configure_and_build package millrace millrace-server
 }
 
 # soak OPTION…
 soak() {
     build_optimized
     install_packages "${soak_packages[@]}"
-    python3 -m tests.soak --millrace build/nightly/app/millrace-server "$@"
+    python3 -m tests.soak --millrace build/package/app/millrace-server "$@"
 }
 
 run_part() {
@@ -42,21 +41,31 @@ run_part() {
     suite) MILLRACE_NIGHTLY=1 packaging/test.sh ;;
     release)
         build_optimized
-        ctest --test-dir build/nightly --parallel "$(nproc)" --output-on-failure --no-tests=error -L cases
+        configure_and_build package benchmarks
+        check_warnings package millrace millrace-server benchmarks
+        ctest --test-dir build/package --parallel "$(nproc)" --output-on-failure --no-tests=error -L cases
+        ;;
+    gcc)
+        prepare
+        cmake -B build/gcc -G Ninja
+        configure_and_build gcc
+        check_warnings gcc
+        ctest --test-dir build/gcc --parallel "$(nproc)" --output-on-failure --no-tests=error -L quick
         ;;
     non-unity)
         prepare
         configure_and_build debug
+        check_warnings debug
         ;;
     asan | tsan) MILLRACE_PRESET=$1 packaging/test.sh ;;
     tidy) packaging/tidy.sh "$(git rev-list -1 --before='1 week ago' HEAD | grep . || git hash-object -t tree /dev/null)" ;;
     fuzz) packaging/fuzz.sh 300 ;;
     accounting)
         prepare
-        configure_and_build dev millrace-server disk_shim
+        configure_and_build release millrace-server disk_shim
         local day=$(($(date +%s) / 86400))
-        python3 -m tests.accounting --millrace build/dev/app/millrace-server \
-            --shim build/dev/tests/tools/libdisk_shim.so --seeds "$((day * 500))-$((day * 500 + 499))"
+        python3 -m tests.accounting --millrace build/release/app/millrace-server \
+            --shim build/release/tests/tools/libdisk_shim.so --seeds "$((day * 500))-$((day * 500 + 499))"
         ;;
     soak) soak --minutes 60 --output build/soak/sqlite ;;
     soak-postgres) soak --minutes 30 --postgres --output build/soak/postgres ;;
@@ -64,7 +73,7 @@ run_part() {
     esac
 }
 
-parts=(suite release non-unity asan tsan tidy fuzz accounting soak soak-postgres interop)
+parts=(suite release gcc non-unity asan tsan tidy fuzz accounting soak soak-postgres interop)
 [ $# -gt 0 ] || set -- "${parts[@]}"
 for part in "$@"; do
     if [[ " ${parts[*]} " != *" $part "* ]]; then

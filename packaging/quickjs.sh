@@ -12,11 +12,20 @@ set -euo pipefail
 prefix=${1:?usage: packaging/quickjs.sh PREFIX}
 wanted=2025.04.26
 
+# The hardening flags are those of packaging/cmake/CompilerChecks.cmake.
+flags=(-std=gnu11 -O2 -g1 -fPIC -fwrapv -funsigned-char -D_GNU_SOURCE -DNDEBUG
+    -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2 -fstack-protector-strong -fstack-clash-protection)
+case $(uname -m) in
+    x86_64) flags+=(-fcf-protection) ;;
+    aarch64) flags+=(-mbranch-protection=standard) ;;
+esac
+stamp="$wanted ${flags[*]}" # A library that was built in another way is built again.
+
 have=$(dpkg-query -W -f '${Version}' libquickjs 2>/dev/null || true)
 if [ -n "$have" ] && dpkg --compare-versions "$have" ge "$wanted"; then
     exit 0
 fi
-if [ -f "$prefix/lib/libquickjs.a" ] && [ "$(cat "$prefix/version" 2>/dev/null)" = "$wanted" ]; then
+if [ -f "$prefix/lib/libquickjs.a" ] && [ "$(cat "$prefix/version" 2>/dev/null)" = "$stamp" ]; then
     exit 0
 fi
 if ! command -v apt-get >/dev/null || ! command -v dpkg-source >/dev/null; then
@@ -62,7 +71,7 @@ js_version=$(cat "$work/tree/VERSION")
 mkdir -p "$prefix/lib" "$prefix/include/quickjs"
 compilers=()
 for unit in quickjs dtoa libregexp libunicode cutils; do
-    "${CC:-cc}" -std=gnu11 -O2 -g1 -fPIC -fwrapv -funsigned-char -D_GNU_SOURCE -DNDEBUG \
+    "${CC:-cc}" "${flags[@]}" \
         "-DCONFIG_VERSION=\"$js_version\"" -c "$work/tree/$unit.c" -o "$work/objects/$unit.o" &
     compilers+=($!)
 done
@@ -73,5 +82,5 @@ rm -f "$prefix/lib/libquickjs.a"
 ar rcs "$prefix/lib/libquickjs.a" "$work"/objects/*.o
 cp "$work/tree/quickjs.h" "$prefix/include/quickjs/"
 cp "$work/tree/LICENSE" "$prefix/"
-echo "$wanted" > "$prefix/version"
+echo "$stamp" > "$prefix/version"
 echo "quickjs: $prefix is ready"

@@ -10,10 +10,16 @@ from=$PWD
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . packaging/setup.sh
 
+program=$PWD/build/release/app/millrace
+if [ -x "$program" ]; then
+    say "Only what has changed is compiled: from seconds up to $(duration_of $program_cpu_minutes)"
+else
+    say "The first build takes $(duration_of $program_cpu_minutes) on this machine"
+fi
+
 install_packages "${build_packages[@]}" "${ui_packages[@]}" "${pdf_packages[@]}" "${speed_packages[@]}"
 install_quickjs
 configure_and_build release millrace
-program=$PWD/build/release/app/millrace
 
 # Only the UI needs a display.
 if [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}${QT_QPA_PLATFORM:-}" ] && [ $# -eq 0 ]; then

@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Retakes the user guide's screenshots in docs/images by running the UI tests that show those pages:
 #
-#   packaging/screenshots.sh [FOLDER]    FOLDER has the test programs; the default is build/dev/tests
+#   packaging/screenshots.sh [FOLDER]    FOLDER has the test programs; the default is build/release/tests
 #
 # Build them first, with packaging/test.sh. No display is needed.
 set -euo pipefail
-programs=$(realpath "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/dev/tests}")
+programs=$(realpath "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/release/tests}")
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 MILLRACE_SCREENSHOTS=$(mktemp -d)

@@ -5,7 +5,7 @@
 
 # Build dependencies. The names are the same in Debian 12 and 13.
 build_packages=(
-    cmake ninja-build g++ pkg-config libboost-dev
+    cmake ninja-build clang-19 g++ pkg-config libboost-dev
     libmariadb-dev unixodbc-dev libssh-dev libargon2-dev libsmbclient-dev libarchive-dev
     qt6-base-dev qt6-base-dev-tools qt6-svg-dev qt6-tools-dev qt6-l10n-tools libqscintilla2-qt6-dev libqt6sql6-sqlite
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev libicu-dev
@@ -24,7 +24,7 @@ test_packages=(python3 dcmtk iproute2 python3-aiosmtpd python3-hl7 python3-pil o
     python3-asyncssh openssh-client putty-tools tinyproxy-bin python3-pyftpdlib python3-openssl apache2-bin git python3-qpid-proton
     libjackson2-databind-java libpdfbox2-java libhttpmime-java libh2-java "${pdf_packages[@]}" black flake8 isort)
 # Only for packaging/fuzz.sh.
-fuzz_packages=(python3 clang-19 libclang-rt-19-dev)
+fuzz_packages=(python3 libclang-rt-19-dev)
 # Only for the soak test, which operates a window.
 soak_packages=(xvfb xdotool)
 # Optional: a compiler cache and a fast linker.
@@ -92,11 +92,34 @@ build_jobs() {
     echo $((processors < memory ? processors : memory))
 }
 
+# The CPU minutes that README gives for the preset "release".
+program_cpu_minutes=20
+test_programs_cpu_minutes=8
+suite_cpu_minutes=30
+
+# duration_of CPU_MINUTES: prints how long that much work takes here, such as "about 10 minutes".
+duration_of() {
+    local jobs
+    jobs=$(build_jobs)
+    # There are too few large translation units and tests to keep more processors busy.
+    [ "$jobs" -le 8 ] || jobs=8
+    echo "about $(($1 / jobs + 1)) minutes"
+}
+
 # configure PRESET
 configure() {
-    if [ ! -f "build/$1/build.ninja" ]; then
-        say "Configuring build/$1"
+    # Up to version 1.2, the presets had another compiler, which CMake cannot change in a tree.
+    if grep -qs '^MILLRACE_UI_OPTIMIZATION:' "build/$1/CMakeCache.txt"; then
+        rm -rf "build/$1"/{CMakeCache.txt,CMakeFiles,build.ninja}
+    fi
+    [ ! -f "build/$1/build.ninja" ] || return 0
+
+    say "Configuring build/$1"
+    if command -v clang++-19 >/dev/null; then
         cmake --preset "$1"
+    else
+        say "Clang 19 is not installed: using the system's compiler, which may take longer"
+        cmake --preset "$1" -DCMAKE_CXX_COMPILER="${CXX:-c++}"
     fi
 }
 
@@ -107,4 +130,20 @@ configure_and_build() {
     configure "$preset"
     say "Building build/$preset"
     cmake --build "build/$preset" --parallel "$(build_jobs)" ${1:+--target "$@"}
+}
+
+# check_warnings PRESET [TARGET]…: prints the compilers' warnings for these built targets, or for
+# all, and fails if there are any. It does not matter which command has compiled them.
+check_warnings() {
+    local tree=build/$1 files file status=0
+    shift
+    files=$(ninja -C "$tree" -t inputs "${@:-all}") || return
+    while read -r file; do
+        if [ -s "$tree/$file.warnings" ] && grep -q 'warning:' "$tree/$file.warnings"; then
+            cat "$tree/$file.warnings"
+            status=1
+        fi
+    done <<<"$files"
+    [ $status = 0 ] || say "FAILED: the build has the warnings above"
+    return $status
 }

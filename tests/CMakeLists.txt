@@ -11,19 +11,8 @@ add_compile_definitions(
     MILLRACE_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
     MILLRACE_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}")
 
-if(MILLRACE_BENCH)
-    add_subdirectory(bench)
-endif()
 if(MILLRACE_FUZZ)
     add_subdirectory(fuzz)
-endif()
-
-# Test code runs once, so it gets the level that compiles fastest. That is not -O0, which emits a
-# copy of every inline function. The preset "debug" keeps its own level.
-if(CMAKE_UNITY_BUILD)
-    add_compile_options(-Og)
-    # At this level, GCC 12 takes the constructor of std::stop_source for a read of the object.
-    add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-maybe-uninitialized>)
 endif()
 
 millrace_use_precompiled_header(tests DEPENDS Qt6::Test HEADERS <QTest> <QSignalSpy>)
@@ -55,6 +44,7 @@ add_subdirectory(engine/as4)
 add_subdirectory(engine/channel_tests)
 add_subdirectory(engine/authoring)
 add_subdirectory(rules)
+add_subdirectory(bench EXCLUDE_FROM_ALL)
 
 millrace_use_precompiled_header(ui_tests
     DEPENDS Qt6::Test Qt6::Widgets Qt6::Network

@@ -16,7 +16,6 @@ file(GLOB_RECURSE documents CONFIGURE_DEPENDS
 qt_add_resources(millrace_resources documentation
     PREFIX /docs BASE "${PROJECT_SOURCE_DIR}/docs" FILES ${documents})
 
-add_compile_options(${MILLRACE_UI_OPTIMIZATION})
 millrace_use_precompiled_header(ui DEPENDS Qt6::Widgets HEADERS ${MILLRACE_WIDGET_HEADERS})
 
 add_subdirectory(theme)
@@ -53,3 +52,12 @@ add_subdirectory(search)
 add_subdirectory(start)
 add_subdirectory(testing)
 add_subdirectory(shell)
+
+# The modules that share a translation unit, as in engine/CMakeLists.txt.
+millrace_group_modules(ui_basics ui_theme ui_widgets ui_hl7 ui_core ui_help ui_document ui_review
+    ui_commands ui_code ui_forms ui_problems)
+millrace_group_modules(ui_messages ui_messages_filter ui_viewer ui_messages_browser)
+millrace_group_modules(ui_editors ui_preview ui_messages_send ui_scripts ui_steps ui_channel)
+millrace_group_modules(ui_pages ui_lookup ui_dashboard ui_settings ui_alerts ui_monitor ui_test_peer
+    ui_admin ui_broker ui_as4 ui_servers)
+millrace_group_modules(ui_window ui_history ui_search ui_start ui_testing ui_shell)

@@ -54,7 +54,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [release, non-unity, asan, tsan, tidy, fuzz, accounting, interop]
+        part: [suite, release, gcc, non-unity, asan, tsan, tidy, fuzz, accounting, soak, soak-postgres, interop]
     runs-on: ubuntu-latest
     container: debian:12
     timeout-minutes: 300

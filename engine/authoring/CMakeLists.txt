@@ -3,7 +3,7 @@ add_library(millrace_channel_files STATIC "${PROJECT_SOURCE_DIR}/resources/chann
 set_target_properties(millrace_channel_files PROPERTIES AUTORCC ON UNITY_BUILD OFF)
 target_link_libraries(millrace_channel_files PRIVATE Qt6::Core)
 
-millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
+millrace_add_module(millrace_authoring
     DEPENDS
         millrace_base
         millrace_model
@@ -67,6 +67,13 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
 
 find_path(DTL_INCLUDE_DIR dtl/dtl.hpp REQUIRED)
 target_include_directories(millrace_authoring SYSTEM PRIVATE "${DTL_INCLUDE_DIR}")
+# dtl 1.20 has an error in a method that we do not call. Clang 19 rejects it, unless it parses only
+# the templates that are used.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    set_source_files_properties(line_diff.cpp PROPERTIES
+        COMPILE_OPTIONS "-fdelayed-template-parsing;-Wno-delayed-template-parsing-in-cxx20"
+        SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mapping/functions.js)
 file(READ mapping/functions.js mapping_functions)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
+millrace_add_module(millrace_channel
     DEPENDS
         millrace_base
         millrace_jvm

@@ -27,8 +27,11 @@ millrace_add_module(millrace_connectors
 
 # Each subfolder <name> defines the library millrace_connector_<name>.
 file(GLOB lists CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */CMakeLists.txt)
+set(connectors)
 foreach(list IN LISTS lists)
     get_filename_component(name "${list}" DIRECTORY)
     add_subdirectory(${name})
-    millrace_add_part(millrace_connectors millrace_connector_${name})
+    target_link_libraries(millrace_connectors PUBLIC millrace_connector_${name})
+    list(APPEND connectors connector_${name})
 endforeach()
+millrace_group_modules(connectors connector_support connectors ${connectors})

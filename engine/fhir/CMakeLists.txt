@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_fhir COLD
+millrace_add_module(millrace_fhir
     DEPENDS
         millrace_base
     PRIVATE_DEPENDS

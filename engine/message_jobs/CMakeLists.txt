@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 pkg_check_modules(libarchive REQUIRED IMPORTED_TARGET libarchive)
 
-millrace_add_module(millrace_message_jobs COLD
+millrace_add_module(millrace_message_jobs
     DEPENDS
         millrace_runtime
     PRIVATE_DEPENDS

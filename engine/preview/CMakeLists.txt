@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_preview COLD
+millrace_add_module(millrace_preview
     DEPENDS
         millrace_base
         millrace_model

@@ -1,9 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# This code spends its time inside Qt, and optimizing its many templates takes minutes. The engine's
-# precompiled header was built with other flags.
-add_compile_options(${MILLRACE_UI_OPTIMIZATION})
-unset(MILLRACE_PCH)
-
+# This code spends its time inside Qt, and optimizing its many templates takes minutes.
 millrace_add_module(millrace_rpc AUTOMOC COLD
     DEPENDS
         millrace_api

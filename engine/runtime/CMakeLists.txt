@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_runtime UNITY_PER_FOLDER
+millrace_add_module(millrace_runtime
     DEPENDS
         millrace_script_database
         millrace_broker_server

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The folders use many of the same file-local names.
-millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
+millrace_add_module(millrace_script UNITY_PER_FOLDER
     DEPENDS
         millrace_base
         millrace_text

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_services COLD UNITY_BATCH_SIZE 10
+millrace_add_module(millrace_services COLD
     DEPENDS
         millrace_channel_tests
         millrace_api

@@ -4,13 +4,20 @@
 
 option(CMAKE_UNITY_BUILD "Compile the sources of a module as one translation unit" ON)
 set(MILLRACE_NO_UNITY "" CACHE STRING
-    "Modules to compile file by file in a unity build, such as store;channel")
-set(MILLRACE_UI_OPTIMIZATION "" CACHE STRING
-    "Optimization flag for ui/ and app/, which spend their time inside Qt; empty for the default")
-set(MILLRACE_COLD_OPTIMIZATION "" CACHE STRING
-    "Optimization flag for the modules that are marked COLD; empty for the default")
-option(MILLRACE_LARGE_UNITS
-    "Do not divide large modules, and compile the connectors together: a shorter first build" OFF)
+    "Modules and test programs to compile file by file, such as store;ui_viewer;store_tests")
+
+# The level at which each compiler is fastest. For GCC, that is not -O0.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    set(fastest_level -Og)
+else()
+    set(fastest_level -O0)
+endif()
+set(MILLRACE_COLD_OPTIMIZATION ${fastest_level} CACHE STRING
+    "Optimization flag for the tests and the modules marked COLD; empty to treat them like the rest")
+set(MILLRACE_COLD_FLAGS ${MILLRACE_COLD_OPTIMIZATION})
+if(MILLRACE_COLD_OPTIMIZATION STREQUAL "-O0")
+    list(APPEND MILLRACE_COLD_FLAGS -U_FORTIFY_SOURCE) # It needs the optimizer.
+endif()
 
 find_program(MILLRACE_CCACHE ccache)
 if(MILLRACE_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
@@ -18,6 +25,8 @@ if(MILLRACE_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_CXX_COMPILER_LAUNCHER
         env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 "${MILLRACE_CCACHE}")
 endif()
+# Without this, a precompiled header from the cache would be rejected for the age of its inputs.
+add_compile_options("$<$<COMPILE_LANG_AND_ID:CXX,Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 find_program(MILLRACE_MOLD mold)
 if(MILLRACE_MOLD AND CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang")
     add_link_options(-fuse-ld=mold)
@@ -41,67 +50,72 @@ set(MILLRACE_WIDGET_HEADERS
 # millrace_use_precompiled_header(<name> [DEPENDS <library>...] [HEADERS <header>...])
 #
 # Selects the precompiled header for the targets that follow in this directory and below. The first
-# call with a name builds it from HEADERS and the common Qt Core and standard headers.
+# call with a name defines it, from HEADERS and the common Qt Core and standard headers. A header
+# fits only one optimization level, so there are two variants, each built if a target uses it.
 function(millrace_use_precompiled_header name)
     cmake_parse_arguments(ARG "" "" "DEPENDS;HEADERS" ${ARGN})
-    set(target millrace_pch_${name})
-    set(MILLRACE_PCH ${target} PARENT_SCOPE)
-    if(TARGET ${target})
+    set(header millrace_pch_${name})
+    set(MILLRACE_PCH ${header} PARENT_SCOPE)
+    if(TARGET ${header})
         return()
     endif()
-    file(CONFIGURE OUTPUT ${target}.cpp CONTENT "")
-    add_library(${target} OBJECT "${CMAKE_CURRENT_BINARY_DIR}/${target}.cpp")
-    target_link_libraries(${target} PRIVATE ${ARG_DEPENDS})
-    target_precompile_headers(${target} PRIVATE ${ARG_HEADERS}
-        <QByteArray> <QDateTime> <QDir> <QFuture> <QHash> <QJsonArray> <QJsonObject> <QList> <QMap>
-        <QObject> <QRegularExpression> <QString> <QStringList> <QVariant>
-        <algorithm> <atomic> <chrono> <condition_variable> <deque> <functional> <future> <map>
-        <memory> <mutex> <optional> <set> <string> <thread> <unordered_map> <variant> <vector>)
+
+    file(CONFIGURE OUTPUT ${header}.cpp CONTENT "")
+    foreach(target ${header} ${header}_cold)
+        add_library(${target} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${header}.cpp")
+        target_link_libraries(${target} PRIVATE ${ARG_DEPENDS})
+        target_precompile_headers(${target} PRIVATE
+            "${PROJECT_SOURCE_DIR}/packaging/cmake/precompiled.h" ${ARG_HEADERS})
+    endforeach()
+    target_compile_options(${header}_cold PRIVATE ${MILLRACE_COLD_FLAGS})
 endfunction()
 
-# Compiles <target> with MILLRACE_COLD_OPTIMIZATION, and with a precompiled header that has this flag.
-function(millrace_compile_as_cold target)
-    millrace_use_precompiled_header(cold DEPENDS Qt6::Core)
-    target_compile_options(${MILLRACE_PCH} PRIVATE ${MILLRACE_COLD_OPTIMIZATION})
-    target_compile_options(${target} PRIVATE ${MILLRACE_COLD_OPTIMIZATION})
-    millrace_precompile(${target})
+# millrace_compile_as(HOT|COLD <target>)
+#
+# Gives <target> its optimization level, and the selected precompiled header if there is one.
+function(millrace_compile_as kind target)
+    set_target_properties(${target} PROPERTIES MILLRACE_KIND ${kind})
+    set(variant "")
+    if(kind STREQUAL "COLD" AND MILLRACE_COLD_FLAGS)
+        target_compile_options(${target} PRIVATE ${MILLRACE_COLD_FLAGS})
+        set(variant _cold)
+    endif()
+    if(NOT MILLRACE_PCH)
+        return()
+    endif()
+
+    target_precompile_headers(${target} REUSE_FROM ${MILLRACE_PCH}${variant})
+    # CMake compiles programs with -fPIE, which does not match the header's -fPIC.
+    target_compile_options(${target} PRIVATE $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-fPIC>)
+    # Sources include their own moc output, which leaves this file empty.
+    set_source_files_properties(
+        "${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp"
+        PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 endfunction()
 
 # Makes <program> use the fully optimized copy of each template and inline function. Many modules
 # contain a copy of QList<QString>::append(), for example, and the linker keeps the first that it sees.
 # That would be a copy from a test or from the UI. Call this after linking the program's libraries.
 function(millrace_link_optimized_code_first program)
-    if(NOT MILLRACE_UI_OPTIMIZATION)
+    if(NOT MILLRACE_COLD_FLAGS)
         return()
     endif()
-    get_property(optimized GLOBAL PROPERTY MILLRACE_OPTIMIZED_MODULES)
-    set(pending ${program})
-    set(linked)
+
+    get_property(pending TARGET ${program} PROPERTY LINK_LIBRARIES)
+    set(visited)
     while(pending)
-        list(POP_FRONT pending target)
-        if(TARGET "${target}" AND NOT target IN_LIST linked)
-            list(APPEND linked ${target})
-            get_property(libraries TARGET ${target} PROPERTY LINK_LIBRARIES)
-            list(APPEND pending ${libraries})
+        list(POP_FRONT pending library)
+        if(NOT TARGET "${library}" OR library IN_LIST visited)
+            continue()
+        endif()
+        list(APPEND visited ${library})
+        get_property(dependencies TARGET ${library} PROPERTY LINK_LIBRARIES)
+        list(APPEND pending ${dependencies})
+
+        get_property(kind TARGET ${library} PROPERTY MILLRACE_KIND)
+        if(kind STREQUAL "HOT")
+            # Unlike sources, options precede the program's own objects.
+            target_link_options(${program} PRIVATE $<TARGET_OBJECTS:${library}>)
         endif()
     endwhile()
-    foreach(module IN LISTS optimized)
-        if(module IN_LIST linked)
-            # Unlike sources, options precede the program's own objects.
-            target_link_options(${program} PRIVATE $<TARGET_OBJECTS:${module}>)
-        endif()
-    endforeach()
-endfunction()
-
-# Compiles <target> with the selected precompiled header, if there is one.
-function(millrace_precompile target)
-    if(MILLRACE_PCH)
-        target_precompile_headers(${target} REUSE_FROM ${MILLRACE_PCH})
-        # CMake compiles programs with -fPIE, which does not match the header's -fPIC.
-        target_compile_options(${target} PRIVATE $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-fPIC>)
-        # Sources include their own moc output, which leaves this file empty.
-        set_source_files_properties(
-            "${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp"
-            PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-    endif()
 endfunction()

@@ -20,7 +20,8 @@ function(millrace_embed_java target variable)
     set(template "${PROJECT_SOURCE_DIR}/engine/jvm/java_classes.h.in")
     add_custom_command(OUTPUT "${header}"
         COMMAND "${CMAKE_COMMAND}" -E rm -rf "${classes}"
-        COMMAND "${MILLRACE_JAVAC}" --release 11 -encoding UTF-8 -Xlint:all,-serial,-path -Werror
+        COMMAND "${MILLRACE_KEEP_WARNINGS}" --for "${header}"
+            "${MILLRACE_JAVAC}" --release 11 -encoding UTF-8 -Xlint:all,-serial,-path
             -cp "${MILLRACE_JAR_FOLDER}/rhino.jar" -d "${classes}" ${ARGN}
         COMMAND "${CMAKE_COMMAND}" "-Dclasses=${classes}" "-Dvariable=${variable}"
             "-Dtemplate=${template}" "-Doutput=${header}" -P "${script}"

@@ -1,30 +1,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# millrace_add_module(<target> [AUTOMOC] [COLD]
-#                     [UNITY_PER_FOLDER | UNITY_BATCH_SIZE <count>] [ALWAYS_DIVIDED]
+# millrace_add_module(<target> [AUTOMOC] [COLD] [UNITY_PER_FOLDER]
 #                     [DEPENDS <library>...] [PRIVATE_DEPENDS <library>...] SOURCES <file>...)
 #
-# Adds a module as a static library. A unity build compiles it as one translation unit, so names in
-# anonymous namespaces must be unique. A large module is divided, so that an edit recompiles less:
-# into one unit per folder with UNITY_PER_FOLDER, or into units of UNITY_BATCH_SIZE sources.
-# MILLRACE_LARGE_UNITS undoes that, unless the module is ALWAYS_DIVIDED.
+# Adds a module as a static library. A unity build compiles it as one translation unit, or as one
+# for each folder with UNITY_PER_FOLDER. File-local names must be unique within a unit.
 #
-# COLD marks a module that takes no part in processing messages. Most presets optimize it
-# less, which shortens the build.
+# COLD marks a module that does no work for each message, and none that a user waits for. It is
+# compiled with MILLRACE_COLD_OPTIMIZATION, which shortens the build.
 function(millrace_add_module target)
-    cmake_parse_arguments(ARG "ALWAYS_DIVIDED;AUTOMOC;COLD;UNITY_PER_FOLDER" "UNITY_BATCH_SIZE"
+    cmake_parse_arguments(ARG "AUTOMOC;COLD;UNITY_PER_FOLDER" ""
         "DEPENDS;PRIVATE_DEPENDS;SOURCES" ${ARGN})
     add_library(${target} STATIC ${ARG_SOURCES})
     target_link_libraries(${target} PUBLIC ${ARG_DEPENDS} PRIVATE ${ARG_PRIVATE_DEPENDS})
     set_target_properties(${target} PROPERTIES
         AUTOMOC ${ARG_AUTOMOC} AUTOMOC_EXECUTABLE "${MILLRACE_FAST_MOC}" UNITY_BUILD_BATCH_SIZE 0)
+
     string(REGEX REPLACE "^millrace_" "" name ${target})
     if(name IN_LIST MILLRACE_NO_UNITY)
         set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
-    elseif(MILLRACE_LARGE_UNITS AND NOT ARG_ALWAYS_DIVIDED)
-        # One unit.
-    elseif(ARG_UNITY_BATCH_SIZE)
-        set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE ${ARG_UNITY_BATCH_SIZE})
     elseif(ARG_UNITY_PER_FOLDER)
         set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
         foreach(source IN LISTS ARG_SOURCES)
@@ -33,55 +27,78 @@ function(millrace_add_module target)
             set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
         endforeach()
     endif()
-    if((ARG_UNITY_BATCH_SIZE OR ARG_UNITY_PER_FOLDER) AND NOT ARG_ALWAYS_DIVIDED)
-        set_property(GLOBAL APPEND PROPERTY MILLRACE_DIVIDED_MODULES ${target})
-    endif()
-    if(ARG_COLD AND MILLRACE_COLD_OPTIMIZATION)
-        millrace_compile_as_cold(${target})
+
+    if(ARG_COLD)
+        millrace_compile_as(COLD ${target})
     else()
-        millrace_precompile(${target})
-    endif()
-    file(RELATIVE_PATH path "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
-    if(path MATCHES "^engine/" AND NOT ARG_COLD)
-        set_property(GLOBAL APPEND PROPERTY MILLRACE_OPTIMIZED_MODULES ${target})
+        millrace_compile_as(HOT ${target})
     endif()
 endfunction()
 
-# Sets <variable> to the absolute paths of the sources that a unity build of <target> combines.
-function(millrace_unity_sources target variable)
-    get_target_property(sources ${target} SOURCES)
-    get_target_property(folder ${target} SOURCE_DIR)
-    list(FILTER sources INCLUDE REGEX "\\.cpp$")
-    set(combined)
-    foreach(source IN LISTS sources)
-        cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY "${folder}")
-        get_source_file_property(is_skipped "${source}"
-            TARGET_DIRECTORY ${target} SKIP_UNITY_BUILD_INCLUSION)
-        if(NOT is_skipped)
-            list(APPEND combined "${source}")
-        endif()
-    endforeach()
-    set(${variable} ${combined} PARENT_SCOPE)
-endfunction()
-
-# Makes the module <part> a part of the module <target>: a library that it links or, with
-# MILLRACE_LARGE_UNITS, more sources of its translation unit.
-function(millrace_add_part target part)
-    if(NOT MILLRACE_LARGE_UNITS)
-        target_link_libraries(${target} PUBLIC ${part})
-        set_property(TARGET ${target} APPEND PROPERTY MILLRACE_PARTS ${part})
+# millrace_group_modules(<name> <module>...)
+#
+# In a unity build, compiles the modules (named without "millrace_") as one translation unit, so
+# that the templates which they share are compiled once. All of them must be COLD, or none.
+#
+# Their sources move to the library millrace_group_<name>, which each of them links. So other
+# targets still name modules, and never groups. A module in MILLRACE_NO_UNITY keeps its sources.
+function(millrace_group_modules name)
+    set(modules ${ARGN})
+    list(REMOVE_ITEM modules ${MILLRACE_NO_UNITY})
+    if(NOT CMAKE_UNITY_BUILD OR NOT modules)
         return()
     endif()
-    get_target_property(sources ${part} SOURCES)
-    get_target_property(folder ${part} SOURCE_DIR)
-    list(TRANSFORM sources PREPEND "${folder}/")
-    target_sources(${target} PRIVATE ${sources})
-    foreach(name LINK_LIBRARIES INTERFACE_LINK_LIBRARIES INCLUDE_DIRECTORIES)
-        get_target_property(values ${part} ${name})
-        set_property(TARGET ${target} APPEND PROPERTY ${name} ${values})
+    list(TRANSFORM modules PREPEND millrace_)
+
+    set(group millrace_group_${name})
+    list(GET modules 0 first)
+    get_property(kind TARGET ${first} PROPERTY MILLRACE_KIND)
+    if(kind STREQUAL "COLD")
+        millrace_add_module(${group} COLD)
+    else()
+        millrace_add_module(${group})
+    endif()
+
+    foreach(module IN LISTS modules)
+        get_property(module_kind TARGET ${module} PROPERTY MILLRACE_KIND)
+        if(NOT module_kind STREQUAL kind)
+            message(FATAL_ERROR "In the group ${name}, only one of ${first} and ${module} is COLD")
+        endif()
+        millrace_move_unity_sources(${module} ${group})
+
+        get_property(libraries TARGET ${module} PROPERTY LINK_LIBRARIES)
+        list(REMOVE_ITEM libraries ${modules})
+        target_link_libraries(${group} PRIVATE ${libraries})
+        set_property(TARGET ${module} APPEND PROPERTY LINK_LIBRARIES ${group})
+        set_property(TARGET ${module} APPEND PROPERTY INTERFACE_LINK_LIBRARIES ${group})
     endforeach()
-    set_target_properties(${part} PROPERTIES EXCLUDE_FROM_ALL ON)
-    get_property(optimized GLOBAL PROPERTY MILLRACE_OPTIMIZED_MODULES)
-    list(REMOVE_ITEM optimized ${part})
-    set_property(GLOBAL PROPERTY MILLRACE_OPTIMIZED_MODULES ${optimized})
+endfunction()
+
+# Moves the sources of <module> to <group>, with the settings that they need. Those that are
+# excluded from unity builds stay.
+function(millrace_move_unity_sources module group)
+    get_property(sources TARGET ${module} PROPERTY SOURCES)
+    get_property(folder TARGET ${module} PROPERTY SOURCE_DIR)
+    set(staying "${folder}/CMakeLists.txt") # CMake rejects a library without any file.
+    foreach(source IN LISTS sources)
+        cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY "${folder}")
+        get_source_file_property(is_excluded "${source}"
+            TARGET_DIRECTORY ${module} SKIP_UNITY_BUILD_INCLUSION)
+        if(is_excluded)
+            list(APPEND staying "${source}")
+            target_link_libraries(${group} PRIVATE ${module}) # Static libraries may form a cycle.
+        else()
+            target_sources(${group} PRIVATE "${source}")
+        endif()
+    endforeach()
+
+    foreach(setting COMPILE_DEFINITIONS INCLUDE_DIRECTORIES)
+        get_property(values TARGET ${module} PROPERTY ${setting})
+        set_property(TARGET ${group} APPEND PROPERTY ${setting} ${values})
+    endforeach()
+    get_property(needs_moc TARGET ${module} PROPERTY AUTOMOC)
+    if(needs_moc)
+        set_target_properties(${group} PROPERTIES AUTOMOC ON)
+    endif()
+    set_target_properties(${module} PROPERTIES SOURCES "${staying}" AUTOMOC OFF LINKER_LANGUAGE CXX)
 endfunction()

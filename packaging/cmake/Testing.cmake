@@ -51,14 +51,18 @@ function(millrace_write_test_targets)
     file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/test_targets.txt" CONTENT "${lines}")
 endfunction()
 
-# millrace_add_test_tool(<target> [DEPENDS <library>...] SOURCES <file>...)
+# millrace_add_test_tool(<target> [HOT] [DEPENDS <library>...] SOURCES <file>...)
 #
-# Adds an executable that can use the test support library.
+# Adds an executable that can use the test support library. It is optimized only if it is HOT.
 function(millrace_add_test_tool target)
-    cmake_parse_arguments(ARG "" "" "DEPENDS;SOURCES" ${ARGN})
+    cmake_parse_arguments(ARG "HOT" "" "DEPENDS;SOURCES" ${ARGN})
     add_executable(${target} ${ARG_SOURCES})
     target_link_libraries(${target} PRIVATE millrace_test_support ${ARG_DEPENDS})
-    millrace_precompile(${target})
+    if(ARG_HOT)
+        millrace_compile_as(HOT ${target})
+    else()
+        millrace_compile_as(COLD ${target})
+    endif()
     millrace_link_optimized_code_first(${target})
 endfunction()
 
@@ -75,10 +79,9 @@ function(millrace_add_module_tests target)
         DEPENDS millrace_test_main ${ARG_DEPENDS}
         SOURCES ${tests} ${ARG_SOURCES})
     set_target_properties(${target} PROPERTIES
-        AUTOMOC ON AUTOMOC_EXECUTABLE "${MILLRACE_FAST_MOC}" UNITY_BUILD_BATCH_SIZE 16)
-    if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-        # This warning is meant for headers. GCC takes the sources of a unity unit for headers.
-        target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
+        AUTOMOC ON AUTOMOC_EXECUTABLE "${MILLRACE_FAST_MOC}" UNITY_BUILD_BATCH_SIZE 40)
+    if(target IN_LIST MILLRACE_NO_UNITY)
+        set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
     endif()
     foreach(file IN LISTS tests)
         get_filename_component(name "${file}" NAME_WE)

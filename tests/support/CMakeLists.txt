@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # This library links no module, and each source stays an object file of its own. A test executable
 # therefore needs only the modules behind the helpers that it calls.
-millrace_add_module(millrace_test_support
+millrace_add_module(millrace_test_support COLD
     DEPENDS
         Qt6::Sql
         Qt6::Test
@@ -19,4 +19,4 @@ millrace_add_module(millrace_test_support
 set_target_properties(millrace_test_support PROPERTIES UNITY_BUILD OFF)
 
 # Separate, because tools and benchmarks have their own main().
-millrace_add_module(millrace_test_main DEPENDS Qt6::Test SOURCES test_main.cpp)
+millrace_add_module(millrace_test_main COLD DEPENDS Qt6::Test SOURCES test_main.cpp)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the tables that tst_generated_mappings has written on OIE, and compares the output.
 
-    MILLRACE_MAPPINGS_FOLDER=tables build/dev/tests/authoring_tests tst_generated_mappings
+    MILLRACE_MAPPINGS_FOLDER=tables build/release/tests/authoring_tests tst_generated_mappings
     OIE_URL=https://127.0.0.1:8443 OIE_PASSWORD=admin tests/tools/mappings_on_oie.py tables
 
 The server must be on this machine. Each channel is removed from it again.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # It needs the macros of Qt Test and Qt Network to match the precompiled header.
-millrace_add_module(millrace_layout_flaws
+millrace_add_module(millrace_layout_flaws COLD
     DEPENDS
         millrace_ui_widgets
         Qt6::Network

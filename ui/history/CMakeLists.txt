@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_ui_history AUTOMOC
+millrace_add_module(millrace_ui_history AUTOMOC COLD
     DEPENDS
         millrace_model
         millrace_authoring

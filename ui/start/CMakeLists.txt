@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_ui_start AUTOMOC
+millrace_add_module(millrace_ui_start AUTOMOC COLD
     DEPENDS
         millrace_ui_theme
         millrace_ui_widgets

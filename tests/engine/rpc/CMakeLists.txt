@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(millrace_attachable OBJECT attachable.cpp)
 target_link_libraries(millrace_attachable PUBLIC millrace_commands)
+target_compile_options(millrace_attachable PRIVATE ${MILLRACE_COLD_FLAGS})
 # Engine::services(), Engine::flushNotifications() and Engine::~Engine(); see attachable.cpp.
 target_link_options(millrace_attachable INTERFACE
     "LINKER:--wrap=_ZNK8millrace6Engine8servicesEv"

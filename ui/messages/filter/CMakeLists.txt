@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_ui_messages_filter AUTOMOC
+millrace_add_module(millrace_ui_messages_filter AUTOMOC COLD
     DEPENDS
         millrace_base
         millrace_model
