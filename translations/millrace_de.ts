@@ -8290,6 +8290,10 @@
         <source>Help and variables</source>
         <translation>Hilfe und Variablen</translation>
     </message>
+    <message>
+        <source>The destinations were not changed.</source>
+        <translation>Die Ziele wurden nicht geändert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelScriptsView</name>

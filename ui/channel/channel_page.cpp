@@ -173,6 +173,9 @@ QWidget *ChannelPage::makeDestinations()
         Q_EMIT statusTextChanged();
     });
     connect(m_destinations, &DestinationsView::stepsRequested, this, &ChannelPage::openSteps);
+    connect(m_destinations, &DestinationsView::editFailed, this, [this](const QString &reason) {
+        m_bar->show(MessageBar::Kind::Error, tr("The destinations were not changed."), reason);
+    });
     for (QAction *command : m_destinations->commands())
         connect(command, &QAction::changed, this, &ChannelPage::enableDestinationCommands);
     return m_destinations;

@@ -238,20 +238,27 @@ void DestinationsView::fillAddMenu()
     }
 }
 
-void DestinationsView::edit(const QString &text, const std::function<void(PropertyTree &)> &change)
+// An edit fails if it adds a destination to a file that has used up the metadata IDs.
+bool DestinationsView::edit(const QString &text, const std::function<void(PropertyTree &)> &change)
 {
-    [[maybe_unused]] const auto done = m_document.edit(text, change);
-    Q_ASSERT(done.ok()); // These commands cannot make the document invalid.
+    const Result<void> done = m_document.edit(text, change);
+    if (!done)
+        Q_EMIT editFailed(done.error().message);
+    return done.ok();
 }
 
 void DestinationsView::add(const ConnectorTypeInfo &type)
 {
     MetaDataId id = -1;
-    edit(tr("Add destination"), [&](PropertyTree &document) {
+    const bool isAdded = edit(tr("Add destination"), [&](PropertyTree &document) {
         id = addDestination(document, {}, type);
         const QString name = freeDestinationName(m_document.channel(), tr("Destination"), id);
-        connectorElement(document, id)->set("name", name.toUtf8());
+        if (PropertyTree *element = connectorElement(document, id))
+            element->set("name", name.toUtf8());
     });
+    if (!isAdded)
+        return;
+
     select(id);
     m_pane->form()->startFilling();
 }
@@ -262,13 +269,13 @@ void DestinationsView::duplicate()
     for (const ConnectorConfig &destination : m_document.channel().destinations)
         taken << destination.name;
     std::vector<MetaDataId> copies;
-    edit(tr("Duplicate destination"), [&](PropertyTree &document) {
+    const bool isAdded = edit(tr("Duplicate destination"), [&](PropertyTree &document) {
         for (const MetaDataId id : selected()) {
             taken << nameOfCopy(m_document.channel().connector(id)->name, taken);
             copies.push_back(cloneDestination(document, id, taken.last()));
         }
     });
-    if (!copies.empty())
+    if (isAdded && !copies.empty())
         selectAll(copies, copies.front());
 }
 

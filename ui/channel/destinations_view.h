@@ -35,7 +35,7 @@ struct DestinationCommand
 std::vector<DestinationCommand> destinationCommands();
 
 /// The table of destinations above a ConnectorPane and a SentPreview for the current one.
-/// Commands are undoable edits and cannot fail; the pane shows invalid settings. UI thread only.
+/// Commands are undoable edits; the pane shows invalid settings. UI thread only.
 class DestinationsView : public QWidget
 {
     Q_OBJECT
@@ -65,6 +65,8 @@ public:
 Q_SIGNALS:
     void currentChanged(millrace::MetaDataId id);
     void stepsRequested(millrace::MetaDataId id, millrace::ui::StepPart part);
+    /// A command has changed nothing, because the channel would have become unreadable.
+    void editFailed(const QString &reason);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -86,7 +88,7 @@ private:
     void reorder(const std::vector<MetaDataId> &order);
     void selectAll(const std::vector<MetaDataId> &ids, MetaDataId current);
     std::vector<MetaDataId> allIds() const;
-    void edit(const QString &text, const std::function<void(PropertyTree &)> &change);
+    bool edit(const QString &text, const std::function<void(PropertyTree &)> &change);
     void update();
     MetaDataId focused() const; ///< Returns the destination of the table's current index.
     void shareHeight();

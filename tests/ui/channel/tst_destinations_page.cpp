@@ -15,6 +15,7 @@
 #include "ui/channel/storage_table_model.h"
 #include "ui/document/step_text.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
 #include <QHeaderView>
@@ -159,6 +160,24 @@ private Q_SLOTS:
             m_window.reset();
     }
     void cleanupTestCase() { m_window.reset(); }
+
+    void saysWhenNoMetaDataIdIsLeft()
+    {
+        QVERIFY(start(u"TCP Sender"_s));
+        QVERIFY(edit([](PropertyTree &tree) { tree.set("nextMetaDataId", "2147483647"); }));
+
+        const std::vector<DestinationCommand> commands = destinationCommands();
+        const auto duplicate = std::ranges::find(commands, u"duplicateDestination"_s,
+                                                 &DestinationCommand::name);
+        window()
+            ->findChild<DestinationsView *>()
+            ->commands()[duplicate - commands.begin()]
+            ->trigger();
+        QVERIFY(waitForIdle());
+        QCOMPARE(names(), QStringList{u"Lab"_s});
+        const auto *bar = window().find<MessageBar>("editorBar");
+        QVERIFY(bar && bar->isVisible() && bar->kind() == MessageBar::Kind::Error);
+    }
 
     void sixDestinationsFitWithTheirSettings_data()
     {
