@@ -38,7 +38,7 @@ QByteArray replaceHexEscapes(const QByteArray &text)
             bool ok = false;
             const int code = text.mid(i + 2, 2).toInt(&ok, 16);
             if (ok)
-                out += QString(QChar(code)).toUtf8();
+                out += QString(QChar(char16_t(code))).toUtf8();
             i += 4; // a pair that is not hexadecimal is skipped over
         } else {
             out += text[i++];

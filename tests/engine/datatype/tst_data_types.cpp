@@ -175,6 +175,7 @@ void TestDataTypes::unescapesDelimiters_data()
     QTest::newRow("one quote") << QByteArray("\"") << QByteArray("\"");
     QTest::newRow("hex") << QByteArray("0x0D0x0A") << QByteArray("\r\n");
     QTest::newRow("hex beyond ASCII") << QByteArray("0xA7") << QByteArray("§");
+    QTest::newRow("negative hex") << QByteArray("0x-1") << QByteArray("\xEF\xBF\xBF");
     QTest::newRow("bad hex") << QByteArray("a0xZZb") << QByteArray("ab");
     QTest::newRow("cut hex") << QByteArray("0x1") << QByteArray("0x1");
     QTest::newRow("other escapes stay")

@@ -14,6 +14,14 @@
 
 namespace millrace::ui {
 
+// Empty for an imported message without a date.
+static QString toTheSecond(Timestamp time)
+{
+    QString text = shortTime(time);
+    text.chop(4);
+    return text;
+}
+
 ErrorGroupsView::ErrorGroupsView(QWidget *parent) : QTreeWidget(parent)
 {
     setObjectName(u"errorGroups"_s);
@@ -51,12 +59,12 @@ void ErrorGroupsView::setGroups(std::vector<ErrorGroup> groups,
         m_groups = std::move(groups);
         m_groups.resize(std::min(m_groups.size(), maxRows));
         for (const ErrorGroup &group : m_groups) {
-            auto *item = new QTreeWidgetItem(
-                this,
-                {grouped(group.unresolved), grouped(group.count),
-                 channelNames.value(group.channelId),
-                 connectorLabel(group.metaDataId, group.connectorName), group.location.toString(),
-                 shortTime(group.first).chopped(4), shortTime(group.last).chopped(4)});
+            auto *item = new QTreeWidgetItem(this,
+                                             {grouped(group.unresolved), grouped(group.count),
+                                              channelNames.value(group.channelId),
+                                              connectorLabel(group.metaDataId, group.connectorName),
+                                              group.location.toString(), toTheSecond(group.first),
+                                              toTheSecond(group.last)});
             item->setData(Unresolved, LinkRole, group.unresolved > 0);
             item->setData(Unresolved, BoldRole, group.unresolved > 0);
             item->setData(Unresolved, TextColorTokenRole,
