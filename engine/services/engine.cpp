@@ -625,7 +625,7 @@ Engine::~Engine()
     d->runner.shutDown();
     d->attention.stop();
     d->folderService.stop();
-    deployment().undeployAll().waitForFinished();
+    d->services.deployment.undeployAll().waitForFinished();
     d->deploymentChecks.setFolder(nullptr);
     d->volumeRecorder.stop();
     d->as4Handler.msh().stop();
@@ -638,7 +638,7 @@ Engine::~Engine()
 QFuture<Result<void>> Engine::beginShutdown()
 {
     d->alerts.flush(std::chrono::seconds(5));
-    return deployment().undeployAll();
+    return d->services.deployment.undeployAll();
 }
 
 const EngineServices &Engine::services() const

@@ -4,6 +4,9 @@
 // methods of Engine here. If MILLRACE_TEST_ATTACH is "socket", they then get the services of a
 // RemoteEngine. If it is an SSH destination, the calls go through ssh and the `relay` command of
 // the program that MILLRACE_TEST_PROGRAM names.
+//
+// Engine itself must not call its inline accessors, such as deployment(). Without optimization, it
+// would get the tests' copy of them, and so attach again while it is being destroyed.
 
 #include "app/cli/control_socket.h"
 #include "app/cli/ssh_dialer.h"
