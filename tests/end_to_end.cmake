@@ -49,7 +49,7 @@ add_script_test(generated_steps e2e tools/generated_steps
     --ignore-notes --replay "${PROJECT_SOURCE_DIR}/tests/tools/generated_steps/ordinary.jsonl")
 add_script_test(generated_step_kinds e2e tools/generated_steps --kinds)
 add_script_test(mutate_channels e2e tools/mutate_channels.py --channels 2 --edits 14 --harmless 4)
-add_script_test(kill_under_load e2e tools/kill_under_load.py --runs 2)
+add_script_test(kill_under_load e2e tools/kill_under_load.py --runs 1 --nightly-runs 2)
 
 add_e2e_test(archives)
 add_e2e_test(as4_command)
@@ -121,10 +121,22 @@ add_script_test(postgres_faults e2e tools/postgres_faults.py --only admin_
 set_tests_properties(postgres_faults PROPERTIES SKIP_RETURN_CODE 77)
 add_postgres_test(cases cases tools/run_cases.py --only storage)
 add_postgres_test(durability e2e e2e/durability.py --suite postgres)
-add_postgres_test(incidents e2e e2e/incidents.py)
-add_postgres_test(repairs e2e e2e/repairs.py)
-add_postgres_test(repairs_in_place e2e e2e/repairs_in_place.py)
-add_postgres_test(stored_jobs e2e e2e/stored_jobs.py)
+# CI runs all checks of these on SQLite, and here those that depend most on the database.
+add_postgres_test(incidents e2e e2e/incidents.py --sample
+    simultaneous_repairs_send_once
+    a_user_resolves_a_failure_with_a_note
+    all_channels_are_searched_and_their_errors_grouped)
+add_postgres_test(repairs e2e e2e/repairs.py --sample
+    a_routed_failure_is_repaired_where_it_happened
+    a_send_that_a_kill_interrupted_may_have_arrived
+    a_repair_warns_of_newer_messages_for_the_same_patient)
+add_postgres_test(repairs_in_place e2e e2e/repairs_in_place.py --sample
+    a_repaired_message_joins_the_end_of_its_queue
+    routing_again_closes_the_failures_below_the_earlier_run
+    the_retries_of_a_sender_count_as_one_message)
+add_postgres_test(stored_jobs e2e e2e/stored_jobs.py --sample
+    a_killed_resend_is_reported_and_resumed
+    results_follow_the_queue)
 add_postgres_test(validation e2e e2e/validation.py --only the_embedded_broker_needs)
 add_postgres_test(kept_data e2e e2e/kept_data.py)
 add_postgres_test(key_rotation e2e e2e/key_rotation.py --shim $<TARGET_FILE:kill_shim>)

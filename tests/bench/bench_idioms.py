@@ -84,7 +84,7 @@ def start_millrace(stack, binary, options):
 
     def measure():
         result.unlink(missing_ok=True)
-        box.send("idioms", b"start")
+        box.run("send", "--channel", "idioms", "-", stdin=b"start")
         if not result.exists():
             raise SystemExit(f"the script failed: {json.dumps(box.engine.messages('idioms')[-1])}")
         return json.loads(result.read_text())

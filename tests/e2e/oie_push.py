@@ -11,6 +11,7 @@ import time
 import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "support"))
+from driver import NIGHTLY
 from fake_oie import FakeOie
 from harness import DESTINATION, check, expect, main, use_connector
 from oie_admin import OieAdmin
@@ -452,7 +453,10 @@ def a_created_channel_is_deleted_only_without_messages(box):
 
 
 def cut_each_request(box, state):
-    """Cuts the connection for good at each request in turn, before and after the server gets it."""
+    """Cuts the connection for good at each request in turn, before and after the server gets it.
+
+    CI cuts only every third request.
+    """
     box.save_template("function ward() { return 0; }")
     prepare(box)
     if state == "STOPPED":
@@ -496,9 +500,10 @@ def cut_each_request(box, state):
         expect([script_there(box), running(box)[0]], [STEP, state])
         return seen[number] if len(seen) > number else None
 
+    stride = 1 if NIGHTLY or REAL_URL else 3
     for at, step in enumerate(steps):
         # The first requests of a push only read, so they are all alike.
-        for number in itertools.count(0 if REAL_URL or at > 0 else 11):
+        for number in itertools.count(0 if REAL_URL or at > 0 else 11, stride):
             for is_delivered in False, True:
                 for earlier in steps[:at]:
                     box.do(*earlier, *([] if "--yes" in earlier else ["--yes"]))

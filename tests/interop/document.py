@@ -12,7 +12,7 @@ import unittest.mock
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import StartupError
+from driver import NIGHTLY, StartupError
 from harness import QUEUED, TESTS, check, expect, main, program, until
 
 PIXEL = "R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs="
@@ -75,7 +75,7 @@ def reports_have_their_words_apart_and_in_order(box):
     box.serve(writer(box, "pdf", pageWidth=105, pageHeight=148, pageUnit="MM"))
     reports = (TESTS / "interop/data/reports.txt").read_text().split("\n=== ")[1:]
     expect(len(reports), 10)
-    for report in reports:
+    for report in reports if NIGHTLY else reports[::4]:
         name, html, words = re.fullmatch(r"(?s)(.*?)\n(.*)\n---\n(.*)", report).groups()
         write(box, "pdf", html)
         text = run(box, "pdftotext", "-layout", "pdf", "-").replace("\f", " | ")

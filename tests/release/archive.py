@@ -58,7 +58,7 @@ class RootSandbox(Sandbox):
 
     def deliver(self, channel, content=b"x"):
         """Sends a message, and returns the destination's result."""
-        self.send(channel, content)
+        self.run("send", "--channel", channel, "-", stdin=content)
         connectors = self.engine.messages(channel)[-1]["connectorMessages"]
         assert len(connectors) > 1, connectors
         return connectors[1]

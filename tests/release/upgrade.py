@@ -94,7 +94,7 @@ def upgrade(box, end):
         options=broker,
     )
     for text in TEXTS:
-        box.send("relay", text.encode())
+        box.run("send", "--channel", "relay", "-", stdin=text.encode())
         box.run("send", "--channel", "direct", "-", stdin=text.encode(), code=None)
     for name, content in FILES.items():
         sender.drop(name, content)

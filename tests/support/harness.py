@@ -20,7 +20,7 @@ import tempfile
 import traceback
 import xml.etree.ElementTree as ET
 
-from driver import TESTS, Millrace, Tally, until
+from driver import NIGHTLY, TESTS, Millrace, Tally, until
 from session import Session
 
 SOURCE = "sourceConnector/"
@@ -232,8 +232,9 @@ class Sandbox(contextlib.ExitStack):
         self.engine.process.wait()
 
     def send(self, channel, content):
-        """Sends bytes through a channel and returns the output of `millrace send`."""
-        return self.output("send", "--channel", channel, "-", stdin=content)
+        """Sends bytes through a channel, without starting the command `send`."""
+        with Session(self.data) as session:
+            session.send(channel, content)
 
     def send_all(self, channel_id, texts, **members):
         """Sends texts through a channel in order. `members` are those of a RawMessage."""
@@ -261,17 +262,30 @@ def option_parser(description, **counts):
     )
     parser.add_argument("--millrace", required=True, type=os.path.abspath)
     parser.add_argument("--only", default="", help="run the checks whose name contains this")
+    parser.add_argument(
+        "--sample",
+        nargs="+",
+        help="run only the checks of these names, unless MILLRACE_NIGHTLY is 1",
+    )
     for name, default in counts.items():
         parser.add_argument("--" + name, type=int, default=default)
     return parser
 
 
+def selected_checks(options):
+    """Returns the checks that --only and --sample select. Exits if the sample has an unknown name."""
+    names = {function.__name__ for function in CHECKS}
+    sample = set(options.sample or names)
+    if sample - names:
+        sys.exit(f"--sample names unknown checks: {sorted(sample - names)}")
+    wanted = names if NIGHTLY else sample
+    return [each for each in CHECKS if each.__name__ in wanted and options.only in each.__name__]
+
+
 def run_checks(options, sandbox=Sandbox):
     """Runs each check with a new instance of `sandbox`, and returns the exit code."""
     tally = Tally()
-    for function in CHECKS:
-        if options.only not in function.__name__:
-            continue
+    for function in selected_checks(options):
         with sandbox(options) as box:
             try:
                 function(box)

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A connection to a running engine. docs/reference/attaching.md describes the protocol."""
+import base64
 import hashlib
 import json
 import os
@@ -49,13 +50,20 @@ class Session:
                 raise RuntimeError(f"{method}: no answer on {self._data}: {error}") from error
 
     def channel(self, name):
-        """Returns the current ChannelSnapshot of the channel with this name."""
+        """Returns the current ChannelSnapshot of the channel with this name or ID."""
         with self._lock:
             self.call("state.refresh")
-            found = [each for each in self._snapshots.values() if each["name"] == name]
+            found = [
+                each for each in self._snapshots.values() if name in (each["name"], each["id"])
+            ]
         if not found:
             raise RuntimeError(f"there is no channel named {name}")
         return found[0]
+
+    def send(self, name, content):
+        """Sends bytes through a channel, and returns when `millrace send` would."""
+        message = {"content": {"base64": base64.b64encode(content).decode()}}
+        self.call("messages.send", self.channel(name)["id"], message)
 
     def statistics(self, name):
         """Returns a channel's counters, as `millrace status` prints them."""

@@ -20,7 +20,7 @@ import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port
+from driver import NIGHTLY, Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port
 from mllp_traffic import Sender, stored
 
 
@@ -94,10 +94,13 @@ def main():
     )
     p.add_argument("--millrace", required=True)
     p.add_argument("--runs", type=int, default=10)
+    p.add_argument("--nightly-runs", type=int, help="replaces --runs if MILLRACE_NIGHTLY is 1")
     p.add_argument("--modes", default="development,production,raw")
     p.add_argument("--connections", type=int, default=8)
     p.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
     a = p.parse_args()
+    if NIGHTLY and a.nightly_runs:
+        a.runs = a.nightly_runs
     print(f"seed {a.seed}")
     print(
         f"{'mode':12} {'run':>3} {'kill after ms':>13} {'sent':>6} {'acknowledged':>12} {'stored':>6} {'lost':>4} {'changed':>7}"

@@ -252,10 +252,11 @@ void TestCrashes::everyPoint_data()
             for (const ResponseTransformer responses :
                  {ResponseTransformer::No, ResponseTransformer::Yes}) {
                 for (const int chains : {1, 2}) {
-                    // This half of the rows still has every combination of any three settings.
-                    const int parity = int(sourceQueue) + int(queue == QueueMode::OnFailure)
-                        + int(responses == ResponseTransformer::Yes) + chains;
-                    if (parity % 2 == 0 && !isNightly())
+                    // These six rows still have every combination of any two settings.
+                    const bool isInCi = (responses == ResponseTransformer::Yes)
+                            == (sourceQueue != (queue == QueueMode::OnFailure))
+                        && (chains == 2) == (sourceQueue != (queue == QueueMode::Always));
+                    if (!isInCi && !isNightly())
                         continue;
                     QTest::addRow("source queue %s, queue %s, %s, %d chain%s",
                                   sourceQueue ? "on" : "off", queueName,
