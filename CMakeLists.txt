@@ -12,6 +12,8 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 # All modules end up in one executable. Without this, -fPIC keeps their functions from being inlined.
 add_compile_options($<$<CONFIG:RelWithDebInfo,Release>:-fno-semantic-interposition>)
+# Debian's GCC does this by default, and Clang does not.
+add_link_options(LINKER:--as-needed)
 
 option(MILLRACE_TESTS "Build the tests" ON)
 option(MILLRACE_FUZZ "Build the fuzzers; needs clang, as the preset \"fuzz\" has it" OFF)

@@ -69,6 +69,11 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         server/engine_process.cpp
         server/service_notifier.cpp
 )
+# Every command waits while CLI11 declares all options, which is slow without optimization.
+if(MILLRACE_COLD_OPTIMIZATION STREQUAL "-O0")
+    set_source_files_properties(cli/command_line.cpp PROPERTIES
+        COMPILE_OPTIONS -O1 SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
 
 # Every build looks up the commit. A new one recompiles only version.cpp.
 set(generated "${PROJECT_BINARY_DIR}/generated")
