@@ -2,10 +2,9 @@
 #include "engine/broker/dispatcher.h"
 
 #include "engine/amqp/message_codec.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-
-#include <cassert>
 
 namespace millrace::broker {
 
@@ -191,7 +190,7 @@ void Dispatcher::evict(const Subscription &subscription, const Error &reason)
 Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscription,
                                             Disposal disposal)
 {
-    assert(change.onFailure == Change::OnFailure::Retry && subscription.consumers.empty());
+    MILLRACE_CHECK(change.onFailure == Change::OnFailure::Retry && subscription.consumers.empty());
     const bool isQueue = subscription.destination.kind == DestinationKind::Queue;
     const Death death{
         isQueue ? u"PURGED"_s : u"SUBSCRIPTION_REMOVED"_s,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/channel_builder.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/deferred_connector.h"
@@ -15,7 +16,6 @@
 #include "engine/channel/validation/setting_check.h"
 #include "engine/settings/property_values.h"
 
-#include <cassert>
 #include <set>
 
 namespace millrace {
@@ -334,7 +334,8 @@ private:
                 std::unique_ptr<Destination> destination = makeDestination(
                     *m_compiled.config.connector(position.metaDataId), position);
                 if (!destination) {
-                    assert(m_report.hasError()); // Otherwise the channel would run without it.
+                    MILLRACE_CHECK(
+                        m_report.hasError()); // Otherwise the channel would run without it.
                     continue;
                 }
                 chain.destinations.push_back(destination.get());

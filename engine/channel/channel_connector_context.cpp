@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/channel_connector_context.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/script_contexts.h"
 
-#include <cassert>
-
 namespace millrace {
 
 Channel &ChannelConnectorContext::channel() const
 {
-    assert(m_channel && "A connector must not use its channel before it is started.");
+    MILLRACE_CHECK(m_channel && "A connector must not use its channel before it is started.");
     return *m_channel;
 }
 

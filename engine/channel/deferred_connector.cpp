@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/deferred_connector.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/settings/property_values.h"
 
-#include <cassert>
 #include <mutex>
 
 namespace millrace {
@@ -201,7 +201,7 @@ public:
     Response send(const OutgoingMessage &message, std::stop_token halted) override
     {
         const auto instance = current();
-        assert(instance && "A destination sends only after it has been started.");
+        MILLRACE_CHECK(instance && "A destination sends only after it has been started.");
         // The values are inserted here, so that passwords among them are never stored.
         PropertyTree merged = *message.properties;
         for (const QByteArray &key : variableKeys()) {

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/byte_builder.h"
+#include "engine/base/check.h"
 #include "engine/xml/xml_escaping.h"
 
 #include <QtEndian>
@@ -87,7 +88,7 @@ private:
 
 void LazyXml::add(Token token, QByteArrayView name, QByteArrayView fields, QByteArrayView text)
 {
-    Q_ASSERT(name.size() <= maxNameBytes);
+    MILLRACE_CHECK(name.size() <= maxNameBytes);
     const qsizetype size = 2 + name.size() + fields.size() + text.size();
     Budget::charge(size);
     const size_t start = m_tokens.size();

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Warnings, assertions and hardening. They are the same in every build, so that the tested program
-# is the one that users start.
+# Warnings, the assertions of libraries, and hardening.
 
 # Warnings never stop a build. They are kept beside each output, where packaging/test.sh finds them.
 set(MILLRACE_KEEP_WARNINGS "${CMAKE_CURRENT_LIST_DIR}/keep_warnings.sh")
@@ -23,8 +22,8 @@ else()
 endif()
 add_compile_options("$<$<COMPILE_LANGUAGE:CXX>:${warnings}>")
 
-add_compile_options(-UNDEBUG)
-add_compile_definitions(QT_FORCE_ASSERTS _GLIBCXX_ASSERTIONS)
+# Qt turns its own assertions on for the same builds. Ours, MILLRACE_CHECK(), are always on.
+add_compile_definitions($<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)
 
 # What dpkg-buildflags of Debian 13 gives for hardening=+all. packaging/quickjs.sh has the same
 # flags, and tests/rules/hardening.py checks the result.

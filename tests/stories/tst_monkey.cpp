@@ -4,6 +4,7 @@
 // MILLRACE_MONKEY_LOG the log file. MILLRACE_NIGHTLY=1 takes 300 steps, and adds four seeds.
 #include "engine/api/broker_service.h"
 #include "engine/authoring/documents.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "tests/stories/monkey.h"
 #include "tests/support/nightly.h"
@@ -51,7 +52,7 @@ QByteArray channelOfCase(const char *name)
 {
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/%1/channel.xml").arg(QLatin1String(name)));
     const bool isOpen = file.open(QIODevice::ReadOnly);
-    Q_ASSERT(isOpen);
+    MILLRACE_CHECK(isOpen);
     return isOpen ? file.readAll() : QByteArray();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
@@ -44,7 +45,8 @@ public:
         options.dataDir = m_dir.filePath(u"data"_s);
         options.lowestSuggestedPort = freePort(); // For the example and the templates.
         auto opened = Engine::open(options);
-        Q_ASSERT_X(opened.ok(), "workspace", opened.ok() ? "" : qPrintable(opened.error().message));
+        if (!opened)
+            qFatal("%s", qPrintable(opened.error().message));
         m_engine = std::move(*opened);
         millrace::test::trackEngine(*m_engine);
     }
@@ -56,7 +58,7 @@ public:
         QFile file(m_dir.filePath(name));
         const bool written = file.open(QIODevice::WriteOnly)
             && file.write(content) == content.size();
-        Q_ASSERT(written);
+        MILLRACE_CHECK(written);
         Q_UNUSED(written)
         return file.fileName();
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/attachment_settings.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
@@ -206,10 +207,10 @@ void AttachmentSettings::chooseType(int row)
             handler.properties.insert(QString::fromUtf8(spec.key),
                                       QString::fromUtf8(spec.defaultValue));
     }
-    [[maybe_unused]] const auto done = m_document.edit(
+    const auto done = m_document.edit(
         tr("Change attachment handler"),
         [&handler](PropertyTree &document) { setAttachmentHandler(document, handler); });
-    Q_ASSERT(done.ok());
+    MILLRACE_CHECK(done.ok());
 }
 
 void AttachmentSettings::commitEdit(const PropertyField &field)
@@ -218,11 +219,11 @@ void AttachmentSettings::commitEdit(const PropertyField &field)
     PropertyTree tree = treeOf(handler);
     field.write(tree);
     handler.properties = entriesOf(tree, handler.properties);
-    [[maybe_unused]] const auto done = m_document.edit(
+    const auto done = m_document.edit(
         tr("Change attachments"),
         [&handler](PropertyTree &document) { setAttachmentHandler(document, handler); },
         u"attachments"_s);
-    Q_ASSERT(done.ok());
+    MILLRACE_CHECK(done.ok());
 }
 
 } // namespace millrace::ui

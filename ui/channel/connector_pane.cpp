@@ -2,6 +2,7 @@
 #include "ui/channel/connector_pane.h"
 
 #include "engine/authoring/connector_forms.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/settings/property_values.h"
@@ -356,13 +357,13 @@ void ConnectorPane::changeType(int row)
     const auto change = [this, id = m_id, type, before](std::optional<int> port) {
         if (id != m_id || m_type->currentText() != type->transportName)
             return; // The user has moved on.
-        [[maybe_unused]] const auto done = m_document.edit(
+        const auto done = m_document.edit(
             tr("Change connector type to %1").arg(type->transportName),
             [&](PropertyTree &document) {
                 setConnectorType(document, id, *type, before, port);
                 followSourceType(document, *type, before);
             });
-        Q_ASSERT(done.ok());
+        MILLRACE_CHECK(done.ok());
     };
     const auto portSpec = std::ranges::find(type->properties, listenerPortKey, &PropertySpec::key);
     // A listener keeps its port, since the new type's default may be taken or need privileges.

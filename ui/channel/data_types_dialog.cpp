@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/data_types_dialog.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/document/channel_document.h"
@@ -133,8 +134,8 @@ void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &i
             }
         }
     };
-    [[maybe_unused]] const auto done = m_document.edit(tr("Apply data type"), apply);
-    Q_ASSERT(done.ok());
+    const auto done = m_document.edit(tr("Apply data type"), apply);
+    MILLRACE_CHECK(done.ok());
 }
 
 QString DataTypesDialog::typeName(const DataTypeSlot &slot) const

@@ -2,6 +2,7 @@
 #include "ui/channel/destination_table_model.h"
 
 #include "engine/authoring/connector_types.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/channel/connector_text.h"
 #include "ui/core/channel_list.h"
@@ -210,7 +211,7 @@ bool DestinationTableModel::setData(const QModelIndex &index, const QVariant &va
 
 void DestinationTableModel::setEnabled(const std::vector<MetaDataId> &ids, bool enabled)
 {
-    [[maybe_unused]] const auto done = m_document.edit(
+    const auto done = m_document.edit(
         enabled ? tr("Enable destination") : tr("Disable destination"),
         [&ids, enabled](PropertyTree &document) {
             for (const MetaDataId id : ids) {
@@ -218,18 +219,18 @@ void DestinationTableModel::setEnabled(const std::vector<MetaDataId> &ids, bool 
                     element->set("enabled", enabled ? "true" : "false");
             }
         });
-    Q_ASSERT(done.ok());
+    MILLRACE_CHECK(done.ok());
 }
 
 void DestinationTableModel::setWaits(int row, bool waits)
 {
-    [[maybe_unused]] const auto done = m_document.edit(
+    const auto done = m_document.edit(
         waits ? tr("Wait for previous destination") : tr("Start a new chain"),
         [id = idAt(row), waits](PropertyTree &document) {
             if (PropertyTree *element = connectorElement(document, id))
                 element->set("waitForPrevious", waits ? "true" : "false");
         });
-    Q_ASSERT(done.ok());
+    MILLRACE_CHECK(done.ok());
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/java_mode_field.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/document/channel_document.h"
@@ -49,10 +50,10 @@ void JavaModeField::showEvent(QShowEvent *)
 
 void JavaModeField::chooseMode(int row)
 {
-    [[maybe_unused]] const auto done = m_document.edit(
-        tr("Change Java setting"),
-        [row](PropertyTree &document) { setJavaMode(document, JavaMode(row)); });
-    Q_ASSERT(done.ok());
+    const auto done = m_document.edit(tr("Change Java setting"), [row](PropertyTree &document) {
+        setJavaMode(document, JavaMode(row));
+    });
+    MILLRACE_CHECK(done.ok());
 }
 
 void JavaModeField::refresh()

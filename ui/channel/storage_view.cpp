@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/storage_view.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/channel/storage_meter.h"
 #include "ui/channel/storage_slider.h"
@@ -319,11 +320,11 @@ QLayout *StorageView::makeCompletionRow()
         m_removals[at]->setObjectName(names[at]);
         m_removals[at]->setAccessibleName(tr("Remove on completion: %1").arg(texts[at]));
         connect(m_removals[at], &QCheckBox::clicked, this, [this, at](bool on) {
-            [[maybe_unused]] const auto done = m_document.edit(
+            const auto done = m_document.edit(
                 tr("Change what is removed on completion"), [at, on](PropertyTree &document) {
                     document.set(removalKeys[at], on ? "true" : "false");
                 });
-            Q_ASSERT(done.ok());
+            MILLRACE_CHECK(done.ok());
         });
         lower->addWidget(m_removals[at]);
     }
@@ -350,10 +351,10 @@ QLayout *StorageView::makeEncryptionRow()
         box->setAccessibleName(tr("Encrypt: %1").arg(text));
         box->setToolTip(tr("Applies to messages stored after the next deployment."));
         connect(box, &QCheckBox::clicked, this, [this, path](bool on) {
-            [[maybe_unused]] const auto done = m_document.edit(
+            const auto done = m_document.edit(
                 tr("Change what is encrypted"),
                 [path, on](PropertyTree &document) { document.set(path, on ? "true" : "false"); });
-            Q_ASSERT(done.ok());
+            MILLRACE_CHECK(done.ok());
         });
         const auto follow = [this, box, path] {
             box->setChecked(m_document.tree().flag(path, false));
@@ -375,13 +376,13 @@ QLayout *StorageView::makeEncryptionRow()
 
 void StorageView::setMode(StorageMode mode)
 {
-    [[maybe_unused]] const auto done = m_document.edit(
+    const auto done = m_document.edit(
         tr("Change message storage to %1").arg(StorageTableModel::modeTitle(mode)),
         [mode](PropertyTree &document) {
             document.set("properties/messageStorageMode", storageModeName(mode).toUtf8());
         },
         u"storageMode"_s);
-    Q_ASSERT(done.ok());
+    MILLRACE_CHECK(done.ok());
 }
 
 void StorageView::syncWithDocument()

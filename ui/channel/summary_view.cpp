@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/summary_view.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/channel/attachment_settings.h"
@@ -282,10 +283,10 @@ QWidget *SummaryView::makeLeft()
     layout->addStretch();
     connect(m_columns, &MetaDataColumnsTable::edited, this, [this] {
         const std::vector<MetaDataColumn> columns = m_columns->columns();
-        [[maybe_unused]] const auto done = m_document.edit(
+        const auto done = m_document.edit(
             tr("Change metadata columns"),
             [&columns](PropertyTree &document) { setMetaDataColumns(document, columns); });
-        Q_ASSERT(done.ok());
+        MILLRACE_CHECK(done.ok());
     });
     connect(m_tags, &ChipRow::added, this, [this](const QString &id) { setTag(id, true); });
     connect(m_tags, &ChipRow::removed, this, [this](const QString &id) { setTag(id, false); });
@@ -375,8 +376,8 @@ void SummaryView::addJavaRows(QBoxLayout &layout)
     m_resources->setToolTip(tr("Folders of Java libraries that this channel can use"));
     layout.addWidget(makeRow(tr("Resources"), m_resources));
     const auto edit = [this](const ChannelDocument::Change &change) {
-        [[maybe_unused]] const auto done = m_document.edit(tr("Change resources"), change);
-        Q_ASSERT(done.ok());
+        const auto done = m_document.edit(tr("Change resources"), change);
+        MILLRACE_CHECK(done.ok());
     };
     connect(m_resources, &ChipRow::added, this, [this, edit](const QString &id) {
         const std::vector<LibraryResource> all = m_configurationService.resources();
@@ -502,10 +503,10 @@ void SummaryView::showDependencies()
 
 void SummaryView::editDependencies(const std::vector<ChannelId> &ids)
 {
-    [[maybe_unused]] const auto done = m_document.edit(
-        tr("Change dependencies"),
-        [&ids](PropertyTree &document) { setDependencies(document, ids); });
-    Q_ASSERT(done.ok());
+    const auto done = m_document.edit(tr("Change dependencies"), [&ids](PropertyTree &document) {
+        setDependencies(document, ids);
+    });
+    MILLRACE_CHECK(done.ok());
 }
 
 int SummaryView::problemCount(const ChannelConfig &channel)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/core/command_registry.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
@@ -44,8 +45,7 @@ QAction *CommandRegistry::add(const QString &id, const CommandAppearance &face,
 
 void CommandRegistry::add(QAction *action)
 {
-    Q_ASSERT_X(!action->objectName().isEmpty() && !find(action->objectName()), "command",
-               qPrintable(action->objectName()));
+    MILLRACE_CHECK(!action->objectName().isEmpty() && !find(action->objectName()));
     learn(action);
     m_actions << action;
     m_window->addAction(action);

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/document_changes.h"
 #include "engine/authoring/documents.h"
+#include "engine/base/check.h"
 #include "engine/base/when_ready.h"
 #include "ui/document/table_edits.h"
 #include "ui/document/tree_change.h"
@@ -138,7 +139,7 @@ void ChannelDocument::apply(const TreeChange &change, const PropertyTree &elemen
     if (document.number("nextMetaDataId", 0) < savedNext)
         document.set("nextMetaDataId", QByteArray::number(savedNext));
     auto read = authoring::readChannel(std::move(document));
-    Q_ASSERT(read.ok()); // Both versions have been parsed before.
+    MILLRACE_CHECK(read.ok()); // Both versions have been parsed before.
     if (!read)
         return;
     m_channel = std::move(*read);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/step_kinds.h"
 
+#include "engine/base/check.h"
 #include "ui/document/channel_edits.h"
 
 #include <QCoreApplication>
@@ -134,7 +135,7 @@ bool isRule(const QByteArray &className)
 PropertyTree newStep(StepKind kind, StepPart part)
 {
     const KindRow *row = find(kind);
-    Q_ASSERT(row);
+    MILLRACE_CHECK(row);
     const bool forFilter = part == StepPart::Filter;
     PropertyTree step;
     step.name = forFilter ? row->ruleClass : row->stepClass;

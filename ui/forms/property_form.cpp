@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/property_form.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/document/channel_document.h"
 #include "ui/forms/form_section.h"
@@ -337,7 +338,7 @@ PropertyField *PropertyForm::field(const QByteArray &key) const
 void PropertyForm::addBelow(const QByteArray &key, QWidget *widget)
 {
     FormRow *row = rowOf(key);
-    Q_ASSERT(row);
+    MILLRACE_CHECK(row);
     row->addBelow(widget);
     chain();
 }
@@ -345,7 +346,7 @@ void PropertyForm::addBelow(const QByteArray &key, QWidget *widget)
 void PropertyForm::addLink(const QByteArray &key, QWidget *link)
 {
     FormRow *row = rowOf(key);
-    Q_ASSERT(row);
+    MILLRACE_CHECK(row);
     row->addLink(link);
     arrange();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/window_menus.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
 
@@ -85,7 +86,7 @@ QMenu *WindowMenus::addMenu(const QString &title, std::initializer_list<const ch
     QMenu *menu = m_window->menuBar()->addMenu(title);
     for (const char *id : ids) {
         QAction *action = m_registry.find(QLatin1String(id));
-        Q_ASSERT_X(action || *id == '-', "menu", id);
+        MILLRACE_CHECK(action || *id == '-');
         if (action)
             menu->addAction(action);
         else

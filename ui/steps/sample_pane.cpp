@@ -5,6 +5,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/mapping/csv_rows.h"
 #include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
@@ -682,8 +683,8 @@ void SamplePane::edit(const QString &undoText, const ChannelDocument::Change &ch
         m_document.endMerging();
     }
     // Changing a template or a data type cannot make the channel unreadable.
-    [[maybe_unused]] const Result<void> done = m_document.edit(undoText, change, mergeKey);
-    Q_ASSERT(done.ok());
+    const Result<void> done = m_document.edit(undoText, change, mergeKey);
+    MILLRACE_CHECK(done.ok());
 }
 
 void SamplePane::take(const QByteArray &content, const QString &undoText, const QString &mergeKey)

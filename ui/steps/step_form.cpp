@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_form.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
@@ -353,14 +354,14 @@ void StepForm::edit(const QString &text, const QByteArray &path,
                             .arg(stepPathText(m_path), QString::fromLatin1(path));
     m_isTaking = true;
     // Changing a step cannot make the channel unreadable.
-    [[maybe_unused]] const Result<void> done = m_document.edit(
+    const Result<void> done = m_document.edit(
         text,
         [&](PropertyTree &tree) {
             if (PropertyTree *step = stepElement(tree, m_list, m_path))
                 change(*step);
         },
         key);
-    Q_ASSERT(done.ok());
+    MILLRACE_CHECK(done.ok());
     m_isTaking = false;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/icons.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 
 #include <QGuiApplication>
@@ -39,7 +40,7 @@ QPixmap tinted(const QString &name, const QSize &pixels, const QColor &color)
     pixmap = QPixmap(pixels);
     pixmap.fill(Qt::transparent);
     QSvgRenderer renderer(u":/icons/%1.svg"_s.arg(name));
-    Q_ASSERT_X(renderer.isValid(), "icon", qPrintable(name));
+    MILLRACE_CHECK(name.isEmpty() || renderer.isValid());
     QPainter painter(&pixmap);
     renderer.render(&painter);
     painter.setCompositionMode(QPainter::CompositionMode_SourceIn);

@@ -2,8 +2,7 @@
 #include "engine/as4/ebms/message.h"
 
 #include "engine/as4/ebms/dom.h"
-
-#include <cassert>
+#include "engine/base/check.h"
 
 namespace millrace::as4 {
 
@@ -67,7 +66,7 @@ ErrorReport ErrorReport::of(EbmsCode code, const QString &detail, const QString 
 {
     constexpr qsizetype maxDetailLength = 1000;
     const auto *standard = std::ranges::find(standardErrors, code, &StandardError::code);
-    assert(standard != std::end(standardErrors));
+    MILLRACE_CHECK(standard != std::end(standardErrors));
     // The detail may quote hostile input, and the report must still be written.
     QString text = detail.left(maxDetailLength);
     if (!ebms::isXmlText(text)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/spi/polling_source.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -8,7 +9,6 @@
 #include <QDateTime>
 #include <QRegularExpression>
 
-#include <cassert>
 #include <condition_variable>
 #include <mutex>
 #include <utility>
@@ -48,7 +48,7 @@ PollingSource::PollingSource(ConnectorContext &context, PollSchedule schedule,
 
 PollingSource::~PollingSource()
 {
-    assert(!m_thread.joinable());
+    MILLRACE_CHECK(!m_thread.joinable());
 }
 
 Result<void> PollingSource::start()

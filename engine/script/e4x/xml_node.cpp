@@ -2,11 +2,11 @@
 #include "engine/script/e4x/xml_node.h"
 
 #include "engine/base/budget.h"
+#include "engine/base/check.h"
 
 #include <QScopeGuard>
 
 #include <algorithm>
-#include <cassert>
 #include <cstring>
 #include <limits>
 
@@ -313,7 +313,7 @@ void XmlNode::linkChild(XmlNode *child, XmlNode *before)
 
 void XmlNode::insert(XmlNode *child, XmlNode *before)
 {
-    assert(isElement() && !child->m_parent && (!before || before->m_parent == this));
+    MILLRACE_CHECK(isElement() && !child->m_parent && (!before || before->m_parent == this));
     if (m_storage == Storage::Deferred) {
         auto discard = qScopeGuard([child] { const XmlRef unlessHeld(child); });
         expandWithinLimit();
@@ -399,7 +399,7 @@ void XmlNode::setAttribute(const XmlName &name, std::string_view value)
 
 void XmlNode::insertAttribute(XmlNode *attribute)
 {
-    assert(isElement() && attribute->isAttribute() && !attribute->m_parent);
+    MILLRACE_CHECK(isElement() && attribute->isAttribute() && !attribute->m_parent);
     expand();
     XmlNode *previous = nullptr;
     XmlNode *next = m_parts.firstAttribute;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the problem list follows edits and saves, and links to each problem's location.
 #include "engine/authoring/documents.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -72,7 +73,7 @@ private:
             edit(document);
         const auto saved = await(m_workspace->engine().channels().saveChannel(
             *authoring::readChannel(document), Unconditional()));
-        Q_ASSERT(saved.ok());
+        MILLRACE_CHECK(saved.ok());
         return id;
     }
     static Edit deployScript(const QByteArray &script)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests scaling, menus and the tool panes, and checks for untranslated text.
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "tests/support/idle.h"
@@ -112,7 +113,7 @@ ChannelId tst_FrameLook::addQueue()
 {
     QByteArray xml = fillTemplate(channelTemplates()[2], {u"Waiting"_s, 0, u"/proc/nowhere"_s});
     const auto put = [&xml](const QByteArray &before, const QByteArray &after) {
-        Q_ASSERT(xml.contains(before));
+        MILLRACE_CHECK(xml.contains(before));
         xml.replace(before, after);
     };
     put("<queueEnabled>false</queueEnabled>", "<queueEnabled>true</queueEnabled>");
