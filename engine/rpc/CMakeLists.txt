@@ -20,6 +20,10 @@ millrace_add_module(millrace_rpc AUTOMOC COLD
         transport.cpp
         types.cpp
 )
-# These need the most memory, and the macros of the last must not reach other files.
-set_source_files_properties(remote_services.cpp service_methods.cpp types.cpp
-    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# Its macros must not reach other files.
+set_source_files_properties(types.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# With any optimization, these need too much memory to share a unit.
+if(NOT MILLRACE_COLD_OPTIMIZATION STREQUAL "-O0")
+    set_source_files_properties(remote_services.cpp service_methods.cpp
+        PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()

@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# millrace_add_module(<target> [AUTOMOC] [COLD] [UNITY_PER_FOLDER]
+# millrace_add_module(<target> [AUTOMOC] [COLD] [SEPARATE_FOLDERS <folder>...]
 #                     [DEPENDS <library>...] [PRIVATE_DEPENDS <library>...] SOURCES <file>...)
 #
-# Adds a module as a static library. A unity build compiles it as one translation unit, or as one
-# for each folder with UNITY_PER_FOLDER. File-local names must be unique within a unit.
+# Adds a module as a static library. A unity build compiles it as one translation unit, with one
+# more for each of SEPARATE_FOLDERS. File-local names must be unique within a unit.
 #
 # COLD marks a module that does no work for each message, and none that a user waits for. It is
 # compiled with MILLRACE_COLD_OPTIMIZATION, which shortens the build.
 function(millrace_add_module target)
-    cmake_parse_arguments(ARG "AUTOMOC;COLD;UNITY_PER_FOLDER" ""
-        "DEPENDS;PRIVATE_DEPENDS;SOURCES" ${ARGN})
+    cmake_parse_arguments(ARG "AUTOMOC;COLD" ""
+        "DEPENDS;PRIVATE_DEPENDS;SEPARATE_FOLDERS;SOURCES" ${ARGN})
     add_library(${target} STATIC ${ARG_SOURCES})
     target_link_libraries(${target} PUBLIC ${ARG_DEPENDS} PRIVATE ${ARG_PRIVATE_DEPENDS})
     set_target_properties(${target} PROPERTIES
@@ -19,12 +19,14 @@ function(millrace_add_module target)
     string(REGEX REPLACE "^millrace_" "" name ${target})
     if(name IN_LIST MILLRACE_NO_UNITY)
         set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
-    elseif(ARG_UNITY_PER_FOLDER)
+    elseif(ARG_SEPARATE_FOLDERS)
         set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
         foreach(source IN LISTS ARG_SOURCES)
-            get_filename_component(folder "${target}/${source}" DIRECTORY)
-            string(MAKE_C_IDENTIFIER "${folder}" group)
-            set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+            get_filename_component(unit "${source}" DIRECTORY)
+            if(NOT unit IN_LIST ARG_SEPARATE_FOLDERS)
+                set(unit main)
+            endif()
+            set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
         endforeach()
     endif()
 
