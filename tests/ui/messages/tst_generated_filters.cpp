@@ -136,7 +136,7 @@ private Q_SLOTS:
 
     void keepOrRemoveTheirMessage()
     {
-        const int stride = isNightly() ? 1 : 4;
+        const int stride = isNightly() ? 1 : 2;
         for (const ChannelConfig &channel : m_channels) {
             MessageBrowser browser(m_engine->channels(), m_engine->deployment(),
                                    m_engine->messages(), channel.id);
