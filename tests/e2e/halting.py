@@ -222,9 +222,13 @@ def recovery_says_what_it_waits_for_and_what_interrupted_it(box):
     step = f"{mark(box)} while (!new java.io.File('{gate}').exists()) java.lang.Thread.sleep(20);"
     box.serve(box.channel("a", step=step))
 
-    def cause():
+    def recoveries():
         entries = map(str, box.engine.session.call("monitor.logEntries", 0))
-        return next(entry for entry in entries if "Messages were recovered" in entry)
+        return [entry for entry in entries if "Messages were recovered" in entry]
+
+    def cause():
+        # The engine can be ready before recovery has ended.
+        return until(recoveries, "the end of recovery")[0]
 
     start_send(box, "a", "1")
     reached(box)
