@@ -54,8 +54,9 @@ add_subdirectory(testing)
 add_subdirectory(shell)
 
 # The modules that share a translation unit, as in engine/CMakeLists.txt.
-millrace_group_modules(ui_basics ui_theme ui_widgets ui_hl7 ui_core ui_help ui_document ui_review
+millrace_group_modules(ui_basics ui_theme ui_widgets ui_core ui_help ui_document ui_review
     ui_commands ui_code ui_forms ui_problems)
+millrace_group_modules(ui_content ui_hl7 ui_viewer_content)
 millrace_group_modules(ui_messages ui_messages_filter ui_viewer ui_messages_browser)
 millrace_group_modules(ui_editors ui_preview ui_messages_send ui_scripts ui_steps ui_channel)
 millrace_group_modules(ui_pages ui_lookup ui_dashboard ui_settings ui_alerts ui_monitor ui_test_peer

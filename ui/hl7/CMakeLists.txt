@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_ui_hl7 COLD
+millrace_add_module(millrace_ui_hl7
     DEPENDS
         millrace_authoring
         millrace_ui_theme
