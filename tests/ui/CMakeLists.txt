@@ -11,6 +11,8 @@ millrace_add_module(millrace_layout_flaws COLD
 
 millrace_add_module_tests(ui_tests
     FOLDERS
+        as4
+        broker
         channel
         code
         commands
@@ -26,10 +28,12 @@ millrace_add_module_tests(ui_tests
         scripts
         settings
         shell
+        shell/attached
         steps
         theme
     DEPENDS
         millrace_layout_flaws
+        millrace_rpc
         millrace_ui_shell
         millrace_services
         Qt6::Network

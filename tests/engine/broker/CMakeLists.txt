@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(broker_tests
+    FOLDERS
+        ../amqp
     DEPENDS
-        millrace_broker
+        millrace_broker_server
+        millrace_connectors
 )

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module_tests(channel_xml_tests
+millrace_add_module_tests(formats_tests
+    FOLDERS
+        ../template
     DEPENDS
         millrace_channel_xml
+        millrace_template
 )

@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(script_tests
+    FOLDERS
+        ../script_database
     DEPENDS
         millrace_datatype
         millrace_script
+        millrace_script_database
 )
 
 # Runs Rhino's E4X suite, which is not part of this repository. See e4x_suite.md.
