@@ -93,9 +93,9 @@ build_jobs() {
 }
 
 # The CPU minutes that README gives for the preset "release".
-program_cpu_minutes=20
+program_cpu_minutes=22
 test_programs_cpu_minutes=8
-suite_cpu_minutes=30
+suite_cpu_minutes=44
 
 # duration_of CPU_MINUTES: prints how long that much work takes here, such as "about 10 minutes".
 duration_of() {
