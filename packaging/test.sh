@@ -33,7 +33,7 @@ selected_tests() { ctest --preset "$preset" -N "$@" | sed -n 's/^ *Test *#[0-9]*
 # Prints the targets that the tests need which these arguments select.
 needed_targets() {
     local selection
-    selection=$(selected_tests "$@")
+    selection=$(selected_tests "$@") || return
     if [ "$selection" = "$(selected_tests)" ]; then
         echo all
         return
@@ -60,7 +60,8 @@ install_packages "${build_packages[@]}" "${ui_packages[@]}" "${test_packages[@]}
 install_quickjs
 configure "$preset"
 cmake --build "build/$preset" --target build.ninja # Brings the list of tests up to date.
-mapfile -t targets < <(needed_targets "$@")
+needed=$(needed_targets "$@")
+mapfile -t targets < <(printf %s "$needed")
 [ ${#targets[@]} = 0 ] || configure_and_build "$preset" "${targets[@]}"
 
 # Many tests mostly wait for a peer, a timer or the disk. Under a sanitizer, they need their core.
