@@ -243,6 +243,8 @@ def recovery_says_what_it_waits_for_and_what_interrupted_it(box):
     gate.unlink()
     start_send(box, "a", "2")
     reached(box)
+    # While the sender still waits, a source script may run before its message is committed.
+    until(lambda: len(box.engine.session.summaries("a")) == 2, "the commit")
     box.kill()
     gate.touch()
     box.serve()
