@@ -9,12 +9,14 @@ millrace_add_module(millrace_connector_support
         http_authentication_properties.cpp
         http_authenticator.cpp
         http_source.cpp
+        local_file.cpp
         name_values.cpp
         shared_properties.cpp
         tcp_connect.cpp
         tls_plugins.cpp
         tls_properties.cpp
         url_content.cpp
+        write_claims.cpp
 )
 
 millrace_add_module(millrace_connectors

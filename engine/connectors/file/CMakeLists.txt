@@ -10,10 +10,8 @@ millrace_add_module(millrace_connector_file
         file_properties.cpp
         file_reader.cpp
         file_writer.cpp
-        local_file.cpp
         local_file_system.cpp
         partial_write.cpp
         remote_location.cpp
         remote_writer.cpp
-        write_claims.cpp
 )

@@ -3,7 +3,7 @@
 
 #include "engine/channel/spi/connector_type.h"
 #include "engine/connectors/file/partial_write.h"
-#include "engine/connectors/file/write_claims.h"
+#include "engine/connectors/write_claims.h"
 #include "engine/text/charset.h"
 
 #include <memory>

@@ -2,7 +2,7 @@
 #include "engine/connectors/file/local_file_system.h"
 
 #include "engine/base/literals.h"
-#include "engine/connectors/file/local_file.h"
+#include "engine/connectors/local_file.h"
 
 #include <QCryptographicHash>
 #include <QFile>

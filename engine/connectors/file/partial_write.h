@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/connectors/file/local_file.h"
+#include "engine/connectors/local_file.h"
 
 #include <mutex>
 #include <optional>

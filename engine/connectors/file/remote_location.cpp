@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
-#include "engine/connectors/file/local_file.h"
+#include "engine/connectors/local_file.h"
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/connector.h"
-#include "engine/connectors/file/write_claims.h"
+#include "engine/connectors/write_claims.h"
 #include "engine/net/files/remote_file_system.h"
 
 #include <array>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/connectors/file/local_file.h"
+#include "engine/connectors/local_file.h"
 
 #include "engine/base/durable_file.h"
 #include "engine/base/folder_access.h"

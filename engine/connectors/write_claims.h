@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/blob.h"
-#include "engine/connectors/file/local_file.h"
+#include "engine/connectors/local_file.h"
 #include "engine/model/message.h"
 
 #include <array>

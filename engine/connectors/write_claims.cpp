@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/connectors/file/write_claims.h"
+#include "engine/connectors/write_claims.h"
 
 #include <QCryptographicHash>
 
