@@ -69,6 +69,7 @@ millrace_add_module(millrace_channel
         spi/poll_schedule.cpp
         spi/polling_source.cpp
         spi/rendered_text.cpp
+        spi/serial_name.cpp
         spi/sql_template.cpp
         spi/template_text.cpp
         spi/template_values.cpp

@@ -2,6 +2,7 @@
 #include "engine/channel/outgoing_properties.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/wall_clock.h"
 #include "engine/channel/attachment/token_text.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/username_token.h"
@@ -11,6 +12,7 @@
 #include "engine/settings/property_values.h"
 #include "engine/settings/setting_schema.h"
 
+#include <QRegularExpression>
 #include <QVarLengthArray>
 
 #include <algorithm>
@@ -46,6 +48,13 @@ RenderedText withTrustedQuery(RenderedText url)
 bool isPathTarget(TemplateTarget target)
 {
     return target == TemplateTarget::Folder || target == TemplateTarget::FileName;
+}
+
+// Finds ${date.get('HHmmssSSS')}, ${date.get('HH-mm-ss.S')} and ${date.systemTime}.
+bool hasMillisecondPattern(const QByteArray &text)
+{
+    static const QRegularExpression pattern(uR"(date\..*(ss[\W_]?S|ystemTime))"_s);
+    return QString::fromUtf8(text).contains(pattern);
 }
 
 bool isServerTarget(TemplateTarget target)
@@ -287,6 +296,10 @@ OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInf
             addTemplates(setting, *element, children);
         if (isContentTarget(setting.target))
             m_contentKeys.push_back(spec.key);
+        if (isPathTarget(setting.target) && !setting.templates.empty()) {
+            setting.formatsMilliseconds = hasMillisecondPattern(element->text);
+            m_nameClock = std::make_shared<NameClock>();
+        }
         m_settings.push_back(std::move(setting));
     }
     addUndeclaredPasswords(m_configured, {});
@@ -414,6 +427,8 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                  && DestinationSettings::from(m_configured).reattachAttachments)
             *warnings += u"An attachment token was left as text in the setting \"%1\"."_s.arg(
                 setting.spec.label);
+        if (setting.target == TemplateTarget::FileName && rendered.serial.end > 0)
+            SerialName::mark(*element, rendered.serial.begin, rendered.serial.end);
         element->text = std::move(rendered.text);
     }
     if (isContentTarget(setting.target) && root.text.contains("UsernameToken"))
@@ -425,10 +440,27 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
     return root;
 }
 
+// The time of `scope` runs ahead in a burst, so `$date` gets it only where that tells names apart.
+Result<PropertyTree> OutgoingProperties::renderPath(const Setting &setting,
+                                                    const TemplateScope &scope,
+                                                    QStringList &warnings) const
+{
+    std::optional<ClockScope> clock;
+    if (setting.formatsMilliseconds && scope.time && !ClockScope::clock())
+        clock.emplace(std::make_shared<FixedClock>(*scope.time));
+    return renderSetting(setting, scope, &warnings);
+}
+
 Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(
     const TemplateScope &scope, QStringList &warnings, QStringList &unsetCredentials) const
 {
     const std::shared_ptr<PropertyTree> properties = m_spareTrees->take(m_configured);
+    TemplateScope pathScope;
+    if (m_nameClock) {
+        pathScope = scope;
+        pathScope.time = m_nameClock->next(QDateTime::currentMSecsSinceEpoch());
+    }
+
     for (const Setting &setting : m_settings) {
         if (setting.sql) {
             RETURN_IF_ERROR(bindSql(*properties, setting.spec, *setting.sql, scope, warnings));
@@ -436,7 +468,9 @@ Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(
         if (setting.templates.empty())
             continue;
         ASSIGN_OR_RETURN(PropertyTree element,
-                         renderSetting(setting, scope, &warnings, &unsetCredentials));
+                         isPathTarget(setting.target)
+                             ? renderPath(setting, pathScope, warnings)
+                             : renderSetting(setting, scope, &warnings, &unsetCredentials));
         *properties->find(setting.spec.key) = std::move(element);
     }
     return std::shared_ptr<const PropertyTree>(properties);
@@ -611,6 +645,7 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
             continue;
         ASSIGN_OR_RETURN(const PropertyTree current, renderSetting(setting, scope));
         updated.set(setting.spec.key, current.text);
+        updated.find(setting.spec.key)->attributes = current.attributes; // See SerialName.
     }
     if (updated == stored)
         return std::optional<Readdressed>();

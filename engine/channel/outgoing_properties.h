@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/spi/serial_name.h"
 #include "engine/channel/spi/sql_template.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/model/connector_type_info.h"
@@ -68,6 +69,7 @@ private:
         TemplateTarget target = TemplateTarget::Undeclared;
         std::vector<Template> templates = {}; ///< Only the texts that contain '$'.
         std::shared_ptr<const SqlTemplate> sql = {}; ///< Replaces `templates` for an SQL setting.
+        bool formatsMilliseconds = false; ///< Whether it is a path that does so with `$date`.
     };
 
     static void addTemplates(Setting &setting, const PropertyTree &element,
@@ -78,6 +80,8 @@ private:
     Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope,
                                        QStringList *warnings = nullptr,
                                        QStringList *unsetCredentials = nullptr) const;
+    Result<PropertyTree> renderPath(const Setting &setting, const TemplateScope &scope,
+                                    QStringList &warnings) const;
     RenderedText trace(const Setting &setting, const TemplateScope &scope) const;
     Result<PropertyTree> parse(const QByteArray &sent) const;
     bool isOutdated(const Setting &setting, const PropertyTree &stored,
@@ -92,6 +96,7 @@ private:
     std::vector<Setting> m_settings;
     std::vector<QByteArray> m_contentKeys;
     std::shared_ptr<SpareTrees> m_spareTrees;
+    std::shared_ptr<NameClock> m_nameClock; ///< Null unless a path is a template.
 };
 
 } // namespace millrace

@@ -10,7 +10,9 @@ millrace_add_module(millrace_connector_support
         http_authenticator.cpp
         http_source.cpp
         local_file.cpp
+        name_pattern.cpp
         name_values.cpp
+        output_names.cpp
         shared_properties.cpp
         tcp_connect.cpp
         tls_plugins.cpp

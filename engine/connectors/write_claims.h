@@ -11,7 +11,7 @@
 
 namespace millrace {
 
-/// Remembers, across restarts, which message a File Writer last began to write to each of its
+/// Remembers, across restarts, which message a destination last began to write to each of its
 /// recent files. Equal content alone would not show that a file is a message's own.
 ///
 /// The claims are hashes in a small file that is never synced. Without its claim, a message takes

@@ -6,6 +6,7 @@
 #include "engine/base/result.h"
 #include "engine/channel/spi/dispatch_result.h"
 #include "engine/channel/spi/outgoing_message.h"
+#include "engine/channel/spi/serial_name.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/jvm/class_path.h"
 #include "engine/model/certificate.h"
@@ -44,6 +45,8 @@ struct ConnectorLimits
     InFlightBudget *inFlight = nullptr;
     /// The limits of a message. They also apply to what a source does before it has one.
     BudgetLimits message = {};
+    /// Shared by all copies of these limits, and thus by all connectors of an engine.
+    std::shared_ptr<FilesInUse> filesInUse = std::make_shared<FilesInUse>();
 
     /// The default of pathMap.
     static PathMap noPathMap() { return {}; }

@@ -53,7 +53,7 @@ struct ConnectorType : ConnectorTypeInfo
     std::optional<QStringList> sourceMapKeys;
     /// The elements that channel files may have besides `properties`. Any others are reported.
     SettingSchema otherSettings = {};
-    /// Returns a warning for each setting that another one makes ineffective. May be null.
+    /// Returns a warning for each setting that another makes ineffective or risky. May be null.
     std::function<std::vector<SettingProblem>(const PropertyTree &)> overriddenSettings = {};
     /// Returns the database that the connector opens, if any, which may need the JVM. May be null.
     std::function<std::optional<JdbcSettings>(const PropertyTree &)> jdbcSettings = {};

@@ -13,6 +13,17 @@ inline constexpr QLatin1String warningFileLabel(" File: ");
 /// Separates a warning from the control ID of the message that it is about.
 inline constexpr QLatin1String warningControlIdLabel(" Control ID: ");
 
+/// Begins a warning about what an earlier attempt has done to a file.
+inline constexpr QLatin1String interruptedWriteWarning("An interrupted write ");
+/// Begins the warning that a message takes the place of another one's file.
+inline constexpr QLatin1String replacedFileWarning("The message replaces a file ");
+
+/// Returns whether `warning` stays true when the message is rendered and sent again.
+inline bool outlastsAttempt(const QString &warning)
+{
+    return warning.startsWith(interruptedWriteWarning) || warning.startsWith(replacedFileWarning);
+}
+
 /// Returns the part of `warning` that may be logged.
 inline QString withoutIdentifier(const QString &warning)
 {

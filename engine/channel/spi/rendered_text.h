@@ -26,6 +26,9 @@ struct RenderedText
     std::vector<Span> data = {}; ///< In ascending order.
     /// The distinct references that had no value and were left as text, as they are written.
     QByteArrayList unresolved = {};
+    /// The last part that is the built-in `${SYSTIME}`, `${DATE}` or `${COUNT}`, or the time in the
+    /// built-in `${originalFilename}`. Empty if there is none.
+    Span serial = {};
 
     /// Returns those of `unresolved` that cannot be meant as text: `${name}` and `$a.call()`, but
     /// not the `$word` of `pa$word`.

@@ -21,6 +21,8 @@ namespace {
 
 // The configuration map values that references last resolved to, by the name of the reference.
 using ConfiguredTexts = QHash<QByteArray, QByteArray>;
+// Likewise, the values of the built-ins that RenderedText::serial names.
+using SerialTexts = QHash<QByteArray, QByteArray>;
 
 // Implements $maps.get('key'). As in OIE, the lookup order differs from that of plain names: the
 // global channel map precedes the response map.
@@ -66,6 +68,7 @@ private:
 class CountTool final : public TemplateObject
 {
 public:
+    explicit CountTool(SerialTexts &serials) : m_serials(serials) {}
     QByteArray className() const override
     {
         return "com.mirth.connect.util.ValueReplacer.CountTool";
@@ -73,9 +76,14 @@ public:
     QByteArray text() const override
     {
         static std::atomic<quint64> count{0};
-        return QByteArray::number(++count);
+        const QByteArray next = QByteArray::number(++count);
+        m_serials.insert("COUNT", next);
+        return next;
     }
     TemplateCall call(const QByteArray &, const TemplateArguments &) override { return {}; }
+
+private:
+    SerialTexts &m_serials;
 };
 
 class MessageContext final : public TemplateContext
@@ -121,6 +129,10 @@ public:
         const auto found = m_configured.constFind(name);
         if (found == m_configured.constEnd() || QByteArrayView(*found) != text)
             m_data.push_back({offset, offset + text.size()});
+
+        const auto serial = m_serials.constFind(name);
+        if (serial != m_serials.constEnd() && text.startsWith(*serial))
+            m_serial = {offset, offset + serial->size()};
     }
 
     void leftAsText(const QByteArray &written) override
@@ -133,11 +145,19 @@ public:
 
     RenderedText finish(QByteArray text)
     {
-        return {std::move(text), std::move(m_data), std::move(m_unresolved)};
+        return {std::move(text), std::move(m_data), std::move(m_unresolved), m_serial};
     }
 
 private:
-    std::optional<TemplateValue> findOfMessage(const QByteArray &name) const
+    Timestamp now() const { return m_scope.time.value_or(QDateTime::currentMSecsSinceEpoch()); }
+
+    QByteArray noteSerial(const QByteArray &name, const QByteArray &text)
+    {
+        m_serials.insert(name, text);
+        return text;
+    }
+
+    std::optional<TemplateValue> findOfMessage(const QByteArray &name)
     {
         const ConnectorMessage *m = m_scope.message;
         if (!m)
@@ -154,20 +174,22 @@ private:
                 QCryptographicHash::hash(content, QCryptographicHash::Sha256).toHex());
         }
         if (name == "originalFilename")
-            return TemplateValue(QByteArray::number(QDateTime::currentMSecsSinceEpoch()) + ".dat");
+            return TemplateValue(noteSerial(name, QByteArray::number(now())) + ".dat");
         return std::nullopt;
     }
 
-    static std::optional<TemplateValue> findBuiltin(const QByteArray &name)
+    std::optional<TemplateValue> findBuiltin(const QByteArray &name)
     {
         if (name == "UUID")
             return TemplateValue(QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
         if (name == "SYSTIME")
-            return TemplateValue(QByteArray::number(QDateTime::currentMSecsSinceEpoch()));
+            return TemplateValue(noteSerial(name, QByteArray::number(now())));
         if (name == "DATE")
-            return formattedDate("dd-MM-yy_HH-mm-ss.SS", QDateTime::currentMSecsSinceEpoch());
+            return TemplateValue(
+                noteSerial(name, formattedDate("dd-MM-yy_HH-mm-ss.SS", now()).text()));
         if (name == "COUNT")
-            return TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<CountTool>()));
+            return TemplateValue(
+                std::shared_ptr<TemplateObject>(std::make_shared<CountTool>(m_serials)));
         return findTemplateTool(name);
     }
 
@@ -176,6 +198,8 @@ private:
     QByteArrayList m_unresolved;
     ConfiguredTexts m_configured;
     std::vector<RenderedText::Span> m_data;
+    SerialTexts m_serials;
+    RenderedText::Span m_serial;
 };
 
 // The output limit grows with the message, so that large messages can be rendered.

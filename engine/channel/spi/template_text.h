@@ -18,6 +18,7 @@ struct TemplateScope
     const ConnectorMessage *message = nullptr; ///< Its maps and contents.
     ScriptMaps maps; ///< The global channel, global and configuration maps.
     const ValueMap *variables = nullptr; ///< Searched before all maps.
+    std::optional<Timestamp> time = {}; ///< Replaces the clock in `${SYSTIME}` and `${DATE}`.
 };
 
 /// A compiled connector property with `${references}` and Velocity directives. See

@@ -6,6 +6,7 @@
 #include "engine/connectors/document/render_process.h"
 #include "engine/connectors/file_names.h"
 #include "engine/connectors/folder_warning.h"
+#include "engine/connectors/name_pattern.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/url_content.h"
@@ -38,14 +39,30 @@ DocumentFormat formatOf(const PropertyTree &settings)
                                                                   : DocumentFormat::Pdf;
 }
 
+QString documentPathFor(const PropertyTree &settings, const QByteArray &name)
+{
+    QString folder = settings.trimmed("host");
+    if (!folder.isEmpty() && !folder.endsWith(u'/'))
+        folder += u'/';
+    return folder + QString::fromUtf8(name);
+}
+
 QString documentPath(const PropertyTree &settings)
 {
     if (outputOf(settings) == DocumentOutput::Attachment)
         return {};
-    QString folder = settings.trimmed("host");
-    if (!folder.isEmpty() && !folder.endsWith(u'/'))
-        folder += u'/';
-    return folder + settings.string("outputPattern");
+    return documentPathFor(settings, settings.value("outputPattern"));
+}
+
+// A document is renamed only when it is complete, and can differ each time that it is rendered.
+bool isClaimedDocument(const QByteArray &path, const std::optional<WriteClaims::Claim> &claim)
+{
+    QFile file(QFile::decodeName(path));
+    if (!claim || file.size() != claim->size || !file.open(QIODevice::ReadOnly))
+        return false;
+    const QByteArray bytes = file.readAll();
+    MemorySource found(bytes);
+    return claim->progress(found, bytes.size(), Blob()) == WriteClaims::Progress::Complete;
 }
 
 std::optional<QString> positiveLength(const QByteArray &text)
@@ -190,6 +207,10 @@ ConnectorType DocumentWriter::descriptor()
     type.mode = ConnectorMode::Destination;
     type.propertiesClass = "com.mirth.connect.connectors.doc.DocumentDispatcherProperties";
     type.properties = joinSpecs({destinationConnectorSpecs(), documentSpecs()});
+    type.overriddenSettings = [](const PropertyTree &settings) {
+        return outputOf(settings) == DocumentOutput::Attachment ? std::vector<SettingProblem>()
+                                                                : coarseNameWarnings(settings);
+    };
     type.iconName = u"file"_s;
     type.summary = documentPath;
     type.summaryLabel = SpecText::tr("File");
@@ -219,7 +240,8 @@ ConnectorType DocumentWriter::descriptor()
 }
 
 DocumentWriter::DocumentWriter(ConnectorContext &context)
-    : DestinationConnector(context), m_fixedLinks(fixedLinksOf(properties().string("template")))
+    : DestinationConnector(context), m_fixedLinks(fixedLinksOf(properties().string("template"))),
+      m_claims(recoveryStem(context)), m_names(context)
 {}
 
 Result<void> DocumentWriter::start()
@@ -247,7 +269,7 @@ Response DocumentWriter::send(const OutgoingMessage &message, std::stop_token st
 }
 
 Result<Response> DocumentWriter::write(const OutgoingMessage &message, const std::stop_token &stop,
-                                       SendResult &progress) const
+                                       SendResult &progress)
 {
     const PropertyTree &settings = *message.properties;
     ASSIGN_OR_RETURN(const QByteArray document, render(settings, stop));
@@ -255,9 +277,9 @@ Result<Response> DocumentWriter::write(const OutgoingMessage &message, const std
     QStringList places;
     // The file comes first, because a retry replaces it but would add a second attachment.
     if (outputOf(settings) != DocumentOutput::Attachment) {
-        RETURN_IF_ERROR(writeFile(settings, document));
+        ASSIGN_OR_RETURN(const QByteArray name, writeFile(message, document));
         progress = SendResult::MayHaveArrived;
-        places.append(u"file: "_s + documentPath(settings));
+        places.append(u"file: "_s + documentPathFor(settings, name));
     }
     if (outputOf(settings) != DocumentOutput::File) {
         ASSIGN_OR_RETURN(const QByteArray token, attach(message, document));
@@ -300,26 +322,41 @@ Result<QByteArray> DocumentWriter::loadLink(const QByteArray &link,
     return content->body;
 }
 
-Result<void> DocumentWriter::writeFile(const PropertyTree &settings,
-                                       const QByteArray &document) const
+Result<QByteArray> DocumentWriter::writeFile(const OutgoingMessage &message,
+                                             const QByteArray &document)
 {
+    const PropertyTree &settings = *message.properties;
     const PathMap paths = context().limits().pathMap();
-    const Result<QString> folder = paths.toLocal(settings.trimmed("host"));
-    const QString name = settings.string("outputPattern");
-    const Result<QString> path = paths.toLocal(documentPath(settings));
-    if (!folder || !path)
-        return folder ? path.error() : folder.error();
-    if (folder->isEmpty() || name.trimmed().isEmpty())
+    ASSIGN_OR_RETURN(const QString directory, paths.toLocal(settings.trimmed("host")));
+    if (directory.isEmpty() || settings.trimmed("outputPattern").isEmpty())
         return Error{ErrorCode::Invalid, u"the directory or the file name is empty"_s};
-    if (const Result<void> allowed = context().limits().checkPath(QFile::encodeName(*path));
-        !allowed)
+
+    const auto pathOf = [&](const QByteArray &name) -> Result<QByteArray> {
+        ASSIGN_OR_RETURN(const QString local, paths.toLocal(documentPathFor(settings, name)));
+        return QFile::encodeName(local);
+    };
+    OutputNames::Folder folder = OutputNames::Folder::local(directory, pathOf);
+    folder.isOwn = [&](const QByteArray &name) -> Result<bool> {
+        ASSIGN_OR_RETURN(const QByteArray candidate, pathOf(name));
+        return isClaimedDocument(candidate, m_claims.find(candidate, *message.message));
+    };
+    ASSIGN_OR_RETURN(const OutputNames::Choice choice,
+                     m_names.choose(message, folder, OutputNames::IfExists::Replace));
+    ASSIGN_OR_RETURN(const QByteArray nativePath, pathOf(choice.name));
+    if (const Result<void> allowed = context().limits().checkPath(nativePath); !allowed)
         return Error{ErrorCode::Invalid, allowed.error().message};
-    Result<void> written = createFolders(QFileInfo(*path).absolutePath(), FileAccess::Default);
+
+    if (choice.isExclusive)
+        m_claims.add(nativePath, *message.message, 0, Blob(document));
+    const QString path = QFile::decodeName(nativePath);
+    Result<void> written = createFolders(QFileInfo(path).absolutePath(), FileAccess::Default);
     if (written)
-        written = writeFileAtomically(*path, document, FileAccess::Default);
-    if (!written && isUnusableName(*folder, name, u".XXXXXX"_s))
+        written = writeFileAtomically(path, document, FileAccess::Default);
+    if (written)
+        return choice.name;
+    if (isUnusableName(directory, QString::fromUtf8(choice.name), u".XXXXXX"_s))
         return Error{ErrorCode::Invalid, written.error().message};
-    return written;
+    return written.error();
 }
 
 Result<QByteArray> DocumentWriter::attach(const OutgoingMessage &message,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/connector_type.h"
+#include "engine/connectors/output_names.h"
 
 #include <QSet>
 
@@ -25,13 +26,16 @@ public:
 private:
     /// Raises `progress` once the file exists.
     Result<Response> write(const OutgoingMessage &message, const std::stop_token &stop,
-                           SendResult &progress) const;
+                           SendResult &progress);
     Result<QByteArray> render(const PropertyTree &settings, const std::stop_token &stop) const;
     Result<QByteArray> loadLink(const QByteArray &link, const std::stop_token &stop) const;
-    Result<void> writeFile(const PropertyTree &settings, const QByteArray &document) const;
+    /// Returns the name that the file got.
+    Result<QByteArray> writeFile(const OutgoingMessage &message, const QByteArray &document);
     Result<QByteArray> attach(const OutgoingMessage &message, const QByteArray &document) const;
 
     const QSet<QByteArray> m_fixedLinks; ///< The attribute values that no message can have chosen.
+    WriteClaims m_claims;
+    OutputNames m_names;
 };
 
 } // namespace millrace

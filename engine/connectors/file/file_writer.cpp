@@ -11,6 +11,7 @@
 #include "engine/connectors/file_names.h"
 #include "engine/connectors/folder_warning.h"
 #include "engine/connectors/local_file.h"
+#include "engine/connectors/name_pattern.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/template_bytes.h"
@@ -40,15 +41,17 @@ bool appends(const PropertyTree &settings)
         && !settings.flag("temporary", false);
 }
 
-// Returns the path, without a suffix, of this connector's files in the recovery folder.
-QString recoveryStem(const ConnectorContext &context)
+// Returns the path of the file `name` in the configured directory, before any mapping.
+QString outputPath(const PropertyTree &settings, const QByteArray &name)
 {
-    const QString &folder = context.limits().recoveryFolder;
-    if (folder.isEmpty())
-        return {};
-    return u"%1/%2.%3"_s.arg(folder,
-                             QString::fromLatin1(context.channelId().toUtf8().toPercentEncoding()),
-                             QString::number(context.config().metaDataId));
+    return QString::fromUtf8(joinPath(settings.trimmed("host").toUtf8(), name));
+}
+
+Result<QByteArray> nativeOutputPath(const PropertyTree &settings, const QByteArray &name,
+                                    const PathMap &paths)
+{
+    ASSIGN_OR_RETURN(const QString local, paths.toLocal(outputPath(settings, name)));
+    return QFile::encodeName(local);
 }
 
 } // namespace
@@ -250,6 +253,8 @@ ConnectorType FileWriter::descriptor()
                                 u"appending has no effect with a temporary file, "
                                 "or if an existing file is an error."_s});
         }
+        if (!appends(properties) && !properties.flag("errorOnExists", false))
+            std::ranges::copy(coarseNameWarnings(properties), std::back_inserter(problems));
         return problems;
     };
     type.iconName = u"file"_s;
@@ -363,7 +368,7 @@ Result<std::unique_ptr<DestinationConnector>> FileWriter::create(ConnectorContex
 FileWriter::FileWriter(ConnectorContext &context, Charset charset)
     : DestinationConnector(context), m_charset(std::move(charset)),
       m_urlPrefix(urlPrefix(context.config().properties)), m_partialWrite(recoveryStem(context)),
-      m_claims(recoveryStem(context))
+      m_claims(recoveryStem(context)), m_names(context)
 {}
 
 FileWriter::~FileWriter() = default;
@@ -381,7 +386,7 @@ Result<void> FileWriter::start()
     }
     ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context(), TlsRole::Client));
     const std::lock_guard lock(m_mutex);
-    m_remote = std::make_shared<RemoteWriter>(context(), tls, m_claims);
+    m_remote = std::make_shared<RemoteWriter>(context(), tls, m_claims, m_names);
     return {};
 }
 
@@ -427,10 +432,9 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
     SendResult result = SendResult::NotSent;
     const Output content(std::move(*parts), stop, result);
 
-    const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name
-                                                           : folder + QLatin1Char('/') + name;
-    const Result<void> written = m_urlPrefix.isEmpty() ? writeLocally(message, path, content)
-                                                       : writeRemotely(message, content, stop);
+    const Result<QByteArray> written = m_urlPrefix.isEmpty()
+        ? writeLocally(message, content)
+        : writeRemotely(message, content, stop);
     if (!written) {
         const ErrorCode code = written.error().code;
         const bool isFinal = code == ErrorCode::Invalid || code == ErrorCode::Corrupt;
@@ -440,12 +444,13 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
         return code == ErrorCode::Corrupt ? withoutRetry(failure) : failure;
     }
     Response response;
-    response.statusMessage = u"File successfully written: "_s + m_urlPrefix + path;
+    response.statusMessage = u"File successfully written: "_s + m_urlPrefix
+        + outputPath(*message.properties, *written);
     return response;
 }
 
-Result<void> FileWriter::writeRemotely(const OutgoingMessage &message, const Output &content,
-                                       const std::stop_token &stop)
+Result<QByteArray> FileWriter::writeRemotely(const OutgoingMessage &message, const Output &content,
+                                             const std::stop_token &stop)
 {
     std::unique_lock lock(m_mutex);
     const std::shared_ptr<RemoteWriter> remote = m_remote;
@@ -456,16 +461,18 @@ Result<void> FileWriter::writeRemotely(const OutgoingMessage &message, const Out
     return bytes ? remote->write(message, *bytes, stop, content.failure()) : bytes.error();
 }
 
-Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QString &path,
-                                      const Output &content)
+Result<QByteArray> FileWriter::writeLocally(const OutgoingMessage &message, const Output &content)
 {
     const PropertyTree &settings = *message.properties;
+    const QString path = outputPath(settings, settings.value("outputPattern"));
     const PathMap paths = PathMap::isForeign(path) ? context().limits().pathMap() : PathMap();
     const Result<QString> folder = paths.toLocal(settings.trimmed("host"));
     if (!folder) // A queue keeps the message until the folder is mapped.
         return Error{ErrorCode::Io, folder.error().message};
-    ASSIGN_OR_RETURN(const QString local, paths.toLocal(path));
-    const QByteArray nativePath = QFile::encodeName(local);
+    ASSIGN_OR_RETURN(const OutputNames::Choice choice,
+                     chooseName(message, content, paths, *folder));
+    ASSIGN_OR_RETURN(const QByteArray nativePath, nativeOutputPath(settings, choice.name, paths));
+
     // The path of the open file was checked when it was opened.
     const std::shared_ptr<OpenFile> open = appends(settings) ? openFileAt(nativePath) : nullptr;
     Result<void> allowed = open ? Result<void>() : context().limits().checkPath(nativePath);
@@ -474,22 +481,47 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
     if (!allowed)
         return Error{ErrorCode::Invalid, allowed.error().message};
     const Result<void> written = open ? open->append(content, message.durability, m_partialWrite)
-                                      : write(nativePath, content, message);
-    if (written || written.error().code == ErrorCode::Corrupt)
-        return written;
+                                      : write(nativePath, content, message, choice);
+    if (written)
+        return choice.name;
+    if (written.error().code == ErrorCode::Corrupt)
+        return written.error();
     const bool isFinal = isUnusableName(*folder, settings.string("outputPattern"), u".tmp"_s);
     return Error{isFinal ? ErrorCode::Invalid : ErrorCode::Io, written.error().message};
 }
 
+Result<OutputNames::Choice> FileWriter::chooseName(const OutgoingMessage &message,
+                                                   const Output &content, const PathMap &paths,
+                                                   const QString &localFolder)
+{
+    const PropertyTree &settings = *message.properties;
+    if (appends(settings))
+        return OutputNames::Choice{settings.value("outputPattern")};
+
+    const auto pathOf = [&](const QByteArray &name) {
+        return nativeOutputPath(settings, name, paths);
+    };
+    OutputNames::Folder folder = OutputNames::Folder::local(localFolder, pathOf);
+    folder.isOwn = [&](const QByteArray &name) -> Result<bool> {
+        ASSIGN_OR_RETURN(const QByteArray path, pathOf(name));
+        const WriteClaims::Progress progress = earlierProgress(path, content, *message.message);
+        return progress == WriteClaims::Progress::Complete
+            || (progress == WriteClaims::Progress::Partial && !settings.flag("temporary", false));
+    };
+    return m_names.choose(message, folder,
+                          settings.flag("errorOnExists", false) ? OutputNames::IfExists::Fail
+                                                                : OutputNames::IfExists::Replace);
+}
+
 Result<void> FileWriter::write(const QByteArray &path, const Output &content,
-                               const OutgoingMessage &message)
+                               const OutgoingMessage &message, const OutputNames::Choice &choice)
 {
     const PropertyTree &settings = *message.properties;
     const Durability durability = message.durability;
     if (appends(settings))
         return append(path, content, durability);
 
-    const bool isNew = settings.flag("errorOnExists", false);
+    const bool isNew = choice.isExclusive || settings.flag("errorOnExists", false);
     const bool isTemporary = settings.flag("temporary", false);
     std::unique_lock lock(m_replaceMutex);
     int flags = isNew && !isTemporary ? O_EXCL : O_TRUNC;

@@ -3,6 +3,7 @@
 
 #include "engine/channel/spi/connector_type.h"
 #include "engine/connectors/file/partial_write.h"
+#include "engine/connectors/output_names.h"
 #include "engine/connectors/write_claims.h"
 #include "engine/text/charset.h"
 
@@ -43,13 +44,14 @@ private:
     class Output;
     class OpenFile;
 
-    /// Fails with Invalid if retrying cannot help.
-    Result<void> writeLocally(const OutgoingMessage &message, const QString &path,
-                              const Output &content);
-    Result<void> writeRemotely(const OutgoingMessage &message, const Output &content,
-                               const std::stop_token &stop);
+    /// These return the name that the file got. They fail with Invalid if retrying cannot help.
+    Result<QByteArray> writeLocally(const OutgoingMessage &message, const Output &content);
+    Result<QByteArray> writeRemotely(const OutgoingMessage &message, const Output &content,
+                                     const std::stop_token &stop);
+    Result<OutputNames::Choice> chooseName(const OutgoingMessage &message, const Output &content,
+                                           const PathMap &paths, const QString &localFolder);
     Result<void> write(const QByteArray &path, const Output &content,
-                       const OutgoingMessage &message);
+                       const OutgoingMessage &message, const OutputNames::Choice &choice);
     /// Returns how much of the existing file `path` an earlier attempt at `message` wrote.
     WriteClaims::Progress earlierProgress(const QByteArray &path, const Output &content,
                                           const ConnectorMessage &message);
@@ -60,6 +62,7 @@ private:
     const QString m_urlPrefix; ///< Empty for local files.
     PartialWriteRecord m_partialWrite;
     WriteClaims m_claims;
+    OutputNames m_names;
 
     std::mutex m_mutex;
     std::shared_ptr<OpenFile> m_last; ///< The last file appended to. Guarded by m_mutex.

@@ -6,6 +6,7 @@
 #include "engine/channel/spi/file_warning.h"
 #include "engine/connectors/file/remote_location.h"
 
+#include <QDir>
 #include <QHash>
 
 #include <climits>
@@ -59,6 +60,11 @@ QByteArray claimTarget(const RemoteFileSystem &files, const QByteArray &path)
     return files.server().userName + '@' + files.server().authority() + '/' + path;
 }
 
+void warnOfInterruptedWrite(const FileUpload &file, const QString &text, const QByteArray &path)
+{
+    file.warn(interruptedWriteWarning + text + warningFileLabel + QString::fromUtf8(path));
+}
+
 // Compares the end of a file with what `claim` was to put there. Fails if that may yet be possible.
 Result<WriteClaims::Progress> remoteProgress(RemoteFileSystem &files, const QByteArray &path,
                                              const FileState &state,
@@ -82,8 +88,9 @@ Result<WriteClaims::Progress> remoteProgress(RemoteFileSystem &files, const QByt
 
 } // namespace
 
-RemoteWriter::RemoteWriter(const ConnectorContext &context, SharedTls tls, WriteClaims &claims)
-    : m_context(context), m_tls(std::move(tls)), m_claims(claims),
+RemoteWriter::RemoteWriter(const ConnectorContext &context, SharedTls tls, WriteClaims &claims,
+                           OutputNames &names)
+    : m_context(context), m_tls(std::move(tls)), m_claims(claims), m_names(names),
       m_keepsConnections(context.config().properties.flag("keepConnectionOpen", true))
 {
     const std::chrono::milliseconds maxIdleTime(
@@ -96,26 +103,25 @@ RemoteWriter::RemoteWriter(const ConnectorContext &context, SharedTls tls, Write
     });
 }
 
-Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArray &content,
-                                 const std::stop_token &stop, SendResult &sendResult)
+Result<QByteArray> RemoteWriter::write(const OutgoingMessage &message, const QByteArray &content,
+                                       const std::stop_token &stop, SendResult &sendResult)
 {
     // A wrong address is usually a missing variable, so the message waits to be readdressed.
     const auto location = RemoteLocation::from(m_context, *message.properties, m_tls);
     if (!location)
         return Error{ErrorCode::Io, location.error().message};
     const QByteArray name = message.properties->value("outputPattern");
-    const QByteArray path = joinPath(location->folder, name);
     std::unique_ptr<RemoteFileSystem> files = take(location->server);
-    RETURN_IF_ERROR(files->checkPath(path));
+    RETURN_IF_ERROR(files->checkPath(joinPath(location->folder, name)));
     files->setStopToken(stop);
 
-    std::unique_lock lock(m_pathLocks[qHash(path) % m_pathLocks.size()]);
     const FileUpload file = uploadFor(*files, message, content);
-    const Result<ValueMap> written = file.mode == UploadMode::Create
-        ? create(*files, path, file, *message.message, sendResult)
-        : file.mode == UploadMode::Append ? append(*files, path, file, *message.message, sendResult)
-                                          : uploadFile(*files, path, file, sendResult);
-    lock.unlock();
+    const Result<OutputNames::Choice> choice = chooseName(*files, location->folder, file, message);
+    if (!choice)
+        return Error{ErrorCode::Io, choice.error().message};
+
+    const Result<ValueMap> written = upload(*files, joinPath(location->folder, choice->name), file,
+                                            *choice, *message.message, sendResult);
     if (!written && written.error().code == ErrorCode::Corrupt)
         return written.error();
     if (!written) {
@@ -127,7 +133,73 @@ Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArra
         message.message->connectorMap.insert(*written);
     if (m_keepsConnections)
         put(std::move(files));
-    return {};
+    return choice->name;
+}
+
+Result<OutputNames::Choice> RemoteWriter::chooseName(RemoteFileSystem &files,
+                                                     const QByteArray &directory,
+                                                     const FileUpload &file,
+                                                     const OutgoingMessage &message)
+{
+    if (file.mode == UploadMode::Append)
+        return OutputNames::Choice{message.value("outputPattern")};
+
+    // A drop folder may refuse to show its files, and must still be written to.
+    const auto stateOf = [&](const QByteArray &name) -> Result<std::optional<FileState>> {
+        const Result<FileEntry> entry = files.entryAt(joinPath(directory, name));
+        if (!entry && files.isOutage(entry.error()))
+            return entry.error();
+        return entry ? std::optional(entry->state) : std::nullopt;
+    };
+    OutputNames::Folder folder;
+    folder.identity = claimTarget(files, QDir::cleanPath(QString::fromUtf8(directory)).toUtf8())
+        + '/';
+    folder.has = [&](const QByteArray &name) -> Result<bool> {
+        ASSIGN_OR_RETURN(const auto state, stateOf(name));
+        return state.has_value();
+    };
+    folder.isOwn = [&](const QByteArray &name) -> Result<bool> {
+        const QByteArray path = joinPath(directory, name);
+        const auto claim = m_claims.find(claimTarget(files, path), *message.message);
+        if (!claim)
+            return false;
+        ASSIGN_OR_RETURN(const auto state, stateOf(name));
+        if (!state)
+            return false;
+        ASSIGN_OR_RETURN(const auto progress,
+                         remoteProgress(files, path, *state, claim, file.content));
+        if (progress == WriteClaims::Progress::Foreign)
+            warnOfInterruptedWrite(
+                file, u"may have left all or part of this message under another name."_s, path);
+        return progress != WriteClaims::Progress::Foreign;
+    };
+    return m_names.choose(message, folder,
+                          file.mode == UploadMode::Create ? OutputNames::IfExists::Fail
+                                                          : OutputNames::IfExists::Replace);
+}
+
+Result<ValueMap> RemoteWriter::upload(RemoteFileSystem &files, const QByteArray &path,
+                                      const FileUpload &file, const OutputNames::Choice &choice,
+                                      const ConnectorMessage &message, SendResult &sendResult)
+{
+    const std::lock_guard lock(m_pathLocks[qHash(path) % m_pathLocks.size()]);
+    if (file.mode == UploadMode::Create)
+        return create(files, path, file, message, sendResult);
+    if (file.mode == UploadMode::Append)
+        return append(files, path, file, message, sendResult);
+    if (choice.isExclusive)
+        return uploadClaimed(files, path, file, 0, message, sendResult);
+    return uploadFile(files, path, file, sendResult);
+}
+
+Result<ValueMap> RemoteWriter::uploadClaimed(RemoteFileSystem &files, const QByteArray &path,
+                                             const FileUpload &file, qint64 offset,
+                                             const ConnectorMessage &message,
+                                             SendResult &sendResult)
+{
+    const QByteArray target = claimTarget(files, path);
+    m_claims.add(target, message, offset, Blob(file.content));
+    return uploadFile(files, path, file, sendResult);
 }
 
 Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray &path,
@@ -149,8 +221,7 @@ Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray 
     } else if (existing.error().code != ErrorCode::NotFound) {
         return existing.error();
     }
-    m_claims.add(target, message, 0, Blob(file.content));
-    return uploadFile(files, path, file, sendResult);
+    return uploadClaimed(files, path, file, 0, message, sendResult);
 }
 
 // Not every protocol can shorten a file, so a fragment is completed instead of removed.
@@ -175,9 +246,8 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
     if (!progress)
         return progress.error();
     const auto reportFragment = [&](const QString &position) {
-        file.warn(u"An interrupted write may have left a fragment before this message, %1."_s.arg(
-                      position)
-                  + warningFileLabel + QString::fromUtf8(path));
+        warnOfInterruptedWrite(
+            file, u"may have left a fragment before this message, %1."_s.arg(position), path);
     };
     if (*progress == WriteClaims::Progress::Partial) {
         FileUpload rest = file;
@@ -200,8 +270,7 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         reportFragment(u"at offset %1"_s.arg(unfinished->offset));
     else if (unfinished && !existing && existing.error().code != ErrorCode::NotFound)
         reportFragment(u"at an unknown offset"_s);
-    m_claims.add(target, message, size, Blob(file.content));
-    Result<ValueMap> written = uploadFile(files, path, file, sendResult);
+    Result<ValueMap> written = uploadClaimed(files, path, file, size, message, sendResult);
     if (written)
         m_claims.remove(target);
     return written;

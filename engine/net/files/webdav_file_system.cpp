@@ -201,6 +201,9 @@ private:
         const QString text = u"the server answered %1 with HTTP status %2"_s
                                  .arg(QString::fromLatin1(request.method))
                                  .arg(status);
+        // A server that only takes uploads is not down.
+        if (request.method == "PROPFIND" && (status == 400 || status == 501))
+            return Error{ErrorCode::Invalid, text};
         switch (status) {
         case 401: return Error{ErrorCode::Io, u"the server denied the login"_s};
         case 404:
