@@ -266,9 +266,10 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     if (transformsInQueue() || m_message.doubt == Doubt::IgnoredNack)
         m_message.doubt = Doubt::None;
     if (transformsInQueue())
-        m_message.warnings.clear();
+        m_message.warnings.removeIf(std::not_fn(outlastsAttempt));
     else if (m_settings.regenerateTemplate)
-        m_message.warnings.removeIf(std::not_fn(isScriptWarning));
+        m_message.warnings.removeIf(
+            [](const QString &each) { return !isScriptWarning(each) && !outlastsAttempt(each); });
     const qsizetype earlierWarnings = m_message.warnings.size();
 
     if (transformsInQueue()) {

@@ -121,6 +121,12 @@ void undoRecordedWrite(QFile &record)
 
 } // namespace
 
+bool isOpenForWriting(const QByteArray &path)
+{
+    QFile file(QFile::decodeName(path));
+    return file.open(QIODevice::ReadOnly) && !leaseFile(file, F_RDLCK);
+}
+
 PartialWriteRecord::Scope::Scope(PartialWriteRecord &record, const QByteArray &path, Extent extent,
                                  qint64 offset, qint64 size)
     : m_lock(record.m_mutex), m_file(record.file()), m_offset(offset)

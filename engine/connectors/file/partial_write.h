@@ -8,6 +8,9 @@
 
 namespace millrace {
 
+/// Returns whether a program has the file open for writing, as far as the system tells.
+bool isOpenForWriting(const QByteArray &path);
+
 /// Describes the local write that a File Writer has in progress, so that its fragment can be
 /// removed if the process dies.
 ///

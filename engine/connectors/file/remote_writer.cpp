@@ -78,7 +78,10 @@ Result<WriteClaims::Progress> remoteProgress(RemoteFileSystem &files, const QByt
     if (!bytes && files.isOutage(bytes.error()))
         return bytes.error();
     // The server may still be storing the interrupted transfer, or may delete what was downloaded.
-    if (const Result<FileEntry> now = files.entryAt(path); !now || now->state != state)
+    const Result<FileEntry> now = files.entryAt(path);
+    if (!now && now.error().code == ErrorCode::NotFound)
+        return Error{ErrorCode::NotFound, u"the file was removed while it was examined"_s};
+    if (!now || now->state != state)
         return Error{ErrorCode::Busy, u"the file was changed while it was examined"_s};
     if (!bytes) // A drop folder never allows reading.
         return WriteClaims::Progress::Foreign;
@@ -199,7 +202,18 @@ Result<ValueMap> RemoteWriter::uploadClaimed(RemoteFileSystem &files, const QByt
 {
     const QByteArray target = claimTarget(files, path);
     m_claims.add(target, message, offset, Blob(file.content));
-    return uploadFile(files, path, file, sendResult);
+    const Result<ValueMap> written = uploadFile(files, path, file, sendResult);
+    if (written || !*file.wasKeptOut)
+        return written;
+
+    // If the attempt has left nothing, then whatever appears there later is somebody else's.
+    const auto isAbsent = [&] {
+        const Result<FileEntry> entry = files.entryAt(path);
+        return !entry && entry.error().code == ErrorCode::NotFound;
+    };
+    if (file.mode == UploadMode::Append || (!files.isOutage(written.error()) && isAbsent()))
+        m_claims.remove(target);
+    return written;
 }
 
 Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray &path,
@@ -217,6 +231,10 @@ Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray 
             return Error{ErrorCode::Invalid, u"the file already exists"_s};
         if (progress == WriteClaims::Progress::Complete)
             return ValueMap();
+        if (existing->state.size == 0)
+            warnOfInterruptedWrite(
+                file, u"is assumed to have left the empty file that this message replaces."_s,
+                path);
         file.mode = UploadMode::Replace;
     } else if (existing.error().code != ErrorCode::NotFound) {
         return existing.error();
@@ -243,8 +261,18 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         if (entry && entry->state.size == size)
             progress = remoteProgress(files, path, entry->state, own, file.content);
     }
-    if (!progress)
+    if (!progress) {
+        const bool hadOtherContent = progress.error().code == ErrorCode::NotFound
+            && own->offset > 0;
+        if (hadOtherContent) {
+            warnOfInterruptedWrite(
+                file,
+                u"was read back, and then the file was gone. If the server deletes what is "
+                "downloaded, the receiver lacks the earlier messages in it."_s,
+                path);
+        }
         return progress.error();
+    }
     const auto reportFragment = [&](const QString &position) {
         warnOfInterruptedWrite(
             file, u"may have left a fragment before this message, %1."_s.arg(position), path);
@@ -268,7 +296,7 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
     const auto unfinished = m_claims.remove(target);
     if (unfinished && size > unfinished->offset && size != unfinished->offset + unfinished->size)
         reportFragment(u"at offset %1"_s.arg(unfinished->offset));
-    else if (unfinished && !existing && existing.error().code != ErrorCode::NotFound)
+    else if (unfinished && !existing) // The file is hidden, or was collected with the fragment.
         reportFragment(u"at an unknown offset"_s);
     Result<ValueMap> written = uploadClaimed(files, path, file, size, message, sendResult);
     if (written)
