@@ -189,13 +189,13 @@ private:
             lines = listing(folder, "NLST");
         // Some servers lack NLST, and some refuse it for a folder without files.
         if (!lines && lines.error().code == ErrorCode::Invalid)
-            return listedEntries(folder, {});
+            return listedEntries(folder);
         if (!lines)
             return lines.error();
         std::vector<FileEntry> entries;
         for (const QByteArray &line : std::as_const(*lines)) {
             if (!hasFacts && !m_examinesFiles)
-                return listedEntries(folder, {});
+                return listedEntries(folder);
             Result<FileEntry> entry = hasFacts ? Result<FileEntry>(entryFromFacts(line))
                                                : entryNamed(folder, lastPathSegment(line));
             if (!entry)
@@ -205,10 +205,16 @@ private:
         return entries;
     }
 
-    // Returns the entries of LIST whose names end with `suffix`.
-    Result<std::vector<FileEntry>> listedEntries(const QByteArray &folder, const QByteArray &suffix)
+    Result<std::vector<FileEntry>> listedEntries(const QByteArray &folder)
     {
         ASSIGN_OR_RETURN(const QByteArrayList lines, listing(folder, "LIST"));
+        return parseListing(lines, {});
+    }
+
+    // Returns the entries of LIST whose names end with `suffix`.
+    static Result<std::vector<FileEntry>> parseListing(const QByteArrayList &lines,
+                                                       const QByteArray &suffix)
+    {
         std::vector<FileEntry> entries;
         for (const QByteArray &line : lines) {
             if (line.startsWith("total ") || !line.endsWith(suffix))
@@ -233,14 +239,45 @@ private:
     Result<FileEntry> listedFile(const QByteArray &path)
     {
         const QByteArray name = lastPathSegment(path);
-        ASSIGN_OR_RETURN(const std::vector<FileEntry> entries,
-                         listedEntries(parentPath(path), name));
+        ASSIGN_OR_RETURN(const QByteArrayList lines, listing(parentPath(path), "LIST"));
+        ASSIGN_OR_RETURN(const std::vector<FileEntry> entries, parseListing(lines, name));
         const auto found = std::ranges::find(entries, name, &FileEntry::name);
+        if (found == entries.end())
+            RETURN_IF_ERROR(checkNoAlias(path, lines));
         if (found == entries.end() && name.startsWith('.'))
             return Error{ErrorCode::Busy, u"the server cannot tell whether a hidden file exists"_s};
         if (found == entries.end() || found->isFolder)
             return Error{ErrorCode::NotFound, u"No such file or directory"_s};
         return FileEntry{.state = found->state};
+    }
+
+    // Fails if `path` leads to a file although `lines` has no file of that name.
+    Result<void> checkNoAlias(const QByteArray &path, const QByteArrayList &lines)
+    {
+        const QByteArray name = lastPathSegment(path);
+        const auto isLink = [&name](const QByteArray &line) {
+            return line.startsWith('l') && line.contains(QByteArray(' ' + name + " -> "));
+        };
+        if (std::ranges::any_of(lines, isLink))
+            return Error{ErrorCode::Busy, u"a link of this name already exists"_s};
+
+        const QString ending = u' ' + QString::fromUtf8(name);
+        const auto matchesInAnyCase = [&ending](const QByteArray &line) {
+            return QString::fromUtf8(line).endsWith(ending, Qt::CaseInsensitive);
+        };
+        if (std::ranges::none_of(lines, matchesInAnyCase))
+            return {};
+
+        // Only the server knows whether it ignores case.
+        const QByteArray command = "LIST " + name;
+        RETURN_IF_ERROR(checkPath(command));
+        const Result<QByteArrayList> named = listing(parentPath(path), command.constData());
+        if (!named && isOutage(named.error()))
+            return named.error();
+        if (named && std::ranges::any_of(*named, matchesInAnyCase))
+            return Error{ErrorCode::Busy,
+                         u"the file already exists, with its name in another case"_s};
+        return {};
     }
 
     // Fails with Invalid if the server refuses.
