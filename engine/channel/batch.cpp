@@ -262,6 +262,8 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
             envelope.warnings += unstored.warnings;
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
+        if (place.isLast && options.errorAtEnd)
+            envelope.error = options.errorAtEnd();
         envelope.content = std::move(**content);
         if (options.charset)
             envelope.warnings += decodingWarnings(envelope.content, *options.charset);

@@ -72,6 +72,8 @@ struct StreamOptions
     std::function<void(qint64 unprocessedBytes)> onSplit = {};
     std::optional<Charset> charset = {}; ///< What the payload was decoded from.
     std::optional<qint64> fileBytes = {}; ///< The size of the payload's file, if it is one.
+    /// Called when the payload has ended. Returns the RawMessage::error of its last message.
+    std::function<QString()> errorAtEnd = {};
 };
 
 } // namespace millrace

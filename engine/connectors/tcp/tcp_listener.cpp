@@ -309,6 +309,14 @@ public:
         return ::poll(&closed, 1, 0) == 1;
     }
 
+    // Returns the error of a message that has just ended, if an attacker may have shortened it.
+    QString cutOffError() const
+    {
+        if (!reader.endsWithConnection() || !socket.wasCutOff())
+            return {};
+        return u"The message may be incomplete: TLS ended without its closing message."_s;
+    }
+
     // A sender may be idle for any time, so it is never replaced.
     void markAsSender()
     {
@@ -586,8 +594,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     if (!connection.reserved)
         return Next::Close;
     message.content = std::move(content);
-    if (connection.reader.endsWithConnection() && connection.socket.wasCutOff())
-        message.error = u"The message may be incomplete: TLS ended without its closing message."_s;
+    message.error = connection.cutOffError();
     Next next = Next::Read;
     const auto answer = [&](const DispatchResult &result) { next = deliver(connection, result); };
     if (auto unanswered = dispatchDecoded(context(), std::move(message), charset,
@@ -615,7 +622,7 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     FrameSource frame(connection.reader, [&] {
         const SocketOutcome outcome = receiveDespiteStop(connection);
         connection.batchBytes += connection.lastReceived;
-        return connection.socket.wasCutOff() ? SocketOutcome::Failed : outcome;
+        return outcome;
     });
     Utf8Source text(frame, m_charset);
     Next next = Next::Read;
@@ -624,6 +631,7 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     options.charset = m_charset;
     options.maxMessageBytes = m_settings.maxFrameBytes;
     options.reply = [&](const DispatchResult &result) { next = deliver(connection, result); };
+    options.errorAtEnd = [&connection] { return connection.cutOffError(); };
     options.onSplit = [&](qint64 unprocessedBytes) {
         connection.batchBytes = unprocessedBytes;
         if (connection.reserved)
