@@ -5,6 +5,7 @@
 
 #include <cctype>
 #include <cstring>
+#include <limits>
 #include <string_view>
 #include <utility>
 
@@ -30,8 +31,23 @@ qsizetype partialMatch(QByteArrayView bytes, const QByteArray &delimiter)
     return length;
 }
 
-// Bounds the look-ahead after start bytes, which keeps scanning linear.
-constexpr qsizetype maxHeaderPadding = 256;
+// White space and the bytes of a byte order mark.
+bool isHeaderPadding(char byte)
+{
+    return std::string_view(" \t\r\n\f\xef\xbb\xbf").find(byte) != std::string_view::npos;
+}
+
+bool isOnlyPadding(QByteArrayView bytes)
+{
+    return std::ranges::all_of(bytes, isHeaderPadding);
+}
+
+// Scanning stays linear because a delimiter ends any padding. If it does not, a bound is needed.
+qsizetype maxHeaderPadding(const FrameFormat &format)
+{
+    return isOnlyPadding(format.start) ? 256 : std::numeric_limits<qsizetype>::max();
+}
+
 constexpr qsizetype headerNameSize = 3;
 constexpr size_t delimiterCount = 4; // The field separator and three encoding characters.
 
@@ -55,11 +71,11 @@ bool startsWithDelimiters(std::string_view text)
 }
 
 // Looks for a header at the start of `bytes`, after any byte order mark and white space.
-HeaderMatch matchHeader(QByteArrayView bytes)
+HeaderMatch matchHeader(QByteArrayView bytes, qsizetype maxPadding)
 {
     std::string_view text(bytes.data(), size_t(bytes.size()));
-    const std::string_view head = text.substr(0, size_t(maxHeaderPadding));
-    text.remove_prefix(std::min(head.find_first_not_of(" \t\r\n\f\xef\xbb\xbf"), head.size()));
+    const std::string_view head = text.substr(0, size_t(maxPadding));
+    text.remove_prefix(size_t(std::ranges::find_if_not(head, isHeaderPadding) - head.begin()));
     if (text.size() > 1 && text[1] != 'S' && text[1] != 'H') // Rules out most content cheaply.
         return HeaderMatch::None;
     for (const char *each : {"MSH", "BHS", "FHS"}) {
@@ -80,7 +96,8 @@ qsizetype findInnerFrame(const FrameFormat &format, QByteArrayView content, qsiz
     if (format.start.isEmpty() || format.end.isEmpty())
         return -1;
     for (; (from = find(content, format.start, from)) >= 0; ++from) {
-        if (matchHeader(content.sliced(from + format.start.size())) >= least)
+        if (matchHeader(content.sliced(from + format.start.size()), maxHeaderPadding(format))
+            >= least)
             return from;
     }
     return -1;
@@ -119,17 +136,35 @@ qsizetype FrameReader::settledSize() const
         return size;
     const qsizetype settled = size
         - std::max(partialMatch(m_buffer, m_format.end), partialMatch(m_buffer, m_format.start));
-    const qsizetype reach = m_format.start.size() + maxHeaderPadding + headerNameSize
-        + qsizetype(delimiterCount);
-    const qsizetype undecided = findInnerFrame(
-        m_format, m_buffer, std::max(m_scanned, size - reach), HeaderMatch::Prefix);
+
+    // An incomplete header lies in the last few bytes, and only padding leads back to its frame.
+    const qsizetype header = size - headerNameSize - qsizetype(delimiterCount);
+    const qsizetype maxPadding = maxHeaderPadding(m_format);
+    qsizetype padding = header;
+    while (padding > m_scanned && header - padding < maxPadding
+           && isHeaderPadding(m_buffer[padding - 1]))
+        --padding;
+    const qsizetype undecided = findInnerFrame(m_format, m_buffer,
+                                               std::max(m_scanned, padding - m_format.start.size()),
+                                               HeaderMatch::Prefix);
     return undecided < 0 ? settled : std::min(settled, undecided);
+}
+
+bool FrameReader::awaitsHeaderAt(qsizetype offset) const
+{
+    const QByteArrayView rest = QByteArrayView(m_buffer).sliced(offset);
+    return !isOnlyPadding(m_format.start) && rest.startsWith(m_format.start)
+        && isOnlyPadding(rest.sliced(m_format.start.size()));
 }
 
 void FrameReader::feed(QByteArrayView bytes)
 {
-    if (!m_tooLong)
-        m_buffer.append(bytes);
+    if (m_tooLong)
+        return;
+    const qsizetype earliestEnd = std::max<qsizetype>(0, m_buffer.size() - m_format.end.size());
+    m_buffer.append(bytes);
+    m_awaitsHeader = m_awaitsHeader && isOnlyPadding(bytes) && m_buffer.size() <= m_maxContentBytes
+        && find(m_buffer, m_format.end, earliestEnd) < 0;
 }
 
 // Drops everything through the next start bytes, but keeps a tail that may be their prefix.
@@ -151,7 +186,7 @@ std::optional<QByteArray> FrameReader::takeFrame()
 {
     if (!m_inFrame)
         beginFrame();
-    if (!m_inFrame || m_tooLong)
+    if (!m_inFrame || m_tooLong || m_awaitsHeader)
         return std::nullopt;
     qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, m_scanned);
     for (qsizetype at = findRestart(m_scanned, end); at >= 0; at = findRestart(0, end)) {
@@ -175,6 +210,7 @@ std::optional<QByteArray> FrameReader::takeFrame()
     }
     if (end < 0) {
         m_scanned = settledSize();
+        m_awaitsHeader = awaitsHeaderAt(m_scanned);
         return std::nullopt;
     }
     m_inFrame = false;
@@ -200,6 +236,8 @@ bool FrameReader::findFrame()
 
 FrameReader::Part FrameReader::takePart()
 {
+    if (m_awaitsHeader)
+        return {};
     const qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, 0);
     if (const qsizetype restart = findRestart(0, end); restart >= 0) {
         Part abandoned{.content = m_buffer.first(restart), .isAbandoned = true};
@@ -212,6 +250,10 @@ FrameReader::Part FrameReader::takePart()
     m_buffer.remove(0, part.content.size() + (end >= 0 ? m_format.end.size() : 0));
     m_scanned = 0;
     m_inFrame = end < 0;
+    m_awaitsHeader = m_inFrame && awaitsHeaderAt(0);
+    // No message can be this long, so there is no need to wait for what follows.
+    part.isAbandoned = m_awaitsHeader
+        && m_buffer.size() - m_format.start.size() > m_maxContentBytes;
     if (m_inFrame)
         m_removed.append(part.content);
     else

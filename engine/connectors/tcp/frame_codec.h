@@ -78,11 +78,14 @@ private:
     void beginFrame();
     qsizetype findRestart(qsizetype from, qsizetype end) const;
     qsizetype settledSize() const;
+    bool awaitsHeaderAt(qsizetype offset) const;
 
     const FrameFormat m_format;
     const qint64 m_maxContentBytes;
     QByteArray m_buffer; ///< Frame content, or possibly a prefix of the start bytes.
     qsizetype m_scanned = 0; ///< No end or restart begins before this offset.
+    /// Whether the buffer ends with start bytes and padding. More padding then needs no new scan.
+    bool m_awaitsHeader = false;
     bool m_inFrame = false;
     bool m_tooLong = false;
     qint64 m_ignoredBytes = 0;

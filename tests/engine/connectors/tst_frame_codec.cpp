@@ -103,7 +103,7 @@ private Q_SLOTS:
 
     void paddingDoesNotHideANewFrame()
     {
-        const QByteArrayList paddings = {"\xef\xbb\xbf", "\r", "\r\n \t", QByteArray(256, ' ')};
+        const QByteArrayList paddings = {"\xef\xbb\xbf", "\r", "\r\n \t", QByteArray(70'000, ' ')};
         for (const QByteArray &padding : paddings) {
             const QByteArray second = padding + "MSH|b";
             const QByteArray merged = "MSH|a\013" + second;
