@@ -310,6 +310,8 @@ public:
         // When reprocessing, the pixel data is already out, and the source map is the original's.
         if (parts->pieces.empty() && !raw.reprocessing && lacksPixelData(*file))
             extracted.sourceValues.insert(arrivedWithoutPixelsKey, true);
+        if (parts->isFragmented && !parts->pieces.empty())
+            extracted.sourceValues.insert(pixelFragmentsKey, qint32(parts->pieces.size()));
         const QString id = Attachment::newId();
         const qsizetype width = QString::number(parts->pieces.size()).size();
         // Pad the numbers so that the IDs sort in order.

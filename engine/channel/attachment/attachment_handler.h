@@ -14,6 +14,8 @@ namespace millrace {
 /// The source map key that marks a DICOM image that arrived without pixel data. Any other image
 /// without it has lost its attachments, and must not be sent.
 inline const QString arrivedWithoutPixelsKey = QStringLiteral("dicomWithoutPixelData");
+/// The source map key with the number of attachments that fragmented pixel data was split into.
+inline const QString pixelFragmentsKey = QStringLiteral("dicomPixelFragments");
 
 /// Extracts attachments from an incoming message before any script sees it. The remainder becomes
 /// the Raw content, with a token in place of each attachment (see attachment_tokens.h).

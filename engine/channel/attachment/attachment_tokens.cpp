@@ -137,6 +137,9 @@ Result<QByteArray> Reattacher::wholeDicom(Streamed streamed)
     std::sort(stored.begin(), stored.end(), [](const AttachmentInfo &a, const AttachmentInfo &b) {
         return a.id < b.id;
     }); // F1-, F2-
+    const size_t extracted = m_message.sourceMap.value(pixelFragmentsKey).toText().toUInt();
+    if (storesPixels && stored.front().id.startsWith(u'F') && stored.size() < extracted)
+        return missingAttachment();
     std::vector<QByteArray> pieces;
     for (const AttachmentInfo &info : stored) {
         if (storesPixels && info.id.startsWith(u'F')
