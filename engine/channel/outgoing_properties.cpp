@@ -379,6 +379,7 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
 {
     const auto isUsed = [&] { return isInUse(setting.spec, m_type, m_configured); };
     PropertyTree root = *m_configured.find(setting.spec.key);
+    std::vector<RenderedText::Span> rootData;
     for (const Template &each : setting.templates) {
         PropertyTree *element = &root;
         for (const size_t child : each.children)
@@ -430,9 +431,12 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         if (setting.target == TemplateTarget::FileName && rendered.serial.end > 0)
             SerialName::mark(*element, rendered.serial.begin, rendered.serial.end);
         element->text = std::move(rendered.text);
+        if (element == &root)
+            rootData = std::move(rendered.data);
     }
     if (isContentTarget(setting.target) && root.text.contains("UsernameToken"))
-        markSuppliedUsernameTokens(root, m_configured.value(setting.spec.key), scope.maps);
+        markSuppliedUsernameTokens(root, m_configured.value(setting.spec.key), scope.maps,
+                                   rootData);
     if (warnings && setting.spec.key == m_type.payloadKey
         && QByteArrayView(root.text).trimmed().isEmpty() && isUsed()
         && !routesNowhere(m_type, m_configured))

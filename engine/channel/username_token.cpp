@@ -7,6 +7,7 @@
 #include "engine/script/shared_map.h"
 
 #include <QRegularExpression>
+#include <QSet>
 
 #include <algorithm>
 
@@ -18,6 +19,8 @@ namespace {
 constexpr char maskedTokenAttribute[] = "maskedUsernameToken";
 // Its value is the number of tokens to mask.
 constexpr char suppliedTokensAttribute[] = "suppliedUsernameTokens";
+// Its value lists the positions of tokens that came with the message. The numbers above skip them.
+constexpr char foreignTokensAttribute[] = "foreignUsernameTokens";
 
 // Finds an element of that local name. Group 1 is its content. Offsets are in bytes.
 // A template need not be well-formed, so this does not parse XML.
@@ -38,10 +41,23 @@ QList<QRegularExpressionMatch> findUsernameTokens(const QByteArray &text, qsizet
     return tokens;
 }
 
+QList<QRegularExpressionMatch> findOwnTokens(const PropertyTree &setting, qsizetype maxCount)
+{
+    const QByteArrayList listed = setting.attribute(foreignTokensAttribute).split(' ');
+    const QSet<QByteArray> foreign(listed.begin(), listed.end());
+    const auto all = findUsernameTokens(setting.text, maxCount + foreign.size());
+    QList<QRegularExpressionMatch> own;
+    for (qsizetype i = 0; i < all.size() && own.size() < maxCount; ++i) {
+        if (!foreign.contains(QByteArray::number(i)))
+            own += all[i];
+    }
+    return own;
+}
+
 } // namespace
 
 void markSuppliedUsernameTokens(PropertyTree &rendered, const QByteArray &configured,
-                                const ScriptMaps &maps)
+                                const ScriptMaps &maps, const std::vector<RenderedText::Span> &data)
 {
     if (!rendered.text.contains("UsernameToken"))
         return;
@@ -67,6 +83,25 @@ void markSuppliedUsernameTokens(PropertyTree &rendered, const QByteArray &config
     count = std::min(count + supplied, tokens.size());
     if (supplied > 0)
         rendered.attributes.emplace_back(suppliedTokensAttribute, QByteArray::number(count));
+
+    const auto isForeign = [&](const QRegularExpressionMatch &token) {
+        const bool isInserted = std::ranges::any_of(data, [&token](const RenderedText::Span &span) {
+            return span.begin <= token.capturedStart() && token.capturedStart() < span.end;
+        });
+        return isInserted && !isSupplied(token)
+            && !configured.contains(token.captured().toLatin1());
+    };
+    QByteArrayList foreign;
+    qsizetype own = 0;
+    for (qsizetype i = 0; i < tokens.size() && own < count; ++i) {
+        if (isForeign(tokens[i]))
+            foreign += QByteArray::number(i);
+        else
+            ++own;
+    }
+    // A token that the template builds with #set looks foreign. The first ones are then masked.
+    if (own == count && !foreign.isEmpty())
+        rendered.attributes.emplace_back(foreignTokensAttribute, foreign.join(' '));
 }
 
 void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured)
@@ -80,7 +115,7 @@ void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured)
     // Any further tokens came with the message.
     const qsizetype count = marked > 0 ? marked
                                        : findUsernameTokens(configured, configured.size()).size();
-    const auto tokens = findUsernameTokens(rendered.text, count);
+    const auto tokens = findOwnTokens(rendered, count);
     for (qsizetype i = tokens.size() - 1; i >= 0; --i) { // Backward, to keep the offsets valid.
         const QRegularExpressionMatch password = element.match(tokens[i].captured());
         if (!password.hasMatch())
@@ -109,11 +144,11 @@ Result<void> restoreUsernameToken(PropertyTree &stored, const PropertyTree &curr
                                   const QByteArray &configured)
 {
     const qsizetype count = stored.attribute(maskedTokenAttribute).toInt();
-    const auto masked = findUsernameTokens(stored.text, count);
+    const auto masked = findOwnTokens(stored, count);
     // If a map has lost its token, the first one may be the message's, which must not stand in.
     const qsizetype own = std::max<qsizetype>(current.attribute(suppliedTokensAttribute).toInt(),
                                               findUsernameTokens(configured, count).size());
-    const auto tokens = findUsernameTokens(current.text, std::min(count, own));
+    const auto tokens = findOwnTokens(current, std::min(count, own));
     if (masked.isEmpty() || masked.size() != tokens.size()) {
         return Error{ErrorCode::Busy,
                      u"The message was queued with a WS-Security password that the destination no "

@@ -6,16 +6,19 @@
 /// functions are reentrant.
 
 #include "engine/base/result.h"
+#include "engine/channel/spi/rendered_text.h"
 #include "engine/model/property_tree.h"
 
 namespace millrace {
 
 struct ScriptMaps;
 
-/// Notes in the setting `rendered` how many of its first tokens come from its template
-/// `configured`, or from the configuration map or a global map of `maps`.
+/// Notes in the setting `rendered` which of its tokens come from its template
+/// `configured`, or from the configuration map or a global map of `maps`. `data` has the parts
+/// of its text that variables have inserted.
 void markSuppliedUsernameTokens(PropertyTree &rendered, const QByteArray &configured,
-                                const ScriptMaps &maps);
+                                const ScriptMaps &maps,
+                                const std::vector<RenderedText::Span> &data);
 /// Masks the passwords in the text of the setting `rendered`, for the tokens that `configured`, its
 /// template, has or that were marked. Any other is a part of the message, which is never changed.
 void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured);

@@ -163,6 +163,16 @@ class OutgoingSettings(unittest.TestCase):
         self.assertNotIn("hunter", self.stored())
         self.assertEqual(self.serve(self.peer).get(timeout=30)[2].decode(), envelope)
 
+    def test_a_token_of_the_message_does_not_take_the_mask(self):
+        token = "<UsernameToken><Password>%s</Password></UsernameToken>"
+        host = f"http://127.0.0.1:{self.peer}/"
+        self.deploy("HTTP Sender", host=host, content="${id}" + token % "hunter1")
+        self.send((token % "theirs").encode())
+        self.assertFalse("hunter" in self.stored())
+        self.deploy("HTTP Sender", host=host, content=token % "hunter2")
+        received = self.serve(self.peer).get(timeout=30)[2].decode()
+        self.assertEqual(received, token % "theirs" + token % "hunter2")
+
     def test_readdressing_delivers_no_masked_password(self):
         token = "<UsernameToken><Password>hunter2</Password></UsernameToken>"
         self.deploy(
