@@ -18,6 +18,7 @@
 #include "engine/channel/repeated_send.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/unfinished_message.h"
 
 #include <QDateTime>
 #include <QScopeGuard>
@@ -803,7 +804,11 @@ Result<void> Channel::store(MessageProcessor &processor, Route route)
     std::optional<SourceQueue::Bypass> bypass;
     if (m_compiled.storage.enabled)
         bypass.emplace(m_sourceQueue, processor.source().messageId);
-    return processor.run();
+    const Result<void> processed = processor.run();
+    const bool isStoreDown = !processed && isOutage(processed.error());
+    if (!processed && !isStoreDown && !haltToken().stop_requested())
+        warnIfLeftUnfinished(m_compiled, processor.source().messageId);
+    return processed;
 }
 
 // The store of a preview commits on the calling thread.

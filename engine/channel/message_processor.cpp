@@ -103,6 +103,8 @@ Result<void> MessageProcessor::run()
     Log::warning(
         "channel", u"A message was not finished and remains in its last committed state"_s,
         {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
+    if (!halted())
+        warnIfLeftUnfinished(m_compiled, m_source.messageId);
     // Recovery may be unable to finish the message, so its sender must not discard it.
     if (!m_compiled.storage.messageRecovery && m_processing.outputDurability == Durability::Durable)
         return checkFinished();

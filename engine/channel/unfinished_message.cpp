@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/unfinished_message.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/error_events.h"
+#include "engine/channel/late_warnings.h"
 
 namespace millrace {
 
@@ -67,6 +69,26 @@ Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMess
                      reason);
     }
     return {};
+}
+
+void warnIfLeftUnfinished(const CompiledChannel &compiled, MessageId id)
+{
+    if (!compiled.storage.enabled)
+        return;
+    // A lack of memory may be what has interrupted the message.
+    (void)unlessOutOfMemory([&]() -> Result<void> {
+        ASSIGN_OR_RETURN(const Message stored,
+                         compiled.store->openReader()->load(compiled.config.id, id));
+        if (stored.processed)
+            return {};
+        compiled.lateWarnings->of(id)->add(
+            {compiled.store,
+             compiled.storage,
+             {compiled.config.id, id, sourceMetaDataId},
+             u"Processing broke off, because a step could not be stored or memory ran out. When it "
+             "is resumed, a destination may get the message again, or after newer ones."_s});
+        return {};
+    });
 }
 
 } // namespace millrace

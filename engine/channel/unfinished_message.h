@@ -18,4 +18,8 @@ StorageSettings storageToFinish(const CompiledChannel &compiled, const Connector
 Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMessage &message,
                             const QString &reason);
 
+/// Warns on a message whose processing has broken off while the channel goes on with newer ones.
+/// Does nothing unless it is stored and unfinished. A failure is logged. Thread-safe.
+void warnIfLeftUnfinished(const CompiledChannel &compiled, MessageId id);
+
 } // namespace millrace

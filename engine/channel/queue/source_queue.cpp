@@ -11,6 +11,7 @@
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_processor.h"
 #include "engine/channel/store_outage.h"
+#include "engine/channel/unfinished_message.h"
 
 #include <system_error>
 
@@ -167,12 +168,14 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
         } else if (processed.error().code == ErrorCode::Io) { // The message is not at fault.
             sleepUnlessStopped(pauseAfterError, stop);
             logFailure(u"A message in the source queue was interrupted"_s, processed.error(), id);
+            warnIfLeftUnfinished(m_compiled, id);
             m_buffer.invalidate(); // The queue must not look empty for a moment.
             m_buffer.finish(id);
             m_buffer.invalidate(); // It is loaded first if it is still RECEIVED.
         } else {
             logFailure(u"A message in the source queue is left for the next start"_s,
                        processed.error(), id);
+            warnIfLeftUnfinished(m_compiled, id);
             m_buffer.setAside(id);
         }
     }
