@@ -85,6 +85,20 @@ def finishes_its_own_empty_file(box):
 
 
 @check
+def keeps_an_empty_file_that_another_program_is_writing(box):
+    with open(die_writing(box, 0, errorOnExists=True), "wb") as file:
+        box.serve()
+        until(lambda: box.engine.messages("writer")[0]["connectorMessages"][1]["sendAttempts"])
+        expect(os.path.getsize(file.name), 0)
+
+
+@check
+def returns_to_the_file_that_it_has_counted(box):
+    file = die_writing(box, len(CONTENT), outputAppend=False, outputPattern="${COUNT}")
+    expect(recovered(box, file.with_name("1")), CONTENT)
+
+
+@check
 def leaves_no_fragment_under_an_earlier_name(box):
     file = die_writing(
         box, PAGE, errorOnExists=True, outputPattern="${UUID}", regenerateTemplate=True

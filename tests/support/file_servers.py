@@ -260,6 +260,16 @@ def waits_for_the_server_and_the_login(box, server):
     expect(server.files(), {"out/a": b"a=1"})
 
 
+def counts_up_to_a_free_name(box, server):
+    server.start()
+    for number in 1, 2, 3:
+        server.put(f"out/{number}", [b"old"])
+    box.serve(server.writer(outputPattern="${COUNT}", threadCount=3))
+    box.send_all("writer", list("abcdef"))
+    box.wait_for("writer", sent=6)
+    expect(b"".join(sorted(server.files().values())), b"abcdef" + b"old" * 3)
+
+
 def reads_a_large_batch(box, server):
     def messages():
         for number in range(box.options.megabytes * 8):
@@ -413,6 +423,7 @@ class SshServer(FileServer):
 
 COMMON = [
     writes_in_every_mode,
+    counts_up_to_a_free_name,
     reads_and_moves,
     keeps_spaces_in_names,
     waits_for_the_server_and_the_login,
