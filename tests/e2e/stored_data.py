@@ -7,6 +7,7 @@
 
 The fixture in tests/engine/store/data was written by commit 5f6e235.
 """
+import base64
 import contextlib
 import ctypes
 import ctypes.util
@@ -17,13 +18,14 @@ import pathlib
 import random
 import re
 import shutil
+import struct
 import sys
 import threading
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from driver import TESTS, Mllp, accepted, until
-from harness import check, option_parser, run_checks
+from harness import QUEUED, check, option_parser, run_checks
 from queue_sandbox import (
     ATTACHED,
     CHANNEL,
@@ -135,6 +137,69 @@ def lost_attachment(w):
     with w.sql() as db:
         db.execute("DELETE FROM d_ma1 WHERE message_id = 2")
     assert w.deliver() == ({1, 3}, 1)
+
+
+def writing_channel(w, template, step="1;", settings=None, **more):
+    writer = {"host": w.folder / "target", "outputPattern": "f", "template": template} | more
+    return w.channel("c", None, ("File Writer", "FileDispatcher", writer), step, settings)
+
+
+def send_after_losing(w, channel, content, attachment):
+    """Deletes an attachment of a queued message, and returns what becomes of the send."""
+    (w.folder / "target").touch()
+    with w.running(channel):
+        w.send("c", content)
+    with w.sql() as db:
+        assert db.execute("DELETE FROM d_ma1 WHERE id LIKE ?", [attachment]).rowcount == 1
+    (w.folder / "target").unlink()
+    with w.running() as engine:
+        w.wait_for("c", queued=0)
+        return engine.messages("c")[0]["connectorMessages"][1]
+
+
+@check
+def lost_attachment_with_a_chosen_id(w):
+    step = "updateAttachment('scan', 'x', 'text/plain');"
+    channel = writing_channel(w, "${ATTACH:scan}", step, {"storeAttachments": True}, **QUEUED)
+    assert "no such attachment" in send_after_losing(w, channel, b"a", "scan")["warnings"][0]
+
+
+@check
+def lost_last_fragment_of_an_image(w):
+    settings = {"storeAttachments": True, "attachmentProperties/type": "DICOM"}
+    channel = writing_channel(w, "${DICOMMESSAGE}", settings=settings, **QUEUED)
+    text = re.sub(r"(?s)<(in|out)boundProperties.*?</\1boundProperties>", "", channel.read_text())
+    channel.write_text(text.replace("DataType>RAW<", "DataType>DICOM<"))
+    image = bytes(128) + b"DICM" + struct.pack("<HH2sHI", 2, 0, b"UL", 4, 30)
+    image += struct.pack("<HH2sH", 2, 0x10, b"UI", 22) + b"1.2.840.10008.1.2.4.50"
+    image += struct.pack("<HH2sHi", 0x7FE0, 0x10, b"OB", 0, -1)
+    for tag, data in (0xE000, b""), (0xE000, b"ab"), (0xE000, b"cd"), (0xE0DD, b""):
+        image += struct.pack("<HHI", 0xFFFE, tag, len(data)) + data
+    row = send_after_losing(w, channel, base64.b64encode(image), "F2-%")
+    assert row["status"] == "ERROR" and "missing" in str(row), row["status"]
+
+
+@check
+def message_that_is_left_behind_has_a_warning(w):
+    w.serve(writing_channel(w, "${message.rawData}")).stop()
+    with w.sql() as db:
+        db.execute(
+            "CREATE TRIGGER broken BEFORE UPDATE ON d_mm1 WHEN new.status = 'S' AND new.message_id % 2"
+            " BEGIN SELECT raise(ABORT, 'broken'); END"
+        )
+    for sent, is_direct in (1, True), (2, False):
+        settings = {"respondAfterProcessing": is_direct}
+        with w.running(writing_channel(w, "${message.rawData}", settings=settings)):
+            for number in 2 * sent - 1, 2 * sent:
+                with contextlib.suppress(RuntimeError):
+                    w.send("c", b"%d" % number)
+            w.wait_for("c", sent=sent)
+    with w.sql() as db:
+        db.execute("DROP TRIGGER broken")
+    with w.running() as engine:
+        w.wait_for("c", sent=4)
+        warned = [each["messageId"] for each in engine.messages("c", "--warnings")]
+    assert warned == [1, 3], (warned, (w.folder / "target/f").read_text())
 
 
 @check

@@ -15,7 +15,7 @@ import xml.etree.ElementTree as ET
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from certificates import Authority, openssl, tls_plugin
-from driver import reserve_port
+from driver import adt, reserve_port
 from harness import QUEUED, TESTS, check, expect, main, until
 
 # Made by keytool, with the self-signed keys "first" and "second".
@@ -490,6 +490,27 @@ def store_imports_every_format(box):
     )
     box.serve(options=["--keep-going"])
     logged(box, "Certificate expired")
+
+
+@check
+def the_last_message_of_a_cut_batch_is_stored(box):
+    ca, _ = prepare(box)
+    port = reserve_port()
+    source = {"host": "127.0.0.1", "port": port, "responseVariable": "None", "processBatch": True}
+    source |= {"startOfMessageBytes": "", "endOfMessageBytes": ""} | plugins(tls_plugin("own"))
+    file = box.channel("in", ("TCP Listener", "TcpReceiver", source))
+    channel, transformer = ET.parse(file), "sourceConnector/transformer"
+    hl7 = ET.parse(TESTS / "bench/channels/load_development_1.xml").find(transformer)
+    channel.find(transformer)[:] = list(hl7)  # Only HL7 v2 is split while it arrives.
+    channel.write(file)
+    box.serve(file)
+    context = ssl.create_default_context(cafile=ca.cert)
+    plain = socket.create_connection(("127.0.0.1", port))
+    with context.wrap_socket(plain, server_hostname="127.0.0.1") as client:
+        client.sendall(adt(b"1") + adt(b"2") + adt(b"3"))
+        client.shutdown(socket.SHUT_WR)
+        box.wait_for("in", received=3, sent=2, error=1)
+    assert "may be incomplete" in str(box.engine.messages("in")[2])
 
 
 if __name__ == "__main__":
