@@ -76,6 +76,7 @@ add_e2e_test(hostile_workspace)
 add_e2e_test(halting)
 add_e2e_test(ignored_settings)
 add_e2e_test(incidents)
+add_e2e_test(repair_rules)
 add_e2e_test(repairs)
 add_e2e_test(repairs_in_place)
 add_e2e_test(stored_jobs)
@@ -134,7 +135,7 @@ add_postgres_test(repairs e2e e2e/repairs.py --sample
 add_postgres_test(repairs_in_place e2e e2e/repairs_in_place.py --sample
     a_repaired_message_joins_the_end_of_its_queue
     routing_again_closes_the_failures_below_the_earlier_run
-    the_retries_of_a_sender_count_as_one_message)
+    the_earlier_tries_of_a_sender_are_held_back)
 add_postgres_test(stored_jobs e2e e2e/stored_jobs.py --sample
     a_killed_resend_is_reported_and_resumed
     results_follow_the_queue)

@@ -4703,12 +4703,64 @@
         <translation>Der gespeicherte Inhalt wird erneut gesendet.</translation>
     </message>
     <message>
-        <source>The scripts run again, including those of the source.</source>
-        <translation>Die Skripte laufen erneut, auch die der Quelle.</translation>
+        <source>The destination runs again: what its send needs was not stored exactly.</source>
+        <translation>Das Ziel läuft erneut: Was es zum Senden braucht, wurde nicht exakt gespeichert.</translation>
     </message>
     <message>
-        <source>The scripts run again for %1 of them, including those of the source.</source>
-        <translation>Für %1 davon laufen die Skripte erneut, auch die der Quelle.</translation>
+        <source>The destination runs again: its queue includes the filter and transformer.</source>
+        <translation>Das Ziel läuft erneut: Seine Warteschlange schließt Filter und Transformer ein.</translation>
+    </message>
+    <message>
+        <source>A destination runs again: an earlier connector has a new result.</source>
+        <translation>Ein Ziel läuft erneut: Ein früherer Konnektor hat ein neues Ergebnis.</translation>
+    </message>
+    <message>
+        <source>The destination runs again: it did not get as far as the send.</source>
+        <translation>Das Ziel läuft erneut: Es ist nicht bis zum Senden gekommen.</translation>
+    </message>
+    <message>
+        <source>The destination runs again: it has changed.</source>
+        <translation>Das Ziel läuft erneut: Es wurde geändert.</translation>
+    </message>
+    <message>
+        <source>The scripts run again from the source: what a destination needs was not stored exactly.</source>
+        <translation>Die Skripte laufen ab der Quelle erneut: Was ein Ziel braucht, wurde nicht exakt gespeichert.</translation>
+    </message>
+    <message>
+        <source>The scripts run again from the source: shared code, a lookup table or the configuration map has changed.</source>
+        <translation>Die Skripte laufen ab der Quelle erneut: Gemeinsamer Code, eine Nachschlagetabelle oder die Konfigurations-Map wurde geändert.</translation>
+    </message>
+    <message>
+        <source>The scripts run again from the source: it or a script of the channel has changed.</source>
+        <translation>Die Skripte laufen ab der Quelle erneut: Sie oder ein Skript des Kanals wurde geändert.</translation>
+    </message>
+    <message>
+        <source>The scripts run again from the source: it has failed, or has not passed the message on.</source>
+        <translation>Die Skripte laufen ab der Quelle erneut: Sie ist fehlgeschlagen oder hat die Nachricht nicht weitergegeben.</translation>
+    </message>
+    <message>
+        <source>The scripts run again from the source, as you have chosen.</source>
+        <translation>Die Skripte laufen ab der Quelle erneut, wie von Ihnen gewählt.</translation>
+    </message>
+    <message>
+        <source>%1 to channels that do not have them stored</source>
+        <translation>%1 an Kanäle, die sie nicht gespeichert haben</translation>
+    </message>
+    <message>
+        <source>%1 (%2 of them)</source>
+        <translation>%1 (%2 davon)</translation>
+    </message>
+    <message>
+        <source>Scripts that run again had routed %1, and may repeat that.</source>
+        <translation>Skripte, die erneut laufen, hatten %1 weitergeleitet und können das wiederholen.</translation>
+    </message>
+    <message>
+        <source>The scripts run again from the first stage that has failed or changed. Save to see which that is.</source>
+        <translation>Die Skripte laufen ab der ersten fehlgeschlagenen oder geänderten Stufe erneut. Speichern Sie, um zu sehen, welche das ist.</translation>
+    </message>
+    <message>
+        <source>Scripts that may run again had routed %1.</source>
+        <translation>Skripte, die erneut laufen könnten, hatten %1 weitergeleitet.</translation>
     </message>
 </context>
 <context>
@@ -14115,6 +14167,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The scripts ran again for %1.</source>
         <translation>Die Skripte liefen für %1 erneut.</translation>
     </message>
+    <message>
+        <source>Attachments that are not in the files: %1.</source>
+        <translation>Anhänge, die in den Dateien fehlen: %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageBar</name>
@@ -16652,10 +16708,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Maßgebliche Unterschiede</translation>
     </message>
     <message>
-        <source>Their output is not stored, they are unfinished, or a script needs files, the network or Java.</source>
-        <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk oder Java.</translation>
-    </message>
-    <message>
         <source>Left out because an unfinished job has sent them: %1.</source>
         <translation>Ausgelassen, weil ein unfertiger Auftrag sie gesendet hat: %1.</translation>
     </message>
@@ -16676,8 +16728,40 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>und %1 weitere</translation>
     </message>
     <message>
-        <source>Left out because they have since been sent again: %1.</source>
-        <translation>Ausgelassen, weil sie inzwischen erneut gesendet wurden: %1.</translation>
+        <source>Their sender got an error, and has since sent an equal message.</source>
+        <translation>Ihr Absender hat nach einem Fehler eine gleiche Nachricht gesendet.</translation>
+    </message>
+    <message>
+        <source>Their sender has run again, and has routed other messages.</source>
+        <translation>Ihr Absender lief erneut und hat andere Nachrichten weitergeleitet.</translation>
+    </message>
+    <message>
+        <source>They have since been corrected or resent.</source>
+        <translation>Sie wurden inzwischen korrigiert oder erneut gesendet.</translation>
+    </message>
+    <message>
+        <source>Possibly replaced</source>
+        <translation>Möglicherweise ersetzt</translation>
+    </message>
+    <message>
+        <source>Mark as resolved</source>
+        <translation>Als erledigt markieren</translation>
+    </message>
+    <message>
+        <source>Close these failures without sending anything</source>
+        <translation>Diese Fehler schließen, ohne etwas zu senden</translation>
+    </message>
+    <message>
+        <source>Their output is not stored, they are unfinished, or a script needs files, the network or Java, or sends with shared code that has changed.</source>
+        <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk oder Java oder sendet mit geändertem gemeinsamem Code.</translation>
+    </message>
+    <message>
+        <source>Sent without the correction that an edited copy has made since: %1.</source>
+        <translation>Ohne die spätere Korrektur einer bearbeiteten Kopie gesendet: %1.</translation>
+    </message>
+    <message>
+        <source>Replaced by a later message</source>
+        <translation>Durch eine spätere Nachricht ersetzt</translation>
     </message>
 </context>
 <context>

@@ -25,9 +25,9 @@ millrace_add_module(millrace_channel
         channel.cpp
         channel_builder.cpp
         channel_connector_context.cpp
+        channel_inputs.cpp
         channel_tasks.cpp
         connector_actions.cpp
-        content_basis.cpp
         content_removal.cpp
         counted_attempt.cpp
         deferred_connector.cpp
@@ -37,6 +37,7 @@ millrace_add_module(millrace_channel
         error_events.cpp
         filter_transformer.cpp
         global_script.cpp
+        hl7_send_checks.cpp
         java/java_needs.cpp
         java/java_plan.cpp
         java/literal_needs.cpp
@@ -47,6 +48,7 @@ millrace_add_module(millrace_channel
         metadata_columns.cpp
         outgoing_properties.cpp
         pending_commits.cpp
+        predecessors.cpp
         processing_scripts.cpp
         queue/destination_queue.cpp
         queue/queue_addresses.cpp
@@ -54,7 +56,6 @@ millrace_add_module(millrace_channel
         queue/source_queue.cpp
         queue/thread_assignment.cpp
         recovery.cpp
-        repeated_send.cpp
         response_selector.cpp
         script_contexts.cpp
         script_data_types.cpp

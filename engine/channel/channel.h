@@ -21,7 +21,7 @@
 namespace millrace {
 
 class MessageProcessor;
-struct RepeatedSend;
+struct DestinationRestart;
 
 /// A deployed channel. Admits messages according to its state and Max Processing Threads, and
 /// starts and stops its connectors and queues. MessageProcessor does the processing.
@@ -98,9 +98,9 @@ public:
     /// Like dispatchPayload(), but reads the content from `payload`.
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
                                           const StreamOptions &options);
-    /// Runs repeatSend() in turn with the new messages, even if the channel is paused. Also fails
-    /// with Stopped if it is stopped.
-    Result<void> repeat(const RepeatedSend &repair);
+    /// Runs MessageProcessor::restart() in turn with the new messages, even if the channel is
+    /// paused. Also fails with Stopped if it is stopped.
+    Result<void> restart(const DestinationRestart &repair);
     /// Implements ConnectorContext::dispatchAll().
     Result<void> dispatchAll(const ConnectorContext::Fetch &fetch);
     /// Implements ConnectorContext::dispatchSeries().

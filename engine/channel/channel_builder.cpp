@@ -77,7 +77,7 @@ public:
             && config.storeAttachments;
         m_compiled.sourceSettings = SourceSettings::from(config.source.properties);
         m_compiled.threadSuffix = u"%1 (%2)"_s.arg(config.name, config.id);
-        m_compiled.basis = ContentBasis(config, services);
+        m_compiled.inputs = ChannelInputs(config, services);
         m_compiled.java = m_java.choice;
         m_compiled.scripts = ScriptPool::create(config.name, services.scriptLimits,
                                                 templates == TemplateCode::Compiled

@@ -4,8 +4,8 @@
 #include "engine/base/budget.h"
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/channel_connector_context.h"
+#include "engine/channel/channel_inputs.h"
 #include "engine/channel/connector_host.h"
-#include "engine/channel/content_basis.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/late_warnings.h"
@@ -58,8 +58,8 @@ struct ChannelServices
     ScriptPoolOptions scriptPool = {};
     Execution execution = Execution::Deployed;
     WarningPolicy warningPolicy = WarningPolicy::Deliver;
-    /// A secret, without which a stored ContentBasis would confirm a guessed configuration map.
-    QByteArray basisKey = {};
+    /// A secret, without which the digests of ChannelInputs would confirm a guessed password.
+    QByteArray digestKey = {};
     std::shared_ptr<AnalysisCache> analyses = {}; ///< Of code templates. Set only for validation.
     bool hasDatabaseServer = false; ///< Whether the workspace's database can be unreachable.
 };
@@ -90,7 +90,7 @@ struct CompiledChannel
     Execution execution = Execution::Deployed;
     WarningPolicy warningPolicy = WarningPolicy::Deliver;
     QString threadSuffix; ///< "<channel> (<id>)", for thread names.
-    ContentBasis basis;
+    ChannelInputs inputs;
 
     JavaChoice java;
     std::unique_ptr<ScriptPool> scripts;

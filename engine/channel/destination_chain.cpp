@@ -3,7 +3,7 @@
 
 #include "engine/base/wall_clock.h"
 #include "engine/channel/destination_processor.h"
-#include "engine/model/skipped_destination.h"
+#include "engine/model/run_record.h"
 
 #include <QDateTime>
 
@@ -25,20 +25,11 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
     message.orderId = destination.position().orderId;
     message.receivedDate = wallClockTime();
     message.revision = source.revision;
-    message.basis = source.basis;
+    if (before.run)
+        message.run = std::make_shared<const RunRecord>(recordForNext(*before.run));
     message.raw = source.encoded;
     message.sourceMap = source.sourceMap;
-    message.channelMap = before.channelMap;
-    message.responseMap = before.responseMap;
-    for (const SkippedDestination &skipped : skippedDestinations(source.sourceMap)) {
-        const bool isBetween = skipped.chainId == message.chainId
-            && skipped.orderId < message.orderId
-            && (before.isSource() || skipped.orderId > before.orderId);
-        if (isBetween) {
-            message.channelMap.insert(skipped.channelMap);
-            message.responseMap.insert(skipped.responseMap);
-        }
-    }
+    inheritMaps(message, before, runOf(source).skipped);
     return message;
 }
 

@@ -11,28 +11,22 @@
 #include "engine/channel/connector_host.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"
+#include "engine/channel/hl7_send_checks.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/spi/file_warning.h"
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/store_outage.h"
-#include "engine/datatype/hl7v2/response_validator.h"
-#include "engine/model/repair_records.h"
+#include "engine/model/run_record.h"
 
 #include <QDateTime>
-#include <QRegularExpression>
 
 #include <algorithm>
 
 namespace millrace {
 
 namespace {
-
-QString responseKey(MetaDataId metaDataId)
-{
-    return QLatin1Char('d') + QString::number(metaDataId);
-}
 
 // A send can end only as SENT, ERROR or, with a queue, QUEUED. Returns the reason if the status had
 // to be changed.
@@ -71,6 +65,27 @@ void explainFailure(Response &response, const QString &sentence)
     response.statusMessage += addition;
 }
 
+Response reattachFailure(const Error &error)
+{
+    Response response;
+    response.status = isOutage(error) ? MessageStatus::Queued : MessageStatus::Error;
+    response.failure = SendResult::NotSent;
+    response.statusMessage = u"Attachments can't be reattached"_s;
+    response.error = response.statusMessage + u": "_s + error.message;
+    return response;
+}
+
+// Returns the response for a message that WarningPolicy::Fail has stopped.
+Response warningFailure(const Error &error)
+{
+    return {.status = MessageStatus::Error,
+            .message = {},
+            .statusMessage = error.message,
+            .error = error.message,
+            .retry = SendRetry::Never,
+            .failure = SendResult::NotSent};
+}
+
 // Templates can draw on the maps as well as on the content.
 qint64 inputBytesOf(const ConnectorMessage &message)
 {
@@ -82,35 +97,6 @@ qint64 inputBytesOf(const ConnectorMessage &message)
             bytes += value.memoryUse();
     }
     return bytes;
-}
-
-// Returns whether a script would find the same value after it has been stored and loaded.
-bool survivesStorage(const Value &value)
-{
-    if (const ValueList *list = value.list())
-        return std::ranges::all_of(*list, survivesStorage);
-    return !value.get<DateValue>() && !value.get<std::shared_ptr<const ValueObject>>()
-        && !value.get<std::shared_ptr<const ScriptObject>>();
-}
-
-// Returns the first warning about a setting or its entries.
-QString checkSegmentsIn(const PropertyTree &setting, const FilterTransformer &transformer)
-{
-    QString warning = transformer.checkSegments(setting.text);
-    for (const PropertyTree &child : setting.children) {
-        if (warning.isEmpty())
-            warning = checkSegmentsIn(child, transformer);
-    }
-    return warning;
-}
-
-// Such a line, like a separator between the messages in a file, is there on purpose. It may
-// follow the message directly, which ends with a line break.
-bool hasLineOfOtherText(const QByteArray &contentTemplate)
-{
-    static const QRegularExpression line(
-        uR"((?:[\r\n]|\{message\.\w+Data\})[ \t]*+(?![$#]|[A-Z][A-Z0-9]{2}\W)\S)"_s);
-    return QString::fromUtf8(contentTemplate).contains(line);
 }
 
 // Lists and times a stage of a destination while it exists.
@@ -136,14 +122,15 @@ QString missingContentError(const QString &content)
 
 // The status alone keeps a message from being sent again. If the database rejects that too, the
 // queue waits: going on would send the whole backlog unrecorded, and again at each start.
-DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &compiled,
-                                          const ConnectorMessage &message,
+DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &compiled, ConnectorMessage message,
                                           const ProcessingContext &processing)
 {
+    message.run.reset();
     WriteBatch status(compiled.config.id, compiled.storage, Transaction::Queued);
     status.updateStatus(message, MessageStatus::Queued);
     status.updateDoubt(message);
     removeOnCompletion(compiled.config, message.messageId, status);
+
     for (StoreOutage::Waiter waiter(*compiled.storeOutage);;) {
         const Result<void> stored = PendingCommits(compiled, processing.stop)
                                         .commitSeparately(status, processing.durability);
@@ -178,22 +165,15 @@ DestinationProcessor::Processed DestinationProcessor::retry()
     return runStage(Stage::Queue);
 }
 
-DestinationProcessor::Processed DestinationProcessor::repeat()
-{
-    return runStage(Stage::Repair);
-}
-
 // Exceeding the budget is final even with a queue, because every attempt would exceed it.
 DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
 {
     m_stage = stage;
     std::optional<Processed> processed;
     const auto done = withinBudget(
-        m_compiled.budget, inputBytesOf(m_message), m_processing.stop, [&] {
-            processed.emplace(stage == Stage::Chain       ? processInChain()
-                                  : stage == Stage::Queue ? processInQueue()
-                                                          : processInRepair());
-        });
+        m_compiled.budget, inputBytesOf(m_message), m_processing.stop,
+        [&] { processed.emplace(stage == Stage::Chain ? processInChain() : processInQueue()); });
+
     if (done) {
         if (processed->last) {
             storeWarnings(*processed->last);
@@ -203,12 +183,13 @@ DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
         }
         return std::move(*processed);
     }
+
     if (isInterrupted())
         return {Outcome::Lost, std::nullopt};
     QString reason = m_abandonment.isEmpty() ? done.error().message : m_abandonment;
     if (m_wasDelivered || m_stored == MessageStatus::Pending)
         reason.prepend(u"The message was sent, but its response cannot be processed. "_s);
-    m_message.responseMap.insert(responseKey(m_message.metaDataId),
+    m_message.responseMap.insert(responseMapKey(m_message.metaDataId),
                                  Response{MessageStatus::Error, {}, reason, reason});
     return endUnsendable(reason);
 }
@@ -223,10 +204,14 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
     }
     if (m_stored == MessageStatus::Pending)
         return finishPending();
+    if (m_message.sent)
+        return repeatSend();
+
     if (!m_message.raw)
         return endUnsendable(missingContentError(u"source's Encoded"_s));
     if (transformsInQueue() && !m_destination.sendsDirectly())
         return queueUnsent();
+
     const auto verdict = transform();
     if (verdict == FilterTransformer::Verdict::Failed && isInterrupted())
         return {Outcome::Lost, std::nullopt}; // the row stays RECEIVED
@@ -238,17 +223,31 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
         return endRefused(properties.error().message);
     if (const auto allowed = checkWarnings(m_message.warnings, m_compiled.warningPolicy); !allowed)
         return endRefused(allowed.error().message);
+    return m_destination.sendsDirectly() ? sendDirectly(*properties) : queueUnsent();
+}
+
+// A RECEIVED message has Sent content only if a repair has restarted it at the send.
+DestinationProcessor::Processed DestinationProcessor::repeatSend()
+{
     if (!m_destination.sendsDirectly())
         return queueUnsent();
-    if (!waitBeforeSending(**properties))
+    const Result<Properties> properties = restore(m_message.sent->data);
+    return properties ? sendDirectly(*properties) : endRefused(properties.error().message);
+}
+
+DestinationProcessor::Processed DestinationProcessor::sendDirectly(const Properties &properties)
+{
+    if (!waitBeforeSending(*properties))
         return {Outcome::Lost, std::nullopt};
+
     Response response;
     {
         const Destination::DirectSend allowed(m_destination);
         if (!allowed)
             return queueUnsent();
-        response = send(*properties);
+        response = send(properties);
     }
+
     if (mayRepeat(response) && halted())
         return {Outcome::Lost, std::nullopt};
     return endSent(std::move(response));
@@ -258,6 +257,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
 {
     if (!m_message.damage.isEmpty())
         return endUnsendable(m_message.damage);
+
     // Clear the errors of earlier attempts.
     m_message.setError(ErrorKind::Processing, {});
     m_message.setError(ErrorKind::Response, {});
@@ -279,6 +279,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         m_message.transformed.reset();
         m_message.deferredTransformed.reset();
         m_message.encoded.reset();
+
         const auto verdict = transform();
         if (verdict == FilterTransformer::Verdict::Failed && isInterrupted())
             return {Outcome::Lost, std::nullopt};
@@ -292,6 +293,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     } else if (m_settings.regenerateTemplate && !m_message.encoded) {
         return endUnsendable(missingContentError(u"Encoded"_s));
     }
+
     const Result<Properties> properties = m_settings.regenerateTemplate
         ? build()
         : restore(m_message.sent->data);
@@ -299,6 +301,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         return keepQueued(properties.error().message);
     if (!properties)
         return endRefused(properties.error().message);
+
     // Restored content was checked before it was queued. A doubtful response must not end retries.
     if (m_settings.regenerateTemplate) {
         const QStringList fresh = m_message.warnings.mid(earlierWarnings);
@@ -315,22 +318,6 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
                                    Timings::Stage::Sending);
         response = attempt(**properties);
     }
-    if (mayRepeat(response) && halted())
-        return {Outcome::Lost, std::nullopt};
-    return endSent(std::move(response));
-}
-
-DestinationProcessor::Processed DestinationProcessor::processInRepair()
-{
-    MILLRACE_CHECK(m_stored == MessageStatus::Error && m_message.sent && !m_destination.queue());
-    if (m_message.doubt == Doubt::IgnoredNack)
-        m_message.doubt = Doubt::None;
-    const Result<Properties> properties = restore(m_message.sent->data);
-    if (!properties)
-        return endRefused(properties.error().message);
-    if (!waitBeforeSending(**properties))
-        return {Outcome::Lost, std::nullopt};
-    Response response = send(*properties);
     if (mayRepeat(response) && halted())
         return {Outcome::Lost, std::nullopt};
     return endSent(std::move(response));
@@ -368,11 +355,47 @@ FilterTransformer::Verdict DestinationProcessor::transform()
     return verdict;
 }
 
+// Records what the Sent content is made from, so that a repair can tell whether it is still good.
+void DestinationProcessor::recordInputs()
+{
+    if (!m_processing.storage.storeSent)
+        return;
+
+    RunRecord &run = editRun(m_message);
+    run.hasInexactMapsAtSend |= !survivesStorage(m_message.connectorMap)
+        || !survivesStorage(m_message.channelMap) || !survivesStorage(m_message.responseMap);
+
+    // With Regenerate Template, a queue can apply today's template to what yesterday's transformer
+    // has made. No version of the channel would make that content.
+    const QByteArray current = m_compiled.inputs.connector(m_message.metaDataId);
+    const bool mixesVersions = !m_isTransformed
+        && (run.destinationInputs != current || run.sharedInputs != m_compiled.inputs.shared());
+    run.destinationInputs = mixesVersions ? QByteArray() : current;
+}
+
+// A repair that repeats the send starts from this state, and not from what the failed send has
+// left.
+void DestinationProcessor::rememberStateBeforeSend()
+{
+    if (!m_beforeSend) {
+        m_beforeSend = {m_message.connectorMap, m_message.channelMap,
+                        m_message.responseMap,  runOf(m_message).addedAttachments,
+                        m_message.doubt,        m_message.routes};
+    }
+}
+
+// An attempt that is repeated adds nothing to what the transformer has routed.
+void DestinationProcessor::forgetRoutesOfAttempt()
+{
+    m_message.doubt = m_beforeSend->doubt;
+    m_message.routes = m_beforeSend->routes;
+}
+
 Result<DestinationProcessor::Properties> DestinationProcessor::build()
 {
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
-    if (m_stage == Stage::Queue && m_message.basis != m_compiled.basis.current())
-        m_message.basis.clear(); // The stages had different ones.
+    recordInputs();
+
     const OutgoingProperties &outgoing = m_destination.properties();
     QStringList warnings;
     const Result<Properties> properties = outgoing.render({&m_message, sharedMaps(m_compiled)},
@@ -381,6 +404,7 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
         return properties;
     for (const QString &warning : std::as_const(warnings))
         m_message.addWarning(warning);
+
     const auto toSent = [&outgoing, rendered = *properties] {
         return Content{outgoing.toSent(*rendered), {}};
     };
@@ -412,12 +436,8 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     outgoing.durability = m_processing.outputDurability;
     outgoing.trail = m_processing.trail;
     outgoing.scriptScope = [this] {
-        // Such a connector makes what it sends only now, from the maps.
-        for (const ValueMap *map :
-             {&m_message.connectorMap, &m_message.channelMap, &m_message.responseMap}) {
-            if (!std::all_of(map->cbegin(), map->cend(), survivesStorage))
-                m_message.basis.clear();
-        }
+        if (m_processing.storage.storeSent)
+            editRun(m_message).sendsByScript = true;
         return newScriptContext();
     };
     return outgoing;
@@ -433,57 +453,17 @@ Response DestinationProcessor::send(Properties properties)
         Response response = attempt(*properties);
         if (!mayRepeat(response) || left <= 0)
             return response;
-        if (m_compiled.execution == Execution::Preview
-                ? halted()
-                : !m_destination.waitForRetry(m_processing.stop))
+
+        const bool isPreview = m_compiled.execution == Execution::Preview;
+        const bool goesOn = isPreview ? !halted() : m_destination.waitForRetry(m_processing.stop);
+        if (!goesOn)
             return response;
+
         if (m_unsetCredentials.isEmpty())
             continue;
         if (const auto current = restore(m_destination.properties().toSent(*properties)))
             properties = *current;
     }
-}
-
-// The templates' variables and the attachments are in `properties` now.
-QString DestinationProcessor::checkOutgoingSegments(const PropertyTree &properties) const
-{
-    for (const QByteArray &key : m_destination.properties().contentKeys()) {
-        const PropertyTree *setting = properties.find(key);
-        const QString warning = setting
-            ? checkSegmentsIn(*setting, m_destination.filterTransformer())
-            : QString();
-        if (!warning.isEmpty() && !hasLineOfOtherText(m_destination.config().properties.value(key))
-            && !hadBrokenSegment())
-            return warning;
-    }
-    return {};
-}
-
-// Returns whether the message has arrived with such a line, or a transformer has warned of one.
-bool DestinationProcessor::hadBrokenSegment() const
-{
-    const FilterTransformer &transformer = m_destination.filterTransformer();
-    if ((m_message.raw && transformer.hasBrokenSegment(m_message.raw->data))
-        || (m_message.encoded && !transformer.checkSegments(m_message.encoded->data).isEmpty()))
-        return true;
-    // A queue does not load that content, and the line may have been moved into an attachment.
-    const auto stored = m_compiled.store->openReader()->load(m_compiled.config.id,
-                                                             m_message.messageId);
-    if (!stored)
-        return false;
-    for (const ConnectorMessage &each : stored->connectorMessages) {
-        const bool isSource = each.metaDataId == sourceMetaDataId;
-        if ((isSource || each.metaDataId == m_message.metaDataId) && each.encoded
-            && !transformer.checkSegments(each.encoded->data).isEmpty())
-            return true;
-        if (isSource && each.raw) {
-            const auto received = Reattacher(m_compiled, m_processing.storage, m_message)
-                                      .replaceTokens(each.raw->data, Reattach::Contents);
-            if (received && transformer.hasBrokenSegment(*received))
-                return true;
-        }
-    }
-    return false;
 }
 
 Response DestinationProcessor::sendWithAttachments(const PropertyTree &properties)
@@ -497,59 +477,50 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
     Reattacher reattacher(m_compiled, m_processing.storage, m_message);
     const auto whole = readStore(
         [&] { return m_destination.withAttachments(reattacher, properties); });
-    Result<void> reattached = whole ? Result<void>() : Result<void>(whole.error());
-    if (whole) {
-        OutgoingMessage message = outgoing(*whole ? **whole : properties);
-        const auto warnOfTokens = [&] {
-            return reattacher.warning().isEmpty() ? Result<void>()
-                                                  : message.warn(reattacher.warning());
-        };
-        message.reattach = [&](const QByteArray &text) -> Result<QByteArray> {
-            const Reattach what = m_settings.reattachAttachments ? Reattach::Contents
-                                                                 : Reattach::AbsoluteTokens;
-            Result<QByteArray> content = readStore(
-                [&] { return reattacher.replaceTokens(text, what); });
-            if (!content)
-                reattached = content.error();
-            RETURN_IF_ERROR(warnOfTokens());
-            return content;
-        };
-        message.splitAtAttachments = [&reattacher](const QByteArray &text) {
-            return Result<std::vector<Attachment>>(reattacher.split(text));
-        };
-        Result<void> allowed;
-        message.warn = [this, &allowed](const QString &warning) {
-            m_message.addWarning(warning);
-            allowed = checkWarnings(m_message.warnings, m_compiled.warningPolicy);
-            return allowed;
-        };
-        allowed = warnOfTokens();
-        if (const QString warning = checkOutgoingSegments(*message.properties);
-            allowed && !warning.isEmpty())
-            allowed = message.warn(warning);
-        Response sent;
-        if (allowed)
-            sent = m_destination.connector().send(message, m_processing.stop);
-        if (!allowed) {
-            const QString &reason = allowed.error().message;
-            return {.status = MessageStatus::Error,
-                    .message = {},
-                    .statusMessage = reason,
-                    .error = reason,
-                    .retry = SendRetry::Never,
-                    .failure = SendResult::NotSent};
-        }
-        m_wasSendable = reattached.ok();
-        if (m_wasSendable)
-            return sent;
+    if (!whole)
+        return reattachFailure(whole.error());
+
+    // The connector calls these during the send. What they have found overrides its response.
+    Result<void> allowed;
+    Result<void> reattached;
+    OutgoingMessage message = outgoing(*whole ? **whole : properties);
+    message.warn = [this, &allowed](const QString &warning) {
+        m_message.addWarning(warning);
+        allowed = checkWarnings(m_message.warnings, m_compiled.warningPolicy);
+        return allowed;
+    };
+    const auto warnIfSet = [&message](const QString &warning) {
+        return warning.isEmpty() ? Result<void>() : message.warn(warning);
+    };
+    message.reattach = [&](const QByteArray &text) -> Result<QByteArray> {
+        const Reattach what = m_settings.reattachAttachments ? Reattach::Contents
+                                                             : Reattach::AbsoluteTokens;
+        Result<QByteArray> content = readStore(
+            [&] { return reattacher.replaceTokens(text, what); });
+        if (!content)
+            reattached = content.error();
+        RETURN_IF_ERROR(warnIfSet(reattacher.warning()));
+        return content;
+    };
+    message.splitAtAttachments = [&reattacher](const QByteArray &text) {
+        return Result<std::vector<Attachment>>(reattacher.split(text));
+    };
+
+    allowed = warnIfSet(reattacher.warning());
+    if (allowed) {
+        allowed = warnIfSet(checkOutgoingSegments(m_compiled, m_processing.storage, m_destination,
+                                                  m_message, *message.properties));
     }
-    const Error &error = reattached.error();
-    Response response;
-    response.status = isOutage(error) ? MessageStatus::Queued : MessageStatus::Error;
-    response.failure = SendResult::NotSent;
-    response.statusMessage = u"Attachments can't be reattached"_s;
-    response.error = response.statusMessage + u": "_s + error.message;
-    return response;
+    Response sent;
+    if (allowed)
+        sent = m_destination.connector().send(message, m_processing.stop);
+
+    if (!allowed)
+        return warningFailure(allowed.error());
+    if (!reattached)
+        return reattachFailure(reattached.error());
+    m_wasSendable = true;
+    return sent;
 }
 
 // A restart empties the global maps, where channels keep their access tokens. Until a token is
@@ -570,6 +541,7 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
             return {failed, {}, reason, reason};
         }
     }
+
     Response response = sendAndValidate(properties);
     const bool wasAccepted = response.status == MessageStatus::Sent
         || (m_wasDelivered && response.retry == SendRetry::Never);
@@ -588,11 +560,11 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
 Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
 {
     const Budget::Scope budgetScope;
-    if (!m_doubtBeforeSending)
-        m_doubtBeforeSending.emplace(m_message.doubt, m_message.routes);
-    std::tie(m_message.doubt, m_message.routes) = *m_doubtBeforeSending;
+    rememberStateBeforeSend();
+    forgetRoutesOfAttempt();
     ++m_message.sendAttempts;
     m_message.sendDate = QDateTime::currentMSecsSinceEpoch();
+
     // This stays if the message exceeds its budget in the middle of the send.
     const SendResult earlier = m_message.sendResult;
     m_message.sendResult = std::max(earlier, SendResult::MayHaveArrived);
@@ -602,35 +574,20 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
     Budget::addInput(response.message.size());
     if (response.status != MessageStatus::Sent && !response.error.isEmpty() && !halted())
         publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, response.error);
-    if (response.check == ResponseCheck::Validate && response.status == MessageStatus::Sent) {
-        // This takes linear time. Interrupting it would make recovery send the message again.
-        const Budget::Suspension suspension;
-        const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
-        TemplateSeries templates({&m_message, sharedMaps(m_compiled)});
-        response = m_destination.responseTransformer().inbound().validateResponse(
-            std::move(response), m_message.encoded ? m_message.encoded->data : QByteArray(),
-            [this](const QString &key) {
-                return m_message.connectorMap.contains(key) ? m_message.connectorMap.value(key)
-                                                            : m_message.channelMap.value(key);
-            },
-            std::bind_front(&TemplateSeries::expand, &templates));
-        if (templates.error()) {
-            response.status = MessageStatus::Error;
-            response.statusMessage =
-                u"The message was sent, but its response cannot be validated"_s;
-            response.error = response.statusMessage + u". "_s + templates.error()->message;
-            response.retry = SendRetry::Never;
-            response.failure = SendResult::MayHaveArrived;
-        }
-        // A channel that answers with an error may have passed the message to some destinations.
-        if (m_destination.connector().onlyRoutes())
-            response.failure = SendResult::MayHaveArrived;
-        if (response.status != MessageStatus::Sent)
-            publishError(m_compiled, m_message, ErrorEventType::ResponseValidation,
-                         response.error.isEmpty() ? response.statusMessage : response.error);
-    }
-    m_message.sendResult = std::max(earlier, response.sendResult());
-    noteIgnoredNack(response, earlier);
+    if (response.check == ResponseCheck::Validate && response.status == MessageStatus::Sent)
+        response = validate(std::move(response));
+
+    // After an ignored NACK the status stays SENT, as in OIE. If the response is from a channel,
+    // the outcome of the message there says more than the response does.
+    const bool isFromChannel = m_destination.connector().onlyRoutes()
+        || m_message.routes > m_beforeSend->routes;
+    const std::optional<SendResult> ignored = isFromChannel
+        ? std::nullopt
+        : resultOfIgnoredNack(m_destination, m_message, response);
+    if (ignored)
+        m_message.addDoubt(Doubt::IgnoredNack);
+    m_message.sendResult = std::max(earlier, ignored.value_or(response.sendResult()));
+
     normalizeStatus(response, m_settings.queueEnabled);
     if (response.status == MessageStatus::Sent && hasUndecodableBytes(response.message))
         m_message.addWarning(
@@ -639,26 +596,35 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
     return response;
 }
 
-// The status stays SENT, as in OIE.
-void DestinationProcessor::noteIgnoredNack(const Response &response, SendResult earlier)
+Response DestinationProcessor::validate(Response response)
 {
-    const bool isValidated = response.check == ResponseCheck::Validate
-        && m_destination.responseTransformer().inbound().name() == u"HL7V2";
-    // The outcome in a channel that has the message says more than its response.
-    const bool isFromChannel = m_destination.connector().onlyRoutes()
-        || m_message.routes > m_doubtBeforeSending->second;
-    if (response.status != MessageStatus::Sent || isValidated || isFromChannel)
-        return;
-    const Budget::Suspension suspension; // As for the validation.
-    if (!isNegativeAcknowledgement(response.message))
-        return;
-    m_message.addDoubt(Doubt::IgnoredNack);
-    // A late answer to another message says nothing about this one.
-    const QByteArray controlId = acknowledgedControlId(response.message);
-    const std::optional<Content> &content = m_message.encoded ? m_message.encoded : m_message.sent;
-    const bool isForThis = content && content->data.contains(controlId);
-    m_message.sendResult = std::max(earlier,
-                                    isForThis ? SendResult::Refused : SendResult::MayHaveArrived);
+    // This takes linear time. Interrupting it would make recovery send the message again.
+    const Budget::Suspension suspension;
+    const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
+    TemplateSeries templates({&m_message, sharedMaps(m_compiled)});
+    response = m_destination.responseTransformer().inbound().validateResponse(
+        std::move(response), m_message.encoded ? m_message.encoded->data : QByteArray(),
+        [this](const QString &key) {
+            return m_message.connectorMap.contains(key) ? m_message.connectorMap.value(key)
+                                                        : m_message.channelMap.value(key);
+        },
+        std::bind_front(&TemplateSeries::expand, &templates));
+
+    if (templates.error()) {
+        response.status = MessageStatus::Error;
+        response.statusMessage = u"The message was sent, but its response cannot be validated"_s;
+        response.error = response.statusMessage + u". "_s + templates.error()->message;
+        response.retry = SendRetry::Never;
+        response.failure = SendResult::MayHaveArrived;
+    }
+
+    // A channel that answers with an error may have passed the message to some destinations.
+    if (m_destination.connector().onlyRoutes())
+        response.failure = SendResult::MayHaveArrived;
+    if (response.status != MessageStatus::Sent)
+        publishError(m_compiled, m_message, ErrorEventType::ResponseValidation,
+                     response.error.isEmpty() ? response.statusMessage : response.error);
+    return response;
 }
 
 // Queues the message without attempting to send it.
@@ -666,13 +632,14 @@ DestinationProcessor::Processed DestinationProcessor::queueUnsent()
 {
     m_message.status = MessageStatus::Queued;
     m_message.responseMap.insert(
-        responseKey(m_message.metaDataId),
+        responseMapKey(m_message.metaDataId),
         Response{
             MessageStatus::Queued, {}, u"Message queued successfully"_s, {}, ResponseCheck::None});
+
     WriteBatch batch = newBatch();
     storeBuilt(batch);
     batch.storeMaps(m_message);
-    batch.updateStatus(m_message, m_stored);
+    storeStatus(batch);
     enqueueWhenCommitted(batch, DestinationQueue::Origin::NotTried);
     return {Outcome::Done, std::move(batch)};
 }
@@ -685,10 +652,10 @@ DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
     const QString reason = rejected
         ? u"Message has been filtered"_s
         : u"Error converting message or evaluating filter/transformer"_s;
-    m_message.responseMap.insert(responseKey(m_message.metaDataId),
+    m_message.responseMap.insert(responseMapKey(m_message.metaDataId),
                                  Response{m_message.status, {}, reason, {}, ResponseCheck::None});
-    if (rejected
-        && listsConnector(m_message.sourceMap, MapKey::repairedConnectors, m_message.metaDataId)) {
+
+    if (rejected && runOf(m_message).takenOver.contains(m_message.metaDataId)) {
         m_message.status = MessageStatus::Error;
         m_message.setError(ErrorKind::Processing, filteredRepairError);
     }
@@ -699,7 +666,7 @@ DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
     storeBuilt(batch);
     batch.storeErrors(m_message);
     batch.storeMaps(m_message);
-    batch.updateStatus(m_message, m_stored);
+    storeStatus(batch);
     return {rejected ? Outcome::Done : Outcome::Stop, std::move(batch)};
 }
 
@@ -710,16 +677,17 @@ DestinationProcessor::Processed DestinationProcessor::endUnsendable(const QStrin
     m_message.setError(ErrorKind::Processing, reason);
     logFailure(m_compiled, m_message, reason);
     publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, reason);
+
     WriteBatch batch = newBatch();
     batch.storeErrors(m_message);
-    batch.updateStatus(m_message, m_stored);
+    storeStatus(batch);
     return {Outcome::Stop, std::move(batch)};
 }
 
 // Ends a message whose settings could not be built. As after a failed send, the chain continues.
 DestinationProcessor::Processed DestinationProcessor::endRefused(const QString &reason)
 {
-    m_message.responseMap.insert(responseKey(m_message.metaDataId),
+    m_message.responseMap.insert(responseMapKey(m_message.metaDataId),
                                  Response{MessageStatus::Error, {}, reason, reason});
     std::optional<WriteBatch> batch = endUnsendable(reason).last;
     storeBuilt(*batch);
@@ -734,9 +702,10 @@ DestinationProcessor::Processed DestinationProcessor::keepQueued(const QString &
     m_compiled.host->connectionChanged(m_compiled.config.id, m_message.metaDataId,
                                        ConnectionState::Failure, reason);
     publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, reason);
+
     WriteBatch batch = newBatch();
     batch.storeErrors(m_message);
-    batch.updateStatus(m_message, m_stored);
+    storeStatus(batch);
     return {Outcome::Done, std::move(batch)};
 }
 
@@ -744,12 +713,9 @@ DestinationProcessor::Processed DestinationProcessor::keepQueued(const QString &
 // first, so that a crash repeats only the transformer and not the send.
 DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
 {
-    // What a script has routed during the send could not be told from what the transformer has.
-    if (m_doubtBeforeSending && m_message.doubt != Doubt::IgnoredNack
-        && *m_doubtBeforeSending != DoubtAndRoutes(m_message.doubt, m_message.routes))
-        m_message.basis.clear();
     m_message.response = response;
     m_message.responseDataType = m_destination.responseTransformer().inbound().name();
+
     WriteBatch batch = newBatch();
     storeBuilt(batch);
     storeWarnings(batch);
@@ -758,10 +724,12 @@ DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
     if (m_processing.storage.storeResponse)
         batch.storeContent(m_message, ContentType::Response, response.toStored(),
                            m_message.responseDataType);
+
     if (m_destination.responseTransformer().isActiveFor(response)) {
         m_message.status = MessageStatus::Pending;
         batch.storeMaps(m_message);
-        batch.updateStatus(m_message, std::exchange(m_stored, MessageStatus::Pending));
+        storeStatus(batch);
+        m_stored = MessageStatus::Pending;
         batch.setTransaction(m_stage == Stage::Queue ? Transaction::QueuedPending
                                                      : Transaction::Pending);
         m_pending.submit(std::move(batch), m_processing.durability);
@@ -780,11 +748,14 @@ DestinationProcessor::Processed DestinationProcessor::finishPending()
             ErrorKind::Response,
             u"The message was sent, but its response was not stored and cannot be processed."_s);
         logFailure(m_compiled, m_message, m_message.responseError);
+
         WriteBatch batch = newBatch();
         batch.storeErrors(m_message);
-        batch.updateStatus(m_message, m_stored);
+        storeStatus(batch);
         return {Outcome::Done, std::move(batch)};
     }
+
+    rememberStateBeforeSend();
     Response response = *m_message.response;
     // Queuing may have been disabled since the message was sent.
     normalizeStatus(response, m_settings.queueEnabled);
@@ -817,40 +788,48 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
         batch.storeContent(m_message, ContentType::ProcessedResponse,
                            m_message.processedResponse->toStored(),
                            m_message.processedResponseDataType);
+
     if (verdict == FilterTransformer::Verdict::Failed) {
         // Maps and columns keep their previous values.
         m_message.setError(ErrorKind::Processing, sendError, response.errorLocation);
     } else {
         m_message.setError(ErrorKind::Processing, response.error,
                            response.error == sendError ? response.errorLocation : SourceLocation());
-        m_message.responseMap.insert(responseKey(m_message.metaDataId), response);
+        m_message.responseMap.insert(responseMapKey(m_message.metaDataId), response);
+
         // A response transformer that fails the message on purpose may have found a refusal in the
         // response, or may report a problem of its own.
         if (wasAccepted && response.status != MessageStatus::Sent)
             m_message.sendResult = std::min(m_message.sendResult, SendResult::MayHaveArrived);
-        // An error is the target's to answer for only if it is the target's own failure.
-        if (response.status == MessageStatus::Sent
-                ? m_routing == Routing::Stored || m_routing == Routing::StoredFailure
-                : response.status == MessageStatus::Error && m_routing == Routing::StoredFailure
-                    && m_message.responseError.isEmpty())
+        if (isLeftToTarget(response))
             m_message.sendResult = SendResult::Routed;
         fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
         batch.storeMetaData(m_message);
         batch.storeMaps(m_message);
     }
+
     batch.storeErrors(m_message);
     m_message.status = response.status;
-    if (m_message.status == MessageStatus::Queued && m_doubtBeforeSending)
-        std::tie(m_message.doubt, m_message.routes) = *m_doubtBeforeSending;
-    if (m_message.status == MessageStatus::Sent && m_message.doubt == Doubt::IgnoredNack) {
-        m_message.addWarning(u"The receiver's NACK was ignored. Turn on Validate Response, with "
-                             "HL7 v2.x as the data type of the response."_s);
-    }
+    if (m_message.status == MessageStatus::Queued && m_beforeSend)
+        forgetRoutesOfAttempt();
+    if (m_message.status == MessageStatus::Sent && m_message.doubt == Doubt::IgnoredNack)
+        m_message.addWarning(ignoredNackWarning());
+
     logOutcome(response);
-    batch.updateStatus(m_message, m_stored);
+    storeStatus(batch);
     if (m_message.status == MessageStatus::Queued && m_stage == Stage::Chain)
         enqueueWhenCommitted(batch, DestinationQueue::Origin::Tried);
     return {Outcome::Done, std::move(batch)};
+}
+
+// Returns whether the outcome of the message is that of the channel which it was routed to. An
+// error is counted there only if it is that channel's own failure, and can be repaired there.
+bool DestinationProcessor::isLeftToTarget(const Response &response) const
+{
+    if (response.status == MessageStatus::Sent)
+        return m_routing == Routing::Stored || m_routing == Routing::StoredFailure;
+    return response.status == MessageStatus::Error && m_routing == Routing::StoredFailure
+        && m_message.responseError.isEmpty();
 }
 
 // Logs only the first failure of a message that keeps being retried.
@@ -882,6 +861,7 @@ FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &res
         m_message.responseMap = before.responseMap;
         return FilterTransformer::Verdict::Failed;
     }
+
     if (const QString reason = normalizeStatus(response, m_settings.queueEnabled);
         !reason.isEmpty())
         m_message.setError(ErrorKind::Response, reason);
@@ -908,7 +888,24 @@ void DestinationProcessor::storeBuilt(WriteBatch &batch) const
                                m_message.encoded->dataType);
     }
     if (m_isBuilt)
-        batch.storeSent(m_message);
+        batch.storeContent(m_message, ContentType::Sent, m_message.sent->data);
+}
+
+// Completes the RunRecord, which is stored with the status.
+void DestinationProcessor::storeStatus(WriteBatch &batch)
+{
+    if (m_processing.storage.storeMaps) {
+        recordInexactMaps(m_message);
+
+        const bool hasSendFailed = m_beforeSend
+            && (m_message.status == MessageStatus::Error
+                || m_message.status == MessageStatus::Queued);
+        const bool sendRunsScripts = runOf(m_message).sendsByScript
+            || m_destination.responseTransformer().isActive();
+        if (hasSendFailed && sendRunsScripts && !runOf(m_message).beforeSend)
+            editRun(m_message).beforeSend = m_beforeSend;
+    }
+    batch.updateStatus(m_message, m_stored);
 }
 
 void DestinationProcessor::storeWarnings(WriteBatch &batch)
@@ -931,8 +928,11 @@ void DestinationProcessor::storeDoubt(WriteBatch &batch)
 
 void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin)
 {
-    // A message that recovery has found PENDING may have its place already.
-    if (!m_message.queuePlace && m_message.sourceMap.contains(MapKey::repairedConnectors)) {
+    // A repair joins the end of the queue. If recovery has found it PENDING, it has its place
+    // already.
+    const bool isRepair = !runOf(m_message).takenOver.empty()
+        || !runOf(m_message).restarted.empty();
+    if (isRepair && !m_message.queuePlace) {
         m_message.queuePlace = m_destination.queue()->buffer().reservePlaceAtEnd(
             m_message.messageId);
         batch.storeQueuePlace(m_message);
@@ -958,10 +958,12 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
     processing.storage = compiled.storage;
     processing.mayBeProcessed = true;
     processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
+
     PendingCommits pending(compiled, processing.stop);
     // One sync before the send covers both this message and the result of the previous one.
     if (compiled.storage.durable)
         pending.followOthers();
+
     const SendResult earlier = message.sendResult;
     auto processed =
         DestinationProcessor(compiled, destination, message, processing, pending).retry();
@@ -971,6 +973,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
     }
     if (processed.last)
         pending.submit(std::move(*processed.last), processing.durability);
+
     const auto settled = pending.waitUntilWritten();
     if (processed.outcome == DestinationProcessor::Outcome::Lost
         || (!settled && processing.stop.stop_requested()))
@@ -978,6 +981,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
     if (settled)
         return message.status == MessageStatus::Queued ? DestinationQueue::Outcome::Queued
                                                        : DestinationQueue::Outcome::Ended;
+
     const bool isGone = settled.error().code == ErrorCode::NotFound;
     Log::write(isGone ? LogLevel::Info : LogLevel::Error, "channel",
                isGone ? u"A queued message was deleted while it was being sent"_s

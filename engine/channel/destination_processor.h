@@ -3,6 +3,7 @@
 
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/processing_context.h"
+#include "engine/model/run_record.h"
 
 #include <optional>
 
@@ -11,6 +12,18 @@ namespace millrace {
 /// Takes one connector message through its destination: filter, transformer, templates, send,
 /// response validation and response transformer. Implements retries, queueing and statuses for all
 /// connectors; see docs/reference/message_processing.md.
+///
+/// For example, take an HTTP Sender with a response transformer that queues on failure:
+///
+/// 1. The chain calls process() with a RECEIVED message. It is transformed, its Sent content is
+///    built, and the receiver answers 503. The message is stored as PENDING with that response.
+/// 2. The response transformer runs. The returned batch makes the message QUEUED, and adds it to
+/// the
+///    queue once it is committed. The chain goes on to the next destination.
+/// 3. A queue thread calls retry() on a new instance, which sends the stored Sent content. The
+///    receiver answers 200, and the message goes through PENDING to SENT.
+///
+/// After a crash in PENDING, only the response transformer runs again.
 ///
 /// Failures are recorded in the message's status and error texts. An instance handles one run on
 /// one thread, and the constructor's arguments must outlive it.
@@ -35,33 +48,34 @@ public:
         std::optional<WriteBatch> last; ///< The final writes, which the caller must submit.
     };
     /// Processes the message as part of a chain. A RECEIVED message is filtered, transformed, and
-    /// sent or queued. A PENDING one is not sent again; only its response transformer runs.
+    /// sent or queued; if it has Sent content, only that is sent. A PENDING one is not sent again;
+    /// only its response transformer runs.
     Processed process();
     /// Makes one attempt to send a QUEUED message.
     Processed retry();
-    /// Sends the Sent content of a failed message again. The destination must have no queue.
-    Processed repeat();
 
 private:
-    enum class Stage { Chain, Queue, Repair };
+    enum class Stage { Chain, Queue };
 
     Processed runStage(Stage stage);
     Processed processInChain();
     Processed processInQueue();
-    Processed processInRepair();
+    Processed repeatSend();
     FilterTransformer::Verdict transform();
     using Properties = std::shared_ptr<const PropertyTree>;
+    Processed sendDirectly(const Properties &properties);
+    void recordInputs();
+    void rememberStateBeforeSend();
+    void forgetRoutesOfAttempt();
     Result<Properties> build();
     Result<Properties> restore(const QByteArray &sent); ///< Inserts the current credentials.
     Result<void> waitBeforeSending(const PropertyTree &properties);
     OutgoingMessage outgoing(const PropertyTree &properties);
     Response send(Properties properties);
-    QString checkOutgoingSegments(const PropertyTree &properties) const;
-    bool hadBrokenSegment() const;
     Response sendWithAttachments(const PropertyTree &properties);
     Response attempt(const PropertyTree &properties);
     Response sendAndValidate(const PropertyTree &properties);
-    void noteIgnoredNack(const Response &response, SendResult earlier);
+    Response validate(Response response);
     Processed queueUnsent();
     Processed endWithoutSend(FilterTransformer::Verdict verdict);
     Processed endUnsendable(const QString &reason);
@@ -71,10 +85,12 @@ private:
     Processed finishPending();
     Processed endTransformed(Response response, WriteBatch batch);
     FilterTransformer::Verdict transformResponse(Response &response);
+    bool isLeftToTarget(const Response &response) const;
     void logOutcome(const Response &response) const;
 
     WriteBatch newBatch() const;
     void storeBuilt(WriteBatch &batch) const;
+    void storeStatus(WriteBatch &batch);
     void storeWarnings(WriteBatch &batch); ///< Also reports the new ones.
     void storeDoubt(WriteBatch &batch);
     void enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin);
@@ -99,8 +115,7 @@ private:
     QStringList m_storedWarnings;
     using DoubtAndRoutes = std::pair<Doubt, int>;
     DoubtAndRoutes m_storedDoubt;
-    /// What the transformer has left. An attempt that is repeated adds nothing to it.
-    std::optional<DoubtAndRoutes> m_doubtBeforeSending;
+    std::optional<StateBeforeSend> m_beforeSend; ///< Set by the first attempt.
     QStringList m_unsetCredentials; ///< The labels of such settings in the latest properties.
     QString m_abandonment; ///< See ScriptContext::abandonment.
     bool m_isTransformed = false;

@@ -2,6 +2,7 @@
 #include "engine/channel/message_processor.h"
 
 #include "engine/base/budget.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -9,16 +10,17 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attempt_counts.h"
 #include "engine/channel/content_removal.h"
+#include "engine/channel/destination_restart.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
+#include "engine/channel/predecessors.h"
 #include "engine/channel/processing_scripts.h"
 #include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/unfinished_message.h"
 #include "engine/model/as4_summary.h"
-#include "engine/model/repair_records.h"
-#include "engine/model/skipped_destination.h"
+#include "engine/model/run_record.h"
 
 #include <QDateTime>
 #include <QScopeGuard>
@@ -54,24 +56,92 @@ bool hidesTokens(const std::vector<Attachment> &extracted, const std::vector<Att
     });
 }
 
-// Records which destinations a reprocessed message is not for, so that repairing it will not send
-// it there either.
+// Records which destinations a run is not for, so that repairing it will not send it there either.
 void recordSkippedDestinations(const CompiledChannel &compiled,
-                               const std::vector<MetaDataId> &chosen, ValueMap &sourceMap)
+                               const std::vector<MetaDataId> &chosen, RunRecord &run)
 {
-    const std::vector<SkippedDestination> known = skippedDestinations(sourceMap);
-    std::vector<SkippedDestination> skipped;
     for (const auto &destination : compiled.destinations) {
-        const ChainPosition position = destination->position();
-        if (std::ranges::count(chosen, position.metaDataId) > 0)
-            continue;
-        const auto found = std::ranges::find(known, position.metaDataId,
-                                             &SkippedDestination::metaDataId);
-        skipped.push_back(found == known.end() ? SkippedDestination{position.metaDataId} : *found);
-        skipped.back().chainId = position.chainId;
-        skipped.back().orderId = position.orderId;
+        const auto [id, chainId, orderId] = destination->position();
+        if (std::ranges::count(chosen, id) == 0 && !run.skips(id))
+            run.skipped.push_back({id, chainId, orderId});
     }
-    setSkippedDestinations(sourceMap, skipped);
+}
+
+// Returns those of `wanted` that are enabled, or all enabled ones, in their order.
+std::vector<MetaDataId> enabledDestinationIds(
+    const CompiledChannel &compiled, const std::optional<std::vector<MetaDataId>> &wanted = {})
+{
+    std::vector<MetaDataId> ids;
+    for (const auto &destination : compiled.destinations) {
+        const MetaDataId id = destination->position().metaDataId;
+        if (!wanted || std::ranges::count(*wanted, id) > 0)
+            ids.push_back(id);
+    }
+    return ids;
+}
+
+// Gives the new connector message `row` all that `failed` had when its first send began.
+void prepareRepeatedSend(ConnectorMessage &row, const ConnectorMessage &failed)
+{
+    MILLRACE_CHECK(isOpenFailure(failed) && failed.sent);
+    row.transformed = failed.transformed;
+    row.encoded = failed.encoded;
+    row.sent = failed.sent;
+    row.metaData = failed.metaData;
+    row.warnings = failed.warnings;
+    row.revision = failed.revision;
+    if (failed.sendResult >= SendResult::MayHaveArrived)
+        row.sendResult = failed.sendResult;
+
+    const RunRecord &failedRun = runOf(failed);
+    const StateBeforeSend state = failedRun.beforeSend.value_or(
+        StateBeforeSend{failed.connectorMap, failed.channelMap, failed.responseMap,
+                        failedRun.addedAttachments, failed.doubt, failed.routes});
+    row.connectorMap = state.connectorMap;
+    row.channelMap = state.channelMap;
+    row.responseMap = state.responseMap;
+    row.responseMap.remove(responseMapKey(row.metaDataId));
+    row.doubt = state.doubt == Doubt::IgnoredNack ? Doubt::None : state.doubt;
+    row.routes = state.routes;
+    // With a new date, what its transformer has routed would seem to be of an earlier run.
+    if (row.routes > 0)
+        row.receivedDate = failed.receivedDate;
+
+    RunRecord &run = editRun(row);
+    run.destinationInputs = failedRun.destinationInputs;
+    run.inexactMaps = failedRun.inexactMaps;
+    run.hasInexactMapsAtSend = failedRun.hasInexactMapsAtSend;
+    run.addedAttachments = state.addedAttachments;
+}
+
+// Stores the results of a filter and transformer, as far as `row` has them.
+void storeTransformed(WriteBatch &batch, const ConnectorMessage &row)
+{
+    const std::pair<ContentType, const std::optional<Content> &> contents[] = {
+        {ContentType::ProcessedRaw, row.processedRaw},
+        {ContentType::Transformed, row.transformed},
+        {ContentType::Encoded, row.encoded}};
+    for (const auto &[type, content] : contents) {
+        if (content)
+            batch.storeContent(row, type, content->data, content->dataType);
+    }
+    batch.storeMetaData(row);
+    if (row.doubt != Doubt::None || row.routes > 0)
+        batch.updateDoubt(row);
+}
+
+// Stores the first connector message of a chain.
+void storeStartOfChain(WriteBatch &batch, const ConnectorMessage &row)
+{
+    batch.insertConnectorMessage(row);
+    batch.storeMaps(row);
+    if (!row.sent)
+        return;
+
+    storeTransformed(batch, row);
+    batch.storeContent(row, ContentType::Sent, row.sent->data);
+    batch.storeWarnings(row);
+    batch.updateSend(row);
 }
 
 } // namespace
@@ -96,10 +166,12 @@ Result<void> MessageProcessor::run()
     RETURN_IF_ERROR(processToTheEnd());
     if (m_finished)
         reply();
+
     // Everything must be stored before replying.
     RETURN_IF_ERROR(isSyncLeftToSender() ? m_pending.waitUntilWritten() : m_pending.waitForAll());
     if (m_finished)
         return {};
+
     Log::warning(
         "channel", u"A message was not finished and remains in its last committed state"_s,
         {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
@@ -113,7 +185,7 @@ Result<void> MessageProcessor::run()
 
 Result<void> MessageProcessor::enqueue(const WhenStored &whenStored, QueueBuffer *queue)
 {
-    if (queue && m_source.sourceMap.contains(MapKey::repairedConnectors))
+    if (queue && !runOf(m_source).takenOver.empty())
         m_source.queuePlace = queue->reservePlaceAtEnd(m_source.messageId);
     if (responseKind(m_compiled.sourceSettings) != ResponseKind::Receipt
         && answersSender(m_compiled.sourceSettings, m_source)) {
@@ -122,6 +194,7 @@ Result<void> MessageProcessor::enqueue(const WhenStored &whenStored, QueueBuffer
                             "had to wait for earlier ones in the source queue."_s);
         reportWarnings(m_compiled, m_source, known);
     }
+
     reply(); // First, so that a failed acknowledgment is stored with the message.
     using enum PendingCommits::Sync;
     storeReceived(isSyncLeftToSender() ? Deferred : WithCommit, whenStored);
@@ -142,17 +215,20 @@ Result<void> MessageProcessor::process(ConnectorMessage received)
     m_processing.storage = storageToFinish(m_compiled, received);
     m_source = std::move(received);
     m_source.revision = m_compiled.config.revision; // For its destinations.
+
     MessageTrail trail = *m_processing.trail;
     trail.isFromSourceQueue = true;
     m_processing.trail = std::make_shared<MessageTrail>(std::move(trail));
     if (m_compiled.storage.durable) // The message may have been routed here, and not be synced.
         m_pending.followOthers();
+
     const Result<void> processed = unlessOutOfMemory([this]() -> Result<void> {
         RETURN_IF_ERROR(processToTheEnd());
         if (m_compiled.sourceSettings.respondAfterProcessing)
             storeUnsentResponse();
         return {};
     });
+
     // After a failure, the caller decides from the stored status whether to try again.
     RETURN_IF_ERROR(m_pending.waitUntilWritten());
     return processed ? checkFinished() : processed;
@@ -163,41 +239,120 @@ Result<void> MessageProcessor::resume(const Message &unfinished)
     takeStored(unfinished);
     if (!m_source.damage.isEmpty() && m_source.status != MessageStatus::Error)
         failSource(m_source.damage);
-    resumeChains(destinationSet());
+
+    const std::vector<MetaDataId> set = isRestart() ? runOf(m_source).restarted : destinationSet();
+    resumeChains(unfinished, set);
+    failBehindDeletedRows(unfinished, set);
     RETURN_IF_ERROR(m_pending.waitForAll());
+
     runChains();
-    finish();
-    if (!answersSender(m_compiled.sourceSettings, m_source))
-        storeUnsentResponse();
-    else if (m_finished && !m_source.response && m_source.damage.isEmpty())
-        reply();
+    if (isRestart()) {
+        finishRestart();
+    } else {
+        finish();
+        if (!answersSender(m_compiled.sourceSettings, m_source))
+            storeUnsentResponse();
+        else if (m_finished && !m_source.response && m_source.damage.isEmpty())
+            reply();
+    }
     RETURN_IF_ERROR(m_pending.waitForAll());
     return checkFinished();
+}
+
+Result<void> MessageProcessor::restart(const DestinationRestart &repair)
+{
+    if (repair.inputs != m_compiled.inputs.current()) {
+        return Error{ErrorCode::Stopped,
+                     u"Channel \"%1\" or what it uses has changed since the plan was made"_s.arg(
+                         m_compiled.config.name)};
+    }
+
+    takeStored(repair.message);
+    m_ended.clear();
+
+    MessageTrail trail = *m_processing.trail;
+    trail.permitLimit = m_compiled.sourceSettings.processingThreads;
+    m_processing.trail = std::make_shared<MessageTrail>(std::move(trail));
+
+    storeRestart(repair);
+    RETURN_IF_ERROR(m_pending.waitUntilWritten());
+
+    runChains();
+    finishRestart();
+    RETURN_IF_ERROR(m_pending.waitForAll());
+    return checkFinished();
+}
+
+// Takes the place of T1 and T2. It leaves the message as T2 does, so that recovery can finish it.
+void MessageProcessor::storeRestart(const DestinationRestart &repair)
+{
+    const std::vector<MetaDataId> set = runOf(m_source).restarted;
+    MILLRACE_CHECK(!set.empty() && m_source.status == MessageStatus::Transformed);
+
+    QStringList unneeded = runOf(m_source).replacedAttachments;
+    unneeded.removeIf(
+        [&](const QString &id) { return isAttachmentNeeded(repair.message, set, id); });
+    for (const MetaDataId id : set)
+        m_source.responseMap.remove(responseMapKey(id));
+
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Source);
+    batch.reopenDestinations(m_source.messageId, set, unneeded);
+    batch.storeRun(m_source);
+    batch.storeEarlierAttempts(m_source);
+    batch.storeMaps(m_source);
+    if (!repair.inputId.isEmpty())
+        batch.storeBatchPosition({.firstId = m_source.messageId, .inputId = repair.inputId});
+
+    ConnectorMessage asSourceLeftIt = m_source;
+    asSourceLeftIt.responseMap = runOf(m_source).sourceResponses;
+    beginChains(set, asSourceLeftIt);
+    for (ChainRun &run : m_runs) {
+        ConnectorMessage &first = run.messages.front();
+        if (repair.repeatedSends.contains(first.metaDataId))
+            prepareRepeatedSend(first, *connectorAt(repair.message, first.metaDataId));
+        storeStartOfChain(batch, first);
+    }
+    keepFailuresOpen(set, batch);
+    m_pending.submit(std::move(batch), m_processing.durability, DuringOutage::Refuse);
+}
+
+// Takes the place of T4. The postprocessor has run, and the sender has had its answer.
+void MessageProcessor::finishRestart()
+{
+    if (!areChainsComplete())
+        return;
+
+    for (const ConnectorMessage *row : destinationMessages()) {
+        const QString key = responseMapKey(row->metaDataId);
+        if (row->responseMap.contains(key) && !m_source.responseMap.contains(key))
+            m_source.responseMap.insert(key, row->responseMap.value(key));
+    }
+
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Finish);
+    if (m_source.damage.isEmpty())
+        batch.storeMaps(m_source);
+    batch.markProcessed(m_source.messageId);
+    removeOnCompletion(m_compiled.config, m_source.messageId, batch);
+    m_pending.submit(std::move(batch), m_processing.durability);
+    m_finished = true;
 }
 
 Result<void> MessageProcessor::finishPending(const Message &processed)
 {
     takeStored(processed);
     m_processing.mayBeProcessed = true;
-    resumeChains({}); // The chains have ended, so no further destination is started.
+    resumeChains(processed, {}); // The chains have ended, so no further destination is started.
     runChains();
-    m_finished = std::all_of(m_runs.begin(), m_runs.end(),
-                             [](const ChainRun &run) { return run.complete; });
+    m_finished = areChainsComplete();
     RETURN_IF_ERROR(m_pending.waitForAll());
     return checkFinished();
 }
 
 Result<void> MessageProcessor::create(RawMessage raw)
 {
-    // Disabled mode stores nothing, so it allocates no message IDs.
-    const bool overwrites = raw.reprocessing
-        && raw.reprocessing->target == Reprocessing::Target::Overwrite;
-    auto id = overwrites             ? Result<MessageId>(raw.reprocessing->messageId)
-        : m_compiled.storage.enabled ? m_compiled.store->nextMessageId(m_compiled.config.id)
-                                     : Result<MessageId>(1);
-    if (!id)
-        return id.error();
     m_reprocessing = raw.reprocessing;
+    ASSIGN_OR_RETURN(const MessageId id, chooseId());
+
     m_origin = raw.origin;
     m_routing = raw.routing;
     // An earlier message of the same batch may have failed.
@@ -205,8 +360,45 @@ Result<void> MessageProcessor::create(RawMessage raw)
         *m_routing = Routing::Stored;
     m_duringOutage = raw.duringOutage;
     m_chosenDestinations = raw.destinationIds;
+    createContext(id, raw);
+    createSource(id, raw);
 
-    m_processing.messageId = *id;
+    RETURN_IF_ERROR(collectAttachments(raw));
+    m_inputError = raw.error;
+    if (!m_inputError.isEmpty())
+        publishError(m_compiled, m_source, ErrorEventType::SourceConnector, m_inputError);
+    RETURN_IF_ERROR(extractAttachments(raw));
+    reportWarnings(m_compiled, m_source);
+
+    // The attachment script may have added warnings to those that the Channel has checked.
+    if (const auto allowed = checkWarnings(m_source.warnings, m_compiled.warningPolicy);
+        !allowed && !hasFailed()) {
+        m_inputError = allowed.error().message;
+        publishError(m_compiled, m_source, ErrorEventType::AttachmentHandler, m_inputError);
+    }
+
+    if (!m_compiled.storage.enabled)
+        return {};
+    if (raw.earlierRoutes && m_origin)
+        findPredecessors(*raw.earlierRoutes);
+    if (overwrites())
+        return keepAttachmentIds(m_compiled, id, raw.destinationIds, m_attachments,
+                                 m_source.raw->data);
+    return {};
+}
+
+Result<MessageId> MessageProcessor::chooseId() const
+{
+    if (overwrites())
+        return m_reprocessing->messageId;
+    if (!m_compiled.storage.enabled) // Nothing is stored, so no IDs are allocated.
+        return MessageId(1);
+    return m_compiled.store->nextMessageId(m_compiled.config.id);
+}
+
+void MessageProcessor::createContext(MessageId id, const RawMessage &raw)
+{
+    m_processing.messageId = id;
     m_processing.lateWarnings = m_compiled.lateWarnings->of(m_processing.messageId);
     const bool removesStoredCopy = m_compiled.storage.storeRaw
         && m_compiled.config.removeContentOnCompletion;
@@ -221,8 +413,11 @@ Result<void> MessageProcessor::create(RawMessage raw)
                      .defersSync = m_compiled.storage.durable});
     if (isSyncLeftToSender())
         m_pending.followOthers();
+}
 
-    m_source.messageId = *id;
+void MessageProcessor::createSource(MessageId id, RawMessage &raw)
+{
+    m_source.messageId = id;
     m_source.channelId = m_compiled.config.id;
     m_source.channelName = m_compiled.config.name;
     m_source.connectorName = u"Source"_s;
@@ -233,38 +428,52 @@ Result<void> MessageProcessor::create(RawMessage raw)
     if (std::ranges::any_of(m_source.warnings, isRoutingWarning))
         m_source.addDoubt(Doubt::FailedRouting);
     m_source.sourceMap = std::move(raw.sourceMap);
-    recordRepairs(raw);
+    m_source.run = raw.run;
+    if (raw.reprocessing)
+        m_source.earlierAttempts = raw.reprocessing->earlierAttempts;
+
     if (raw.batch) {
-        m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(*id));
+        m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(id));
         m_source.sourceMap.insert(MapKey::batchSequenceId, qint32(raw.batch->sequenceId));
         m_source.sourceMap.insert(MapKey::batchComplete, raw.batch->isLast);
         if (!raw.batch->inputId.isEmpty()) {
             m_batchPosition = raw.batch;
-            m_batchPosition->firstId = raw.batch->firstId.value_or(*id);
+            m_batchPosition->firstId = raw.batch->firstId.value_or(id);
         }
     }
 
     if (!raw.inputId.isEmpty())
-        m_batchPosition = BatchPosition{.firstId = *id, .inputId = raw.inputId};
+        m_batchPosition = BatchPosition{.firstId = id, .inputId = raw.inputId};
 
     // Stored with the message, so that a destination added later never receives it.
-    std::vector<MetaDataId> destinations;
-    for (const auto &destination : m_compiled.destinations) {
-        const MetaDataId md = destination->position().metaDataId;
-        if (!raw.destinationIds
-            || std::find(raw.destinationIds->begin(), raw.destinationIds->end(), md)
-                != raw.destinationIds->end())
-            destinations.push_back(md);
-    }
-    m_source.sourceMap.insert(MapKey::destinationSet, connectorList(destinations));
+    const std::vector<MetaDataId> set = enabledDestinationIds(m_compiled, raw.destinationIds);
+    m_source.sourceMap.insert(MapKey::destinationSet, connectorList(set));
     if (raw.reprocessing) {
-        recordSkippedDestinations(m_compiled, destinations, m_source.sourceMap);
-        ASSIGN_OR_RETURN(auto others,
+        RunRecord &run = editRun(m_source);
+        run.replaces.insert(raw.reprocessing->messageId);
+        recordSkippedDestinations(m_compiled, set, run);
+    }
+}
+
+// Gathers the attachments that exist before the handler runs: those of the source connector, and
+// those of the message that is sent again.
+Result<void> MessageProcessor::collectAttachments(RawMessage &raw)
+{
+    if (raw.reprocessing) {
+        ASSIGN_OR_RETURN(m_attachments,
                          restoreAttachments(m_compiled, raw.reprocessing->messageId,
                                             m_source.sourceMap, raw.content));
-        m_attachments = std::move(others);
+        const RunRecord &run = runOf(m_source);
+        std::erase_if(m_attachments, [&run](const Attachment &attachment) {
+            const auto passesItOn = [&attachment](const SkippedDestination &skipped) {
+                return mapToStored(skipped.channelMap).contains(attachment.id.toUtf8());
+            };
+            return run.replacedAttachments.contains(attachment.id)
+                && std::ranges::none_of(run.skipped, passesItOn);
+        });
     }
     m_attachments.insert(m_attachments.end(), raw.attachments.begin(), raw.attachments.end());
+
     // Busy, because the sender must keep the message until the channel has been changed.
     if (!m_compiled.storage.storeAttachments
         && (!raw.attachments.empty() || std::ranges::any_of(m_attachments, isStreamed))) {
@@ -273,63 +482,40 @@ Result<void> MessageProcessor::create(RawMessage raw)
             u"Channel \"%1\" does not store attachments, so the content of the message "
             "would be lost. Change its message storage settings."_s.arg(m_compiled.config.name)};
     }
-    m_inputError = raw.error;
-    if (!m_inputError.isEmpty())
-        publishError(m_compiled, m_source, ErrorEventType::SourceConnector, m_inputError);
-    RETURN_IF_ERROR(extractAttachments(raw));
-    reportWarnings(m_compiled, m_source);
-    // The attachment script may have added warnings to those that the Channel has checked.
-    if (const auto allowed = checkWarnings(m_source.warnings, m_compiled.warningPolicy);
-        !allowed && !hasFailed()) {
-        m_inputError = allowed.error().message;
-        publishError(m_compiled, m_source, ErrorEventType::AttachmentHandler, m_inputError);
-    }
-    if (!overwrites || !m_compiled.storage.enabled)
-        return {};
-    return keepAttachmentIds(m_compiled, *id, raw.destinationIds, m_attachments,
-                             m_source.raw->data);
+    return {};
 }
 
-// A message that is routed in place of a failed one answers for it, as a resent copy does.
-void MessageProcessor::recordRepairs(const RawMessage &raw)
+// The sender is running again, so this message may be the successor of one that has failed.
+void MessageProcessor::findPredecessors(EarlierRoutes &routes)
 {
-    ValueMap &map = m_source.sourceMap;
-    if (raw.reprocessing) {
-        setListedConnectors(map, MapKey::repairedConnectors, raw.reprocessing->repaired);
-        m_source.earlierAttempts = raw.reprocessing->earlierAttempts;
+    const auto predecessors = claimPredecessors(*m_compiled.store->openReader(), routes, *m_origin,
+                                                m_source, m_attachments);
+    if (!predecessors) {
+        Log::warning("channel",
+                     u"The failures of an earlier run could not be read, and stay open"_s,
+                     {{"channel", m_compiled.config.name}, Log::reason(predecessors.error())});
         return;
     }
-    std::vector<MetaDataId> repaired;
-    std::vector<EarlierFailure> further;
-    const ChannelId &here = m_compiled.config.id;
-    for (const EarlierFailure &failure : earlierFailures(map)) {
-        if (!raw.origin || (!failure.nextChannel.isEmpty() && failure.nextChannel != here))
-            continue;
-        m_superseded.emplace_back(failure.channelId, failure.messageId);
-        if (failure.channelId == here)
-            std::ranges::copy(failure.connectors, std::back_inserter(repaired));
-        else
-            further.push_back({.channelId = failure.channelId,
-                               .messageId = failure.messageId,
-                               .connectors = failure.connectors});
+
+    for (const Message &predecessor : *predecessors) {
+        RunRecord &run = editRun(m_source);
+        recordSuccession(run, predecessor, destinationSet(), enabledDestinationIds(m_compiled));
+        recordSkippedDestinations(m_compiled, destinationSet(), run);
     }
-    setListedConnectors(map, MapKey::repairedConnectors, repaired);
-    setEarlierFailures(map, further);
 }
 
 // T1: message row, source connector message, source map, raw.
 void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored)
 {
     WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Receive);
-    if (m_reprocessing && m_reprocessing->target == Reprocessing::Target::Overwrite)
+    if (overwrites())
         batch.reopenMessage(m_source.messageId, m_chosenDestinations);
     else
         batch.insertMessage(
             m_source.messageId, m_source.receivedDate,
             m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt, m_origin);
-    if (m_reprocessing)
-        takeOverFailures(batch);
-    batch.closeFailures({m_source.messageId, m_superseded});
+    takeOverFailures(batch);
+
     batch.insertConnectorMessage(m_source);
     batch.storeQueuePlace(m_source);
     batch.storeEarlierAttempts(m_source);
@@ -337,6 +523,7 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
     for (Attachment &attachment : m_attachments)
         batch.storeAttachment(m_source.messageId, std::move(attachment));
     batch.storeContent(m_source, ContentType::Raw, m_source.raw->data, m_source.raw->dataType);
+
     if (!m_source.warnings.isEmpty())
         batch.storeWarnings(m_source);
     if (m_source.doubt != Doubt::None)
@@ -345,6 +532,7 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
         batch.storeErrors(m_source, ErrorKind::Response);
     if (!m_inputError.isEmpty()) // Recovery would send a RECEIVED message as it is.
         addSourceFailure(batch, m_inputError, {});
+
     // If recovery may be unable to finish the message, it counts only after T4.
     if (m_batchPosition && (m_compiled.storage.messageRecovery || whenStored))
         batch.storeBatchPosition(*std::exchange(m_batchPosition, std::nullopt));
@@ -358,6 +546,16 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
 // This is part of T1, so that after any crash exactly one message is responsible for a delivery.
 void MessageProcessor::takeOverFailures(WriteBatch &batch) const
 {
+    const RunRecord &run = runOf(m_source);
+    const std::vector<MetaDataId> takenOver(run.takenOver.begin(), run.takenOver.end());
+    if (!m_reprocessing) {
+        if (!takenOver.empty()) {
+            batch.resolveFailures(
+                {m_source.messageId, {run.replaces.begin(), run.replaces.end()}, takenOver, false});
+        }
+        return;
+    }
+
     WriteBatch::ResolveFailures failures{m_source.messageId, m_reprocessing->copies,
                                          destinationSet(), false};
     failures.earlier.push_back(m_reprocessing->messageId);
@@ -365,15 +563,19 @@ void MessageProcessor::takeOverFailures(WriteBatch &batch) const
                                                              failures.connectors);
     if (failures.connectors.size() == m_compiled.destinations.size())
         failures.connectors.push_back(sourceMetaDataId);
-    std::ranges::copy(m_reprocessing->repaired, std::back_inserter(failures.connectors));
+    std::ranges::copy(takenOver, std::back_inserter(failures.connectors));
     batch.resolveFailures(std::move(failures));
 }
 
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
 Result<void> MessageProcessor::processToTheEnd()
 {
-    if (m_processing.storage.storeSent)
-        m_source.basis = m_compiled.basis.current(); // For its destinations.
+    if (m_processing.storage.storeMaps) {
+        RunRecord &run = editRun(m_source);
+        run.sharedInputs = m_compiled.inputs.shared();
+        run.sourceInputs = m_compiled.inputs.connector(sourceMetaDataId);
+    }
+
     if (!m_source.damage.isEmpty())
         failSource(m_source.damage);
     else if (!m_source.raw)
@@ -381,6 +583,7 @@ Result<void> MessageProcessor::processToTheEnd()
                    "database, or the storage mode kept no raw message when it was received."_s);
     else if (m_inputError.isEmpty())
         runSourceStage();
+
     if (m_source.status == MessageStatus::Transformed && !halted()) {
         if (needsSourceCommitted())
             RETURN_IF_ERROR(m_pending.waitUntilWritten());
@@ -400,6 +603,7 @@ void MessageProcessor::reportFailureToSender() const
     };
     if (!hasFailed(&m_source) && std::ranges::none_of(destinationMessages(), hasFailed))
         return;
+
     if (!m_compiled.storage.enabled)
         *m_routing = Routing::UnstoredFailure;
     else if (m_compiled.storage.storeRaw)
@@ -417,6 +621,7 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     ScriptContext context = scriptContext(m_compiled, m_processing.trail, &m_source);
     allowLateWarnings(context, m_compiled, m_processing, sourceMetaDataId);
     context.maps.source = &m_source.sourceMap;
+
     Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
     auto done = withinBudget(m_compiled.budget, raw.content.size(), m_processing.stop, [&] {
         extracted = m_compiled.attachmentHandler->extract(raw, m_source, context);
@@ -425,6 +630,7 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
         done = extracted.error();
         extracted = AttachmentHandler::Extracted{};
     }
+
     if (!done && halted()) {
         extracted = Error{ErrorCode::Stopped, done.error().message};
     } else if (!done) { // The whole message is stored, as an error.
@@ -442,6 +648,7 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
         }
         return extracted.error();
     }
+
     if (extracted->replacesStreamed) // They are the last ones.
         m_attachments.resize(m_attachments.size() - raw.attachments.size());
     if (hidesTokens(extracted->attachments, m_attachments))
@@ -467,6 +674,7 @@ void MessageProcessor::runSourceStage()
         });
     if (done)
         return;
+
     // T2 was not submitted. Release its content, in case the system is short of memory.
     m_runs.clear();
     m_ended.clear();
@@ -489,7 +697,8 @@ bool MessageProcessor::runPreprocessor()
     const WorkList::Scope running(*m_compiled.work,
                                   {ChannelWork::Kind::Preprocessor, m_processing.messageId});
     const Timings::Scope timed(*m_compiled.timings, Timings::Stage::Preprocessor);
-    const ConnectorMessage before = m_source;
+
+    ConnectorMessage before = m_source;
     ScriptContext context = scriptContext(m_compiled, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
     context.abandonment = &m_abandonment;
@@ -501,7 +710,10 @@ bool MessageProcessor::runPreprocessor()
     }
     if (isInterrupted())
         return false;
-    m_source = before; // As in OIE, a failed preprocessor's map changes are discarded.
+
+    // As in OIE, a failed preprocessor's map changes are discarded. Its attachments are stored.
+    before.run = m_source.run;
+    m_source = before;
     failSource(outcome.failure->text(u"Preprocessor"_s), outcome.failure->location);
     return false;
 }
@@ -532,7 +744,7 @@ void MessageProcessor::storeNewWarnings(WriteBatch &batch, const QStringList &kn
     batch.storeWarnings(m_source);
 }
 
-// T2: filter and transformer, and the first connector message of each chain.
+// Runs the filter and the transformer. `receivedSet` is the destination set before any script.
 void MessageProcessor::processSource(const QStringList &knownWarnings, const Value &receivedSet)
 {
     const WorkList::Scope running(*m_compiled.work,
@@ -549,6 +761,7 @@ void MessageProcessor::processSource(const QStringList &knownWarnings, const Val
     }
     if (isInterrupted())
         return; // Discard the result; the row stays RECEIVED for recovery.
+
     fillMetaDataColumns(m_source, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
     if (m_source.status == MessageStatus::Transformed && m_source.warnings != knownWarnings) {
         if (const auto allowed = checkWarnings(m_source.warnings, m_compiled.warningPolicy);
@@ -559,8 +772,9 @@ void MessageProcessor::processSource(const QStringList &knownWarnings, const Val
                          allowed.error().message);
         }
     }
+
     if (m_source.status == MessageStatus::Filtered
-        && listsConnector(m_source.sourceMap, MapKey::repairedConnectors, sourceMetaDataId)) {
+        && runOf(m_source).takenOver.contains(sourceMetaDataId)) {
         m_source.status = MessageStatus::Error;
         m_source.setError(ErrorKind::Processing, filteredRepairError);
     }
@@ -570,7 +784,12 @@ void MessageProcessor::processSource(const QStringList &knownWarnings, const Val
         if (receivedSet.list())
             m_source.sourceMap.insert(MapKey::destinationSet, receivedSet);
     }
+    storeSourceResult(knownWarnings);
+}
 
+// T2: the source's result, and the first connector message of each chain.
+void MessageProcessor::storeSourceResult(const QStringList &knownWarnings)
+{
     // Recovery takes the order of the chains from the set. The destinations may have been reordered
     // while the message was in the source queue.
     std::vector<MetaDataId> set = destinationSet();
@@ -582,42 +801,25 @@ void MessageProcessor::processSource(const QStringList &knownWarnings, const Val
         m_source.sourceMap.insert(MapKey::destinationSet, connectorList(set));
     }
 
+    if (m_processing.storage.storeMaps) {
+        recordInexactMaps(m_source);
+        if (!m_source.responseMap.isEmpty())
+            editRun(m_source).sourceResponses = m_source.responseMap;
+    }
+
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Source);
     batch.updateStatus(m_source, MessageStatus::Received);
     storeNewWarnings(batch, knownWarnings);
-    if (m_source.doubt != Doubt::None || m_source.routes > 0)
-        batch.updateDoubt(m_source);
-    batch.storeMetaData(m_source);
     batch.storeMaps(m_source);
     if (m_processing.storage.storeMaps)
-        batch.storeSourceMap(m_source); // the destination set may have changed
-    if (m_source.processedRaw)
-        batch.storeContent(m_source, ContentType::ProcessedRaw, m_source.processedRaw->data,
-                           m_source.processedRaw->dataType);
-    if (m_source.transformed)
-        batch.storeContent(m_source, ContentType::Transformed, m_source.transformed->data,
-                           m_source.transformed->dataType);
-    if (m_source.encoded)
-        batch.storeContent(m_source, ContentType::Encoded, m_source.encoded->data,
-                           m_source.encoded->dataType);
+        batch.storeSourceMap(m_source); // The destination set may have changed.
+    storeTransformed(batch, m_source);
     batch.storeErrors(m_source, ErrorKind::Processing);
 
     if (m_source.status == MessageStatus::Transformed) {
-        for (const Chain &chain : m_compiled.chains) {
-            ChainRun run;
-            for (Destination *destination : chain.destinations) {
-                if (std::find(set.begin(), set.end(), destination->position().metaDataId)
-                    != set.end())
-                    run.destinations.push_back(destination);
-            }
-            if (run.destinations.empty())
-                continue;
-            run.messages.push_back(
-                nextConnectorMessage(m_source, m_source, *run.destinations.front()));
-            batch.insertConnectorMessage(run.messages.back());
-            batch.storeMaps(run.messages.back());
-            m_runs.push_back(std::move(run));
-        }
+        beginChains(set, m_source);
+        for (const ChainRun &run : m_runs)
+            storeStartOfChain(batch, run.messages.front());
         keepFailuresOpen(set, batch);
     } else if (m_source.status == MessageStatus::Filtered) {
         keepFailuresOpen({}, batch);
@@ -625,30 +827,82 @@ void MessageProcessor::processSource(const QStringList &knownWarnings, const Val
     m_pending.submit(std::move(batch), m_processing.durability);
 }
 
-// Gives a failure of its own to each destination that this run answers for but does not reach.
+// Adds a run, with its first connector message, for each chain that has a destination in `set`.
+void MessageProcessor::beginChains(const std::vector<MetaDataId> &set,
+                                   const ConnectorMessage &source)
+{
+    for (const Chain &chain : m_compiled.chains) {
+        ChainRun run;
+        for (Destination *destination : chain.destinations) {
+            if (std::ranges::count(set, destination->position().metaDataId) > 0)
+                run.destinations.push_back(destination);
+        }
+        if (run.destinations.empty())
+            continue;
+        run.messages.push_back(nextConnectorMessage(source, source, *run.destinations.front()));
+        m_runs.push_back(std::move(run));
+    }
+}
+
+// The failures that this run has taken over are closed. Each destination among them that does not
+// run still lacks the message, and so gets a new failure here.
 void MessageProcessor::keepFailuresOpen(const std::vector<MetaDataId> &running, WriteBatch &batch)
 {
-    const ValueMap &map = m_source.sourceMap;
+    const RunRecord &run = runOf(m_source);
     for (const auto &destination : m_compiled.destinations) {
         const MetaDataId id = destination->position().metaDataId;
-        if (!listsConnector(map, MapKey::repairedConnectors, id)
-            || std::ranges::count(running, id) > 0)
+        if (!run.takenOver.contains(id) || std::ranges::count(running, id) > 0)
             continue;
-        ConnectorMessage &row = m_ended.emplace_back(
-            nextConnectorMessage(m_source, m_source, *destination));
-        batch.insertConnectorMessage(row);
-        const bool wasLeftOut =
-            std::ranges::count(skippedDestinations(map), id, &SkippedDestination::metaDataId) > 0;
-        row.status = MessageStatus::Error;
-        row.setError(ErrorKind::Processing,
-                     wasLeftOut ? u"An earlier failure has kept the message from this destination, "
-                                  "and it was left out when the message was sent again."_s
-                                : filteredRepairError);
-        if (listsConnector(map, MapKey::mayHaveArrivedAt, id))
-            row.sendResult = SendResult::MayHaveArrived;
-        batch.storeErrors(row, ErrorKind::Processing);
-        batch.updateStatus(row, MessageStatus::Received);
+
+        const bool wasLeftOut = isRestart() || run.skips(id);
+        failUnreached(*destination,
+                      wasLeftOut
+                          ? u"An earlier failure has kept the message from this destination, "
+                            "and it was left out when the message was sent again."_s
+                          : filteredRepairError,
+                      batch);
     }
+}
+
+// A user can delete the connector message at which a halted chain was to go on. The destinations
+// after it may need its response, so they fail instead of running without it.
+void MessageProcessor::failBehindDeletedRows(const Message &stored,
+                                             const std::vector<MetaDataId> &set)
+{
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Destination);
+    bool isBehindDeleted = false;
+    for (const MetaDataId id : set) {
+        const bool wasDeleted = wasDeletedAt(stored, id);
+        if (wasDeleted || connectorAt(stored, id)) {
+            isBehindDeleted = wasDeleted;
+        } else if (const Destination *destination = enabledDestination(id);
+                   destination && isBehindDeleted) {
+            failUnreached(*destination,
+                          u"The message was interrupted at an earlier destination of this chain, "
+                          "and has been deleted there."_s,
+                          batch);
+        }
+    }
+    if (!batch.isEmpty())
+        m_pending.submit(std::move(batch), m_processing.durability);
+}
+
+// Adds a failed connector message for a destination that has not run.
+void MessageProcessor::failUnreached(const Destination &destination, const QString &reason,
+                                     WriteBatch &batch)
+{
+    ConnectorMessage &row = m_ended.emplace_back(
+        nextConnectorMessage(m_source, m_source, destination));
+    if (!isRestart()) // The source has not passed the message on, so a repair must run it.
+        row.run.reset();
+    batch.insertConnectorMessage(row);
+
+    row.status = MessageStatus::Error;
+    row.setError(ErrorKind::Processing, reason);
+    if (runOf(m_source).mayHaveArrivedAt.contains(row.metaDataId))
+        row.sendResult = SendResult::MayHaveArrived;
+    batch.storeErrors(row, ErrorKind::Processing);
+    batch.updateStatus(row, MessageStatus::Received);
 }
 
 void MessageProcessor::takeStored(const Message &stored)
@@ -668,42 +922,62 @@ void MessageProcessor::takeStored(const Message &stored)
 // Resumes each chain at its RECEIVED or PENDING destination. The channel may have been edited
 // since, so the chains are taken from the message: `set` is in their order, and each begins with a
 // destination that has a row.
-void MessageProcessor::resumeChains(const std::vector<MetaDataId> &set)
+void MessageProcessor::resumeChains(const Message &stored, const std::vector<MetaDataId> &set)
 {
-    std::vector<ConnectorMessage> stored = std::exchange(m_ended, {});
-    std::set<MetaDataId> begun;
-    for (const ConnectorMessage &message : stored)
-        begun.insert(message.metaDataId);
-    for (ConnectorMessage &message : stored) {
+    const auto hasBegun = [&stored](MetaDataId id) {
+        return connectorAt(stored, id) || wasDeletedAt(stored, id);
+    };
+    for (ConnectorMessage &message : std::exchange(m_ended, {})) {
         if (message.status != MessageStatus::Received && message.status != MessageStatus::Pending) {
             m_ended.push_back(std::move(message));
             continue;
         }
-        ChainRun run;
-        const auto addIfEnabled = [&](MetaDataId id) {
-            for (const auto &destination : m_compiled.destinations) {
-                if (destination->position().metaDataId == id)
-                    run.destinations.push_back(destination.get());
-            }
-        };
-        addIfEnabled(message.metaDataId);
-        const bool isGone = run.destinations.empty();
+
         // No commit precedes a send to say that it has begun, so it may have been interrupted.
-        if (message.status == MessageStatus::Received
-            && (isGone || !run.destinations.front()->queue()
-                || run.destinations.front()->settings().sendFirst))
-            message.sendResult = SendResult::MayHaveArrived;
-        if (auto next = std::ranges::find(set, message.metaDataId); next != set.end()) {
-            while (++next != set.end() && !begun.contains(*next))
-                addIfEnabled(*next);
+        Destination *const destination = enabledDestination(message.metaDataId);
+        const bool onlyQueues = destination && destination->queue()
+            && !destination->settings().sendFirst;
+        const bool mayHaveBeenSent = message.status == MessageStatus::Received && !onlyQueues;
+        if (mayHaveBeenSent)
+            message.sendResult = std::max(message.sendResult, SendResult::MayHaveArrived);
+        if (mayHaveBeenSent && message.sent && destination && !destination->queue()) {
+            failInterruptedRepair(std::move(message));
+            continue;
         }
-        if (isGone)
-            skipGoneDestination(std::move(message), run);
-        else
+
+        ChainRun run;
+        if (destination)
+            run.destinations.push_back(destination);
+        if (auto next = std::ranges::find(set, message.metaDataId); next != set.end()) {
+            while (++next != set.end() && !hasBegun(*next)) {
+                if (Destination *later = enabledDestination(*next))
+                    run.destinations.push_back(later);
+            }
+        }
+
+        if (destination)
             run.messages.push_back(std::move(message));
+        else
+            skipGoneDestination(std::move(message), run);
         if (!run.messages.empty())
             m_runs.push_back(std::move(run));
     }
+}
+
+// A repair had begun to send stored content. The user decides whether to risk a duplicate.
+void MessageProcessor::failInterruptedRepair(ConnectorMessage message)
+{
+    message.status = MessageStatus::Error;
+    message.sendAttempts = 1;
+    message.setError(
+        ErrorKind::Processing,
+        u"A repair has begun to send the message again, and its result is not known."_s);
+
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Destination);
+    batch.storeErrors(message, ErrorKind::Processing);
+    batch.updateStatus(message, MessageStatus::Received);
+    m_pending.submit(std::move(batch), m_processing.durability);
+    m_ended.push_back(std::move(message));
 }
 
 // Fails `message` and begins `rest` in one transaction, so that a crash cannot end the chain here.
@@ -716,7 +990,7 @@ void MessageProcessor::skipGoneDestination(ConnectorMessage message, ChainRun &r
                ? u"It was sent, but its response was not processed."_s
                : u"Check whether it arrived before you send it again."_s);
     message.setError(ErrorKind::Processing, reason);
-    message.responseMap.insert(u"d%1"_s.arg(message.metaDataId),
+    message.responseMap.insert(responseMapKey(message.metaDataId),
                                Response{MessageStatus::Error, {}, reason, reason});
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Destination);
     batch.storeErrors(message, ErrorKind::Processing);
@@ -725,8 +999,7 @@ void MessageProcessor::skipGoneDestination(ConnectorMessage message, ChainRun &r
         ConnectorMessage &next = rest.messages.emplace_back(
             nextConnectorMessage(message, m_source, *rest.destinations.front()));
         next.damage = message.damage;
-        batch.insertConnectorMessage(next);
-        batch.storeMaps(next);
+        storeStartOfChain(batch, next);
     }
     m_pending.submit(std::move(batch), m_processing.durability);
     logFailure(m_compiled, message, reason);
@@ -739,6 +1012,7 @@ void MessageProcessor::runChains()
 {
     if (m_runs.empty())
         return;
+
     std::vector<PendingCommits> pending(m_runs.size(), m_pending);
     std::vector<std::future<void>> running;
     for (size_t i = 0; i + 1 < m_runs.size(); ++i) {
@@ -756,6 +1030,7 @@ void MessageProcessor::runChains()
         else
             m_runs[i].complete = false; // The pool is shutting down; treat it as a halt.
     }
+
     runChain(m_compiled, m_source, m_runs.back(), m_processing, pending.back());
     for (std::future<void> &chain : running)
         chain.wait();
@@ -767,35 +1042,13 @@ void MessageProcessor::runChains()
 // chain was interrupted.
 void MessageProcessor::finish()
 {
-    const bool complete = std::all_of(m_runs.begin(), m_runs.end(),
-                                      [](const ChainRun &run) { return run.complete; });
-    if (!complete || halted())
+    if (!areChainsComplete() || halted())
         return;
+
     ConnectorMessage merged = mergedMessage();
     const bool isIntact = m_source.damage.isEmpty();
-    if (isIntact && (m_compiled.postprocessor.valid() || m_compiled.globalPostprocessor.valid())) {
-        const WorkList::Scope running(*m_compiled.work,
-                                      {ChannelWork::Kind::Postprocessor, m_processing.messageId});
-        const Timings::Scope timed(*m_compiled.timings, Timings::Stage::Postprocessor);
-        const Message whole = wholeMessage();
-        ScriptContext context = scriptContext(m_compiled, merged, m_processing, m_pending);
-        allowLateWarnings(context, m_compiled, m_processing, sourceMetaDataId);
-        context.maps.connector = nullptr;
-        context.maps.channelIsReadOnly = true;
-        context.message = &whole;
-        m_abandonment.clear();
-        context.abandonment = &m_abandonment;
-        auto outcome = runPostprocessors(m_compiled, context);
-        if (isInterrupted())
-            return;
-        if (outcome.failure) {
-            m_source.setError(ErrorKind::Postprocessor, outcome.failure->text(u"Postprocessor"_s),
-                              outcome.failure->location);
-            logFailure(m_compiled, m_source, m_source.postprocessorError);
-        } else if (*outcome.value) {
-            merged.responseMap.insert(MapKey::postprocessor, **outcome.value);
-        }
-    }
+    if (isIntact && !runPostprocessor(merged))
+        return;
     merge(m_source.responseMap, merged.responseMap);
 
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Finish);
@@ -807,6 +1060,7 @@ void MessageProcessor::finish()
     if (isIntact)
         batch.storeMaps(m_source);
     batch.markProcessed(m_source.messageId);
+
     // Disabled mode never writes a batch, but the position has to be stored in that mode too.
     const bool storesPositionApart = m_batchPosition && !m_processing.storage.enabled;
     if (m_batchPosition && !storesPositionApart)
@@ -818,12 +1072,44 @@ void MessageProcessor::finish()
         position.storeBatchPosition(*m_batchPosition);
         m_pending.submit(std::move(position), m_processing.durability);
     }
+
     m_finished = true;
     if (!m_processing.storage.enabled) {
         m_compiled.unstoredFailures->note(m_source);
         for (const ConnectorMessage *destination : destinationMessages())
             m_compiled.unstoredFailures->note(*destination);
     }
+}
+
+// Returns false if it was halted. A failure is recorded in the source.
+bool MessageProcessor::runPostprocessor(ConnectorMessage &merged)
+{
+    if (!m_compiled.postprocessor.valid() && !m_compiled.globalPostprocessor.valid())
+        return true;
+    const WorkList::Scope running(*m_compiled.work,
+                                  {ChannelWork::Kind::Postprocessor, m_processing.messageId});
+    const Timings::Scope timed(*m_compiled.timings, Timings::Stage::Postprocessor);
+
+    const Message whole = wholeMessage();
+    ScriptContext context = scriptContext(m_compiled, merged, m_processing, m_pending);
+    allowLateWarnings(context, m_compiled, m_processing, sourceMetaDataId);
+    context.maps.connector = nullptr;
+    context.maps.channelIsReadOnly = true;
+    context.message = &whole;
+    m_abandonment.clear();
+    context.abandonment = &m_abandonment;
+    auto outcome = runPostprocessors(m_compiled, context);
+    if (isInterrupted())
+        return false;
+
+    if (outcome.failure) {
+        m_source.setError(ErrorKind::Postprocessor, outcome.failure->text(u"Postprocessor"_s),
+                          outcome.failure->location);
+        logFailure(m_compiled, m_source, m_source.postprocessorError);
+    } else if (*outcome.value) {
+        merged.responseMap.insert(MapKey::postprocessor, **outcome.value);
+    }
+    return true;
 }
 
 // Selects the response. A failure is stored with T1 if that is still to come, otherwise
@@ -841,6 +1127,7 @@ void MessageProcessor::reply()
         });
     if (!done)
         selected = done.error();
+
     if (selected) {
         m_response = std::move(*selected);
         for (const QString &warning : std::as_const(warnings)) {
@@ -851,6 +1138,7 @@ void MessageProcessor::reply()
         }
         return;
     }
+
     // Without a response, the source would take the message for a success or leave the sender
     // waiting.
     m_response.emplace();
@@ -902,6 +1190,7 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
         // The message may be complete already, and then this content must not stay either.
         removeOnCompletion(m_compiled.config, m_source.messageId, batch);
     }
+
     if (!delivery.error.isEmpty()) {
         m_source.setError(ErrorKind::Response, delivery.error);
         batch.storeErrors(m_source, ErrorKind::Response);
@@ -966,7 +1255,7 @@ ConnectorMessage MessageProcessor::mergedMessage() const
 {
     ConnectorMessage merged = m_source;
     merged.connectorMap.clear();
-    for (const SkippedDestination &skipped : skippedDestinations(m_source.sourceMap)) {
+    for (const SkippedDestination &skipped : runOf(m_source).skipped) {
         merge(merged.channelMap, skipped.channelMap);
         if (!m_finished)
             merge(merged.responseMap, skipped.responseMap);
@@ -997,7 +1286,31 @@ Message MessageProcessor::wholeMessage() const
 
 std::vector<MetaDataId> MessageProcessor::destinationSet() const
 {
-    return listedConnectors(m_source.sourceMap, MapKey::destinationSet);
+    return destinationSetOf(m_source.sourceMap);
+}
+
+Destination *MessageProcessor::enabledDestination(MetaDataId id) const
+{
+    for (const auto &destination : m_compiled.destinations) {
+        if (destination->position().metaDataId == id)
+            return destination.get();
+    }
+    return nullptr;
+}
+
+bool MessageProcessor::overwrites() const
+{
+    return m_reprocessing && m_reprocessing->target == Reprocessing::Target::Overwrite;
+}
+
+bool MessageProcessor::isRestart() const
+{
+    return !runOf(m_source).restarted.empty();
+}
+
+bool MessageProcessor::areChainsComplete() const
+{
+    return std::ranges::all_of(m_runs, &ChainRun::complete);
 }
 
 } // namespace millrace

@@ -10,7 +10,7 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/datatype/json/json_numbers.h"
-#include "engine/model/repair_records.h"
+#include "engine/model/run_record.h"
 
 #include <QRegularExpression>
 
@@ -219,7 +219,8 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     std::shared_ptr<Attempt::Scope> work;
     if (processing.trail->attempt)
         work = std::make_shared<Attempt::Scope>(processing.trail->attempt, Attempt::Scope::Work);
-    context.router = [&compiled, &pending, &processing, &message,
+    const auto earlierRoutes = earlierRoutesOf(message, EarlierRoutes::Sender::Script);
+    context.router = [&compiled, &pending, &processing, &message, earlierRoutes,
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
@@ -233,7 +234,9 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
         raw.origin = MessageOrigin{compiled.config.id,
                                    processing.storage.enabled ? processing.messageId : 0,
                                    message.metaDataId};
-        passOnEarlierFailures(message, raw);
+        raw.earlierRoutes = earlierRoutes;
+        if (raw.sourceMap.contains(MapKey::sourceMessageId))
+            raw.run = std::make_shared<const RunRecord>(RunRecord{.imitatesChannelWriter = true});
         return route(*compiled.host, sender, target, byId, std::move(raw));
     };
     return context;

@@ -22,12 +22,13 @@ millrace_add_module(millrace_message_jobs
         message_jobs.cpp
         message_tracer.cpp
         newer_deliveries.cpp
+        next_run.cpp
+        possible_replacements.cpp
         prune_scheduler.cpp
         reprocess_decision.cpp
         reprocess_job_store.cpp
         reprocess_jobs.cpp
         reprocess_planner.cpp
         reprocess_selection.cpp
-        retransmissions.cpp
-        routed_copies.cpp
+        restart_reasons.cpp
 )

@@ -68,6 +68,7 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
     case ContentType::Warnings: return text(row.warnings.join(u'\n'));
     case ContentType::FilteredBy:
     case ContentType::EarlierAttempts:
+    case ContentType::RunRecord:
     case ContentType::ResolutionNote: break;
     }
     return std::nullopt;

@@ -2,6 +2,7 @@
 #include "engine/message_jobs/message_import.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/attachment/token_text.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel_xml/message_xml.h"
 #include "engine/message_jobs/message_archive.h"
@@ -41,6 +42,23 @@ QStringList filesBelow(const QString &folder)
     order.setNumericMode(true);
     std::sort(files.begin(), files.end(), std::cref(order));
     return files;
+}
+
+// OIE exports attachments only on request, and leaves their tokens in the content either way.
+qint64 countMissingAttachments(const MessageDocument &document)
+{
+    QSet<QString> missing;
+    for (const ConnectorMessage &row : document.message.connectorMessages) {
+        for (const std::optional<Content> *content : {&row.raw, &row.encoded, &row.sent}) {
+            for (const AttachmentToken &token : tokensIn(content->value_or(Content()).data)) {
+                if (token.isLocal() && !token.isDicom())
+                    missing.insert(token.id);
+            }
+        }
+    }
+    for (const Attachment &attachment : document.attachments)
+        missing.remove(attachment.id);
+    return missing.size();
 }
 
 } // namespace
@@ -194,7 +212,8 @@ Result<void> MessageImport::add(MessageDocument document, const QString &positio
     batch.importMessage(message, document.attachments, origin.importId, origin.channelId,
                         origin.serverId);
     submitLast(Durability::Relaxed);
-    m_last.emplace(Entry{position, !origin.channelId.isEmpty()}, std::move(batch));
+    m_last.emplace(Entry{position, !origin.channelId.isEmpty(), countMissingAttachments(document)},
+                   std::move(batch));
     waitUntilPending(maxPendingImports);
     return {};
 }
@@ -221,6 +240,7 @@ void MessageImport::waitUntilPending(size_t count)
         if (const Result<void> stored = m_store.wait(ticket); stored) {
             ++m_outcome.done;
             m_outcome.foreign += entry.isForeign;
+            m_outcome.missingAttachments += entry.missingAttachments;
         } else {
             m_outcome.addFailure(0, entry.position + stored.error().message);
         }

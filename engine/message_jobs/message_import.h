@@ -63,6 +63,7 @@ private:
     {
         QString position; ///< In the input, for error messages.
         bool isForeign = false;
+        qint64 missingAttachments = 0;
     };
     std::optional<std::pair<Entry, WriteBatch>> m_last; ///< Not submitted yet.
     std::deque<std::pair<Entry, CommitTicket>> m_pending;

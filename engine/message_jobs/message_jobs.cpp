@@ -43,12 +43,14 @@ Result<void> removeWhatIsComplete(MessageStore &store, const ChannelConfig &conf
 // Returns the selected messages by the connectors whose failures the request names. An empty list
 // stands for all failures.
 Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution(
-    MessageReader &reader, const MessageSelection &selection, const std::vector<MessageId> &ids)
+    MessageReader &reader, const ResolveRequest &request, const std::vector<MessageId> &ids)
 {
+    const MessageSelection &selection = request.messages;
     const MessageQuery &wanted = selection.query;
     std::map<std::vector<MetaDataId>, std::vector<MessageId>> plan;
     if (selection.ids || wanted.causes.isEmpty()) {
-        plan[selection.ids ? std::vector<MetaDataId>() : wanted.connectors] = ids;
+        const bool ignoresQuery = selection.ids && request.reach == ResolveRequest::Reach::Path;
+        plan[ignoresQuery ? std::vector<MetaDataId>() : wanted.connectors] = ids;
         return plan;
     }
     for (size_t start = 0; start < ids.size(); start += summariesPerPage) {
@@ -168,13 +170,14 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
                      selectMessages(*reader, request.messages, control));
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
-    ASSIGN_OR_RETURN(const auto plan, planResolution(*reader, request.messages, ids));
+    ASSIGN_OR_RETURN(const auto plan, planResolution(*reader, request, ids));
     qint64 count = 0;
     for (const auto &[connectors, messages] : plan) {
         ASSIGN_OR_RETURN(
             const qint64 changed,
             m_store.resolveFailures({request.messages.query.channelId, messages, connectors,
-                                     resolves ? std::optional(note) : std::nullopt}));
+                                     resolves ? std::optional(note) : std::nullopt,
+                                     request.reach == ResolveRequest::Reach::Path}));
         count += changed;
     }
     control.setCount(count);

@@ -19,12 +19,6 @@ bool isChosen(MetaDataId destination, const ReprocessDecision &decision)
     return std::ranges::count(decision.destinations, destination) > 0;
 }
 
-bool lacksMessage(const DestinationFacts &destination)
-{
-    return destination.state == DestinationState::Unreached
-        || destination.state == DestinationState::Failed;
-}
-
 bool hasMessage(const DestinationFacts &destination)
 {
     return destination.state == DestinationState::Routed
@@ -34,7 +28,7 @@ bool hasMessage(const DestinationFacts &destination)
 // An edited copy is a correction, so it also goes where the original has failed further on.
 bool needsCorrection(const DestinationFacts &destination)
 {
-    return lacksMessage(destination) || destination.state == DestinationState::Routed;
+    return destination.lacksMessage() || destination.state == DestinationState::Routed;
 }
 
 ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRequest &choices)
@@ -45,8 +39,8 @@ ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRe
         if (choices.destinations)
             return isNamed(destination, choices);
         if (corrects)
-            return lacksMessage(destination) ? choices.results.contains(destination.result)
-                                             : needsCorrection(destination);
+            return destination.lacksMessage() ? choices.results.contains(destination.result)
+                                              : needsCorrection(destination);
         // Its sender may have chosen the destinations, and that choice has not had its effect yet.
         return message.state != MessageFacts::State::FailedAtSource
             || destination.state != DestinationState::Unwanted;
@@ -59,6 +53,50 @@ ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRe
     return decision;
 }
 
+bool isHeldBack(const std::optional<ReplacementReason> &replacement,
+                const ReprocessRequest &choices)
+{
+    return replacement && choices.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack;
+}
+
+// Returns the failures that a user can close without also closing one that is not possibly
+// replaced.
+std::vector<MetaDataId> replacedFailuresOf(const MessageFacts &message,
+                                           const ReprocessRequest &choices)
+{
+    std::vector<MetaDataId> failures;
+    bool areAllReplaced = true;
+    for (const DestinationFacts &destination : message.destinations) {
+        if (!destination.lacksMessage())
+            continue;
+        const bool isReplaced = destination.replacement && isNamed(destination, choices);
+        if (!isReplaced && destination.state == DestinationState::Unreached)
+            return {}; // Only one of the other failures says that it lacks the message.
+        if (isReplaced)
+            failures.push_back(destination.id);
+        areAllReplaced = areAllReplaced && isReplaced;
+    }
+
+    if (message.state == MessageFacts::State::FailedAtSource && areAllReplaced)
+        failures.push_back(sourceMetaDataId);
+    return failures;
+}
+
+// A channel can do all of its work in the source.
+ReprocessDecision chooseOnlySource(const MessageFacts &message, const ReprocessRequest &choices)
+{
+    ReprocessDecision decision{.replacement = message.replacement};
+    if (isHeldBack(message.replacement, choices)) {
+        decision.skip = ReprocessDecision::Skip::HeldBack;
+        return decision;
+    }
+
+    decision.groups = {SendResult::NotSent};
+    if (!choices.results.contains(SendResult::NotSent))
+        decision.skip = ReprocessDecision::Skip::NotChosen;
+    return decision;
+}
+
 ReprocessDecision chooseForRepair(const MessageFacts &message, const ReprocessRequest &choices)
 {
     using Skip = ReprocessDecision::Skip;
@@ -66,80 +104,111 @@ ReprocessDecision chooseForRepair(const MessageFacts &message, const ReprocessRe
         return {Skip::InProgress};
     if (message.state == MessageFacts::State::Resolved)
         return {Skip::Resolved};
+    if (message.state == MessageFacts::State::FailedAtSource
+        && std::ranges::none_of(message.destinations, &DestinationFacts::lacksMessage))
+        return chooseOnlySource(message, choices);
 
     ReprocessDecision decision;
-    // A channel can do all of its work in the source.
-    if (message.state == MessageFacts::State::FailedAtSource
-        && std::ranges::none_of(message.destinations, lacksMessage)) {
-        if (message.isRetransmitted)
-            return {.skip = Skip::Retransmitted, .isRetransmitted = true};
-        decision.groups = {SendResult::NotSent};
-        decision.skip = choices.results.contains(SendResult::NotSent) ? Skip::No : Skip::NotChosen;
-        return decision;
-    }
-
     bool isRouted = message.hasFailedLater;
     for (const DestinationFacts &destination : message.destinations) {
         if (!isNamed(destination, choices))
             continue;
         isRouted = isRouted || destination.state == DestinationState::Routed;
-        decision.isRetransmitted = decision.isRetransmitted
-            || destination.state == DestinationState::Retransmitted;
-        if (!lacksMessage(destination))
+        decision.replacement = std::max(decision.replacement, destination.replacement);
+        if (!destination.lacksMessage() || isHeldBack(destination.replacement, choices))
             continue;
+
         decision.groups.insert(destination.result);
         if (!choices.results.contains(destination.result))
             continue;
+
         decision.isOutdated = decision.isOutdated || destination.hasNewer;
         if (!destination.hasNewer || choices.outdated == ReprocessRequest::Outdated::Send)
             decision.destinations.push_back(destination.id);
     }
-    if (decision.destinations.empty())
-        decision.skip = !decision.groups.empty() ? Skip::NotChosen
-            : decision.isRetransmitted           ? Skip::Retransmitted
-            : isRouted                           ? Skip::Routed
-                                                 : Skip::Delivered;
+    if (!decision.destinations.empty())
+        return decision;
+
+    if (!decision.groups.empty())
+        decision.skip = Skip::NotChosen;
+    else if (decision.replacement)
+        decision.skip = Skip::HeldBack;
+    else
+        decision.skip = isRouted ? Skip::Routed : Skip::Delivered;
     return decision;
 }
 
-ReprocessDecision::Way chooseWay(const MessageFacts &message, const ReprocessRequest &choices,
-                                 const ReprocessDecision &decision)
+// Finds where the chosen destinations restart when they are repaired together. Say that 1 and 2
+// form a chain, and only their sends have failed. 1 sends its stored content again. 2 may have used
+// the response of 1, so it runs its filter, transformer and template again.
+void chooseStages(const MessageFacts &message, ReprocessDecision &decision)
 {
-    using Way = ReprocessDecision::Way;
-    // Overwriting an imported message would turn its remaining failures into this engine's own.
-    if (message.isImported)
-        return Way::Copy;
-    if (choices.target == ReprocessRequest::Target::Overwrite)
-        return Way::Overwrite;
-    if (!choices.isRepair())
-        return Way::Copy;
-    const auto needsScripts = [&decision](const DestinationFacts &destination) {
-        const auto isSentAgain = [&decision](MetaDataId id) { return isChosen(id, decision); };
-        return isSentAgain(destination.id)
-            && (!destination.canRepeat || std::ranges::any_of(destination.inputs, isSentAgain));
+    const auto runsAgain = [&decision](MetaDataId id) { return isChosen(id, decision); };
+    const auto passesOnInexactMaps = [&](MetaDataId id) {
+        const bool makesNewMaps = runsAgain(id) && !decision.repeatedSends.contains(id);
+        return message.inexactMaps.contains(id) && !makesNewMaps;
     };
-    return message.state != MessageFacts::State::FailedAtDestination || !decision.owed.empty()
-            || std::ranges::any_of(message.destinations, needsScripts)
-        ? Way::Overwrite
-        : Way::StoredContent;
+
+    decision.reason = RestartReason::SendFailed;
+    for (const DestinationFacts &destination : message.destinations) {
+        if (!runsAgain(destination.id))
+            continue;
+
+        RestartReason reason = destination.restart;
+        if (std::ranges::any_of(destination.preceding, runsAgain))
+            reason = std::max(reason, RestartReason::EarlierRepaired);
+
+        if (reason == RestartReason::SendFailed)
+            decision.repeatedSends.insert(destination.id);
+        else if (passesOnInexactMaps(sourceMetaDataId)
+                 || std::ranges::any_of(destination.preceding, passesOnInexactMaps))
+            reason = std::max(reason, RestartReason::NotStored);
+        decision.reason = std::max(decision.reason, reason);
+    }
+}
+
+void chooseWay(const MessageFacts &message, const ReprocessRequest &choices,
+               ReprocessDecision &decision)
+{
+    const bool asksForOverwrite = choices.target == ReprocessRequest::Target::Overwrite;
+    if (!choices.isRepair() || asksForOverwrite)
+        decision.reason = RestartReason::Requested;
+    else if (message.state == MessageFacts::State::FailedAtSource)
+        decision.reason = RestartReason::SourceFailed;
+    else if (message.isImported)
+        decision.reason = RestartReason::NotStored;
+    else
+        chooseStages(message, decision);
+
+    if (stageOf(decision.reason) != RestartStage::Source) {
+        decision.way = ReprocessDecision::Way::Restart;
+        return;
+    }
+
+    // Overwriting an imported message would turn its remaining failures into this engine's own.
+    const bool isInPlace = (choices.isRepair() || asksForOverwrite) && !message.isImported;
+    decision.way = isInPlace ? ReprocessDecision::Way::Overwrite : ReprocessDecision::Way::Copy;
+    decision.repeatedSends.clear();
 }
 
 void checkDecision(const MessageFacts &message, const ReprocessRequest &choices,
                    const ReprocessDecision &decision)
 {
     using Way = ReprocessDecision::Way;
-    // A repair adds no message, and nothing else skips the scripts.
+    // A repair adds no message, and nothing else skips the source.
     MILLRACE_CHECK(choices.isRepair() ? (decision.way == Way::Copy) == message.isImported
-                                      : decision.way != Way::StoredContent);
+                                      : decision.way != Way::Restart);
     for (const DestinationFacts &destination : message.destinations) {
-        const bool isOwed = std::ranges::count(decision.owed, destination.id) > 0;
+        const bool getsFailure = std::ranges::count(decision.leftUnreached, destination.id) > 0;
         const bool isSent = isChosen(destination.id, decision);
         // No destination is forgotten: it gets the message, or a failure remains to say so.
-        MILLRACE_CHECK(isOwed == (destination.state == DestinationState::Unreached && !isSent));
+        MILLRACE_CHECK(getsFailure
+                       == (destination.state == DestinationState::Unreached && !isSent));
         // A repair sends to no destination that has the message, or may have it, unless chosen.
         MILLRACE_CHECK(!choices.isRepair() || !isSent
-                       || (lacksMessage(destination) && isNamed(destination, choices)
-                           && choices.results.contains(destination.result)));
+                       || (destination.lacksMessage() && isNamed(destination, choices)
+                           && choices.results.contains(destination.result)
+                           && !isHeldBack(destination.replacement, choices)));
     }
 }
 
@@ -149,17 +218,21 @@ ReprocessDecision decideReprocessing(const MessageFacts &message, const Reproces
 {
     ReprocessDecision decision = choices.isRepair() ? chooseForRepair(message, choices)
                                                     : chooseForResend(message, choices);
+    if (decision.replacement)
+        decision.replacedFailures = replacedFailuresOf(message, choices);
     if (decision.skip != ReprocessDecision::Skip::No)
         return decision;
+
     for (const DestinationFacts &destination : message.destinations) {
         if (!isChosen(destination.id, decision)) {
             if (destination.state == DestinationState::Unreached)
-                decision.owed.push_back(destination.id);
+                decision.leftUnreached.push_back(destination.id);
         } else if (hasMessage(destination) || destination.result >= SendResult::MayHaveArrived) {
             decision.repeats.push_back(destination.id);
         }
     }
-    decision.way = chooseWay(message, choices, decision);
+
+    chooseWay(message, choices, decision);
     checkDecision(message, choices, decision);
     return decision;
 }

@@ -16,7 +16,6 @@ struct DestinationFacts
         Unwanted, ///< The message was not meant for it or was filtered, or its failure is closed.
         Unreached, ///< The open failure of an earlier connector has kept the message from it.
         Failed, ///< It has an open failure of its own.
-        Retransmitted, ///< It lacks the message, but a later one from the sender stands for that.
         Routed, ///< It has handed the message over, which has failed later on.
         Delivered, ///< It has sent or queued the message.
     };
@@ -25,9 +24,11 @@ struct DestinationFacts
     State state = State::Unreached;
     SendResult result = SendResult::NotSent; ///< Of all attempts.
     bool hasNewer = false; ///< Whether it has since sent a newer message with the same key.
-    bool canRepeat = false; ///< Whether only the send has failed, and its content is still valid.
-    /// The earlier destinations of its chain whose results may have gone into that content.
-    std::vector<MetaDataId> inputs = {};
+    RestartReason restart = RestartReason::NotStored; ///< If it were the only one to be repaired.
+    std::vector<MetaDataId> preceding = {}; ///< The destinations before it in its chain.
+    std::optional<ReplacementReason> replacement = {}; ///< Set if it is possibly replaced.
+
+    bool lacksMessage() const { return state == State::Unreached || state == State::Failed; }
 };
 
 /// What is known of a message.
@@ -38,27 +39,36 @@ struct MessageFacts
     State state = State::NoFailure;
     std::vector<DestinationFacts> destinations = {};
     bool hasFailedLater = false; ///< In another channel, in AS4 or in the publisher.
-    bool isRetransmitted = false; ///< Whether its sender has repeated it after an error.
+    /// Set if the failure of the source itself is possibly replaced.
+    std::optional<ReplacementReason> replacement = {};
     bool isImported = false;
+    std::set<MetaDataId> inexactMaps = {}; ///< See RunRecord::inexactMaps.
 };
 
 /// Where a message goes, and what the user should know about that.
 struct ReprocessDecision
 {
     /// Why the message is left out, if it is; see ReprocessPlan.
-    enum class Skip { No, Delivered, Resolved, InProgress, NotChosen, Routed, Retransmitted };
+    enum class Skip { No, Delivered, Resolved, InProgress, NotChosen, Routed, HeldBack };
     Skip skip = Skip::No;
 
-    enum class Way { StoredContent, Overwrite, Copy };
+    enum class Way {
+        Restart, ///< In place, without the source.
+        Overwrite, ///< In place, from Raw.
+        Copy,
+    };
     Way way = Way::Copy;
+    RestartReason reason = RestartReason::Requested; ///< That of the earliest stage.
     std::vector<MetaDataId> destinations = {};
+    std::set<MetaDataId> repeatedSends = {}; ///< Those of `destinations` that restart at the send.
     std::vector<MetaDataId> repeats = {}; ///< Those of `destinations` that have it, or may have.
     /// The Unreached ones that are left out. They get a failure of their own, because the one that
-    /// has stood for them may end.
-    std::vector<MetaDataId> owed = {};
+    /// has kept the message from them may end.
+    std::vector<MetaDataId> leftUnreached = {};
     std::set<SendResult> groups = {}; ///< See ReprocessPlan::groups.
     bool isOutdated = false; ///< See ReprocessPlan::outdated.
-    bool isRetransmitted = false; ///< See ReprocessPlan::retransmitted.
+    std::optional<ReplacementReason> replacement = {}; ///< See ReprocessPlan::possiblyReplaced.
+    std::vector<MetaDataId> replacedFailures = {}; ///< See ReprocessPlan::replacedFailures.
 };
 
 /// A pure function. Ignores which messages `choices` selects.

@@ -56,6 +56,8 @@ QJsonObject choicesToJson(const ReprocessRequest &request)
         {u"repairs"_s, request.recipients == ReprocessRequest::Recipients::Undelivered},
         {u"onlyChanged"_s, request.recipients == ReprocessRequest::Recipients::Changed},
         {u"results"_s, numbersToJson(request.results)},
+        {u"sendsPossiblyReplaced"_s,
+         request.possiblyReplaced == ReprocessRequest::PossiblyReplaced::Send},
         {u"leavesOutOutdated"_s, request.outdated == ReprocessRequest::Outdated::LeaveOut}};
     if (request.destinations)
         json.insert(u"destinations"_s, numbersToJson(*request.destinations));
@@ -77,6 +79,8 @@ ReprocessRequest choicesFromJson(const QJsonObject &json)
     request.results.clear();
     for (const QJsonValue result : json[u"results"].toArray())
         request.results.insert(SendResult(result.toInt()));
+    if (json[u"sendsPossiblyReplaced"].toBool())
+        request.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
     if (json[u"leavesOutOutdated"].toBool())
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
     if (json.contains(u"destinations"))

@@ -6,7 +6,7 @@
 #include "engine/channel/channel.h"
 #include "engine/message_jobs/message_audit.h"
 #include "engine/message_jobs/reprocess_planner.h"
-#include "engine/model/repair_records.h"
+#include "engine/model/run_record.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/message_router.h"
@@ -462,10 +462,10 @@ private:
             ++m_outcome.skipped;
             return {};
         }
-        const bool runsScripts = planned.decision.way != ReprocessDecision::Way::StoredContent;
+        const bool runsSource = planned.decision.way != ReprocessDecision::Way::Restart;
         ASSIGN_OR_RETURN(const MessageId sent, send(channelId, std::move(planned)));
         ++m_outcome.done;
-        m_outcome.scriptsRanAgain += runsScripts ? 1 : 0;
+        m_outcome.scriptsRanAgain += runsSource ? 1 : 0;
         // The caller takes this for a message of the channel that it has named first.
         m_outcome.lastMessageId = item.request == 0 ? sent : 0;
         m_done.push_back(item);
@@ -479,10 +479,10 @@ private:
     // Returns the message that has the result.
     Result<MessageId> send(const ChannelId &channelId, ReprocessStep step)
     {
-        step.input.inputId = step.repeated.inputId = ReprocessJobStore::inputId(m_job,
-                                                                                m_job.position);
-        if (step.decision.way == ReprocessDecision::Way::StoredContent) {
-            RETURN_IF_ERROR(m_owner.m_router.repeat(channelId, step.repeated));
+        step.input.inputId = step.restart.inputId = ReprocessJobStore::inputId(m_job,
+                                                                               m_job.position);
+        if (step.decision.way == ReprocessDecision::Way::Restart) {
+            RETURN_IF_ERROR(m_owner.m_router.restart(channelId, step.restart));
             return step.messageId;
         }
         ASSIGN_OR_RETURN(DispatchResult result,
@@ -578,11 +578,10 @@ Result<ReprocessPlanner> ReprocessJobs::plannerFor(MessageReader &reader,
     const ChannelId &id = request.messages.query.channelId;
     const auto deployed = m_deployments.channel(id);
     if (deployed && version == ReprocessRequest::Version::Deployed)
-        return ReprocessPlanner(reader, deployed->config(), deployed->compiled().basis.current(),
-                                request, m_channels.ids());
+        return ReprocessPlanner(reader, deployed->config(), deployed->compiled().inputs.current(),
+                                request);
     ASSIGN_OR_RETURN(const ChannelConfig saved, m_channels.config(id));
-    return ReprocessPlanner(reader, saved, m_compiler.contentBasis(saved), request,
-                            m_channels.ids());
+    return ReprocessPlanner(reader, saved, m_compiler.inputDigests(saved), request);
 }
 
 FairSemaphore &ReprocessJobs::turnOf(const ChannelId &id)
@@ -732,17 +731,16 @@ Result<DispatchResult> ReprocessJobs::sendEdited(const ChannelId &id, RawMessage
     if (!step && step.error().code != ErrorCode::NotFound
         && step.error().code != ErrorCode::Corrupt)
         return step.error();
-    // The maps of skipped destinations are left out too: it may be another patient's message now.
-    removeRunRecords(edited.sourceMap);
-    edited.sourceMap.insert(editedFromKey, Value(qint64(edited.reprocessing->messageId)));
+
+    RunRecord run;
     if (step) {
         edited.destinationIds = step->input.destinationIds;
         edited.reprocessing = step->input.reprocessing;
-        for (const QString &key : {MapKey::mayHaveArrivedAt, MapKey::earlierFailures}) {
-            if (step->input.sourceMap.contains(key))
-                edited.sourceMap.insert(key, step->input.sourceMap.value(key));
-        }
+        run = *step->input.run;
     }
+    run.isEdited = true;
+    edited.run = std::make_shared<const RunRecord>(std::move(run));
+    removeRunEntries(edited.sourceMap);
     return m_router.dispatch(id, std::move(edited), Channel::Admission::Forced);
 }
 

@@ -1,28 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/reprocess_planner.h"
 
-#include "engine/message_jobs/routed_copies.h"
-#include "engine/model/skipped_destination.h"
+#include "engine/message_jobs/restart_reasons.h"
 #include "engine/model/storage_settings.h"
+#include "engine/store/message_relatives.h"
 
-#include <QRegularExpression>
-
-#include <limits>
 #include <set>
 
 namespace millrace {
 
 namespace {
-
-// A message with its originals and copies, by ascending ID.
-using Family = std::vector<Message>;
-
-const ConnectorMessage *connectorAt(const Message &message, MetaDataId id)
-{
-    const auto found = std::ranges::find(message.connectorMessages, id,
-                                         &ConnectorMessage::metaDataId);
-    return found == message.connectorMessages.end() ? nullptr : &*found;
-}
 
 const Content *rawContentOf(const Message &message)
 {
@@ -31,16 +18,25 @@ const Content *rawContentOf(const Message &message)
 }
 
 // "Edit and resend" links its message to the original too, but may have made it another patient's.
-bool haveSameContent(const Message &a, const Message &b)
+bool haveSameInput(const Message &a, const Message &b)
 {
     const Content *first = rawContentOf(a);
     const Content *second = rawContentOf(b);
-    if (!first || !second || first->data == second->data)
+    if (!first || !second)
         return true;
-    // Each copy has its own attachment tokens.
+
     const Message &later = a.messageId > b.messageId ? a : b;
-    return !later.attachments.empty()
-        && later.connectorMessages.front().sourceMap.contains(MapKey::reprocessed);
+    const ConnectorMessage &laterSource = later.connectorMessages.front();
+    if (runOf(laterSource).isEdited) {
+        const auto variablesOf = [](const Message &each) {
+            return passedVariables(each.connectorMessages.front().sourceMap);
+        };
+        return first->data == second->data && variablesOf(a) == variablesOf(b);
+    }
+
+    const bool hasOwnTokens = !later.attachments.empty()
+        && laterSource.sourceMap.contains(MapKey::reprocessed);
+    return first->data == second->data || hasOwnTokens;
 }
 
 bool hasUnresolvedFailure(const Message &message)
@@ -48,70 +44,21 @@ bool hasUnresolvedFailure(const Message &message)
     return std::ranges::any_of(message.connectorMessages, isOpenFailure<ConnectorMessage>);
 }
 
-// Returns the newest member that a destination has sent or queued, or null.
-const Message *deliveryTo(const Family &family, MetaDataId destination)
-{
-    for (auto member = family.rbegin(); member != family.rend(); ++member) {
-        const ConnectorMessage *row = connectorAt(*member, destination);
-        if (row && row->status != MessageStatus::Error && row->status != MessageStatus::Filtered)
-            return &*member;
-    }
-    return nullptr;
-}
-
-bool isSkipped(const ConnectorMessage &source, MetaDataId destination)
-{
-    return std::ranges::count(skippedDestinations(source.sourceMap), destination,
-                              &SkippedDestination::metaDataId)
-        > 0;
-}
-
-// Returns whether an open failure has kept a message from a destination, which so has no row.
-bool isKeptFrom(const Message &message, MetaDataId destination)
-{
-    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
-    const auto isDeletedRow = [destination](const Continuation &next) {
-        return next.kind == Continuation::Kind::Removed && next.connector == destination;
-    };
-    if (!source || connectorAt(message, destination) || !hasUnresolvedFailure(message)
-        || std::ranges::any_of(message.continuations, isDeletedRow))
-        return false;
-    const ValueMap &map = source->sourceMap;
-    const bool hasSet = map.contains(MapKey::destinationSet); // Not in the storage mode Metadata.
-    const bool isInSet = !hasSet || listsConnector(map, MapKey::destinationSet, destination);
-    if (source->status != MessageStatus::Transformed) {
-        return (isOpenFailure(*source) || source->status == MessageStatus::Filtered)
-            && (listsConnector(map, MapKey::repairedConnectors, destination)
-                || (isInSet && !isSkipped(*source, destination)));
-    }
-    // A row that has completed leaves no record when it is deleted, but its response does.
-    if (!isInSet || source->responseMap.contains(u"d%1"_s.arg(destination)))
-        return false;
-    // The channel may have been edited since, but the set has the order in which the message ran.
-    const ConnectorMessage *before = nullptr;
-    for (const MetaDataId id : listedConnectors(map, MapKey::destinationSet)) {
-        if (id == destination)
-            break;
-        if (const ConnectorMessage *row = connectorAt(message, id))
-            before = row;
-    }
-    return before ? isOpenFailure(*before) : !hasSet;
-}
-
 // Returns whether a message has failed at its source, and none of the destinations that it was
 // received for is left. It is then for those that have replaced them.
 bool hasLostItsDestinations(const Message &message, const ChannelConfig &channel)
 {
     const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
-    return source && isOpenFailure(*source) && message.connectorMessages.size() == 1
-        && !source->sourceMap.contains(MapKey::skippedDestinations)
-        && std::ranges::none_of(listedConnectors(source->sourceMap, MapKey::destinationSet),
-                                [&channel](MetaDataId id) {
-                                    return channel.connector(id) && channel.connector(id)->enabled;
-                                });
+    const bool hasOnlyFailedSource = source && isOpenFailure(*source)
+        && message.connectorMessages.size() == 1 && runOf(*source).skipped.empty();
+    const auto isEnabled = [&channel](MetaDataId id) {
+        return channel.connector(id) && channel.connector(id)->enabled;
+    };
+    return hasOnlyFailedSource
+        && std::ranges::none_of(destinationSetOf(source->sourceMap), isEnabled);
 }
 
-bool hasOpenFailureAt(const Family &family, MetaDataId connector)
+bool hasOpenFailureAt(const MessageFamily &family, MetaDataId connector)
 {
     return std::ranges::any_of(family, [connector](const Message &member) {
         const ConnectorMessage *row = connectorAt(member, connector);
@@ -120,7 +67,8 @@ bool hasOpenFailureAt(const Family &family, MetaDataId connector)
 }
 
 // Returns whether a path has failed beyond the family's own rows, in a way that is `wanted`.
-bool hasFailedLater(const Family &family, const std::function<bool(const Continuation &)> &wanted)
+bool hasFailedLater(const MessageFamily &family,
+                    const std::function<bool(const Continuation &)> &wanted)
 {
     return std::ranges::any_of(family, [&wanted](const Message &member) {
         return std::ranges::any_of(member.continuations, [&wanted](const Continuation &next) {
@@ -131,136 +79,76 @@ bool hasFailedLater(const Family &family, const std::function<bool(const Continu
 }
 
 // Returns whether a destination that no member was delivered to is to get a changed output.
-bool isStillWantedAt(const Family &family, MetaDataId destination)
+bool isStillWantedAt(const MessageFamily &family, MetaDataId destination)
 {
-    bool isReached = false;
-    bool isClosed = false; // By a user, or by a message that was edited or routed in its place.
-    for (const Message &member : family) {
-        if (isKeptFrom(member, destination))
-            return true;
-        for (const MetaDataId id : {sourceMetaDataId, destination}) {
-            const ConnectorMessage *row = connectorAt(member, id);
-            isClosed = isClosed
-                || (row && row->resolvedBy
-                    && std::ranges::count(family, *row->resolvedBy, &Message::messageId) == 0);
-        }
-        isReached = isReached || connectorAt(member, destination);
-    }
-    const ConnectorMessage *source = connectorAt(family.front(), sourceMetaDataId);
-    if (hasOpenFailureAt(family, destination))
-        return true;
-    if (isClosed || isReached || !source)
-        return !isClosed;
-    // If it was in the set, its row has been deleted or the failure before it has been closed.
-    return !isSkipped(*source, destination)
-        && (source->status != MessageStatus::Transformed
-            || !listsConnector(source->sourceMap, MapKey::destinationSet, destination));
-}
-
-// Returns as much of a message as standsIn() needs.
-Message statusesOf(const MessageSummary &summary)
-{
-    Message message;
-    message.processed = summary.processed;
-    for (const ConnectorSummary &connector : summary.connectors) {
-        ConnectorMessage &row = message.connectorMessages.emplace_back();
-        row.metaDataId = connector.metaDataId;
-        row.status = connector.status;
-    }
-    return message;
-}
-
-// Returns whether a message that was sent in place of another has reached a destination, or still
-// owes it that.
-bool standsIn(const Message &later, MetaDataId destination)
-{
-    if (const ConnectorMessage *row = connectorAt(later, destination))
-        return row->status != MessageStatus::Filtered;
-    return !later.processed
-        || std::ranges::count(later.connectorMessages, MessageStatus::Error,
-                              &ConnectorMessage::status)
-        > 0;
-}
-
-// Returns whether `run` has come to the destination of `failed` after it. It has then not taken the
-// failure over only because that was still waiting in the queue.
-bool hasFollowed(const MessageSummary &run, const ConnectorMessage &failed)
-{
-    return std::ranges::any_of(run.connectors, [&failed](const ConnectorSummary &row) {
-        return row.metaDataId == failed.metaDataId && row.receivedDate > failed.receivedDate
-            && row.status != MessageStatus::Filtered;
-    });
-}
-
-bool mentions(const PropertyTree &tree, const QRegularExpression &pattern)
-{
-    return QString::fromUtf8(tree.text).contains(pattern)
-        || std::ranges::any_of(tree.children, [&pattern](const PropertyTree &child) {
-               return mentions(child, pattern);
-           });
-}
-
-bool hasResponseSteps(const ConnectorConfig &destination)
-{
-    return destination.responseTransformer && !destination.responseTransformer->steps.empty();
-}
-
-// Returns whether what `later` sends may depend on the send of `earlier`, in the same chain. A
-// wrong yes only makes the scripts run again.
-bool mayUseResultOf(const ConnectorConfig &later, const ConnectorConfig &earlier)
-{
-    if (earlier.transportName == "JavaScript Writer"_L1
-        || earlier.properties.flag("useScript", false) || hasResponseSteps(earlier))
-        return true;
-    const QRegularExpression response(uR"(responseMap|\$r\(|\bd%1\b)"_s.arg(earlier.metaDataId));
-    const auto readsResponse = [&response](const ScriptElement &element) {
-        return mentions(element.properties, response);
+    const auto wasKeptFromIt = [destination](const Message &member) {
+        return isKeptFrom(member, destination);
     };
-    return mentions(later.properties, response)
-        || std::ranges::any_of(later.filter.rules, readsResponse)
-        || std::ranges::any_of(later.transformer.steps, readsResponse);
-}
+    if (hasOpenFailureAt(family, destination) || std::ranges::any_of(family, wasKeptFromIt))
+        return true;
 
-// Returns whether only the send has failed, and the Sent content is what `basis` would make.
-bool canRepeat(const Message &message, const ConnectorMessage &row,
-               const ConnectorConfig &destination, const QString &basis)
-{
-    const DestinationSettings settings = DestinationSettings::from(destination.properties);
-    const bool transformsInQueue = settings.queueEnabled && settings.regenerateTemplate
-        && settings.includeFilterTransformer;
-    return isOpenFailure(row) && row.sendAttempts > 0 && row.sent && row.basis == basis
-        && !basis.isEmpty() && !transformsInQueue && row.damage.isEmpty()
-        && message.connectorMessages.front().damage.isEmpty();
-}
-
-// Returns the result of all attempts at a destination that have not ended as SENT.
-SendResult resultOfFailures(const Family &family, MetaDataId destination)
-{
-    SendResult result = SendResult::NotSent;
+    // By a user, or by a message that was edited or routed in its place.
+    const auto isClosedFromOutside = [&family](const ConnectorMessage *row) {
+        return row && row->resolvedBy
+            && std::ranges::count(family, *row->resolvedBy, &Message::messageId) == 0;
+    };
+    bool isReached = false;
     for (const Message &member : family) {
         const ConnectorMessage *row = connectorAt(member, destination);
-        if (row && row->status != MessageStatus::Sent)
-            result = std::max(result, row->sendResult);
-        const ConnectorMessage *source = connectorAt(member, sourceMetaDataId);
-        if (source && listsConnector(source->sourceMap, MapKey::mayHaveArrivedAt, destination))
-            result = std::max(result, SendResult::MayHaveArrived);
+        if (isClosedFromOutside(connectorAt(member, sourceMetaDataId)) || isClosedFromOutside(row))
+            return false;
+        isReached = isReached || row;
     }
-    return result;
+    const ConnectorMessage *source = connectorAt(family.front(), sourceMetaDataId);
+    if (isReached || !source)
+        return true;
+
+    // If the source has passed the message on to it, then its row has been deleted, or the failure
+    // before it has been closed.
+    const bool wasPassedOn = source->status == MessageStatus::Transformed
+        && std::ranges::count(destinationSetOf(source->sourceMap), destination) > 0;
+    return !wasPassedOn && !runOf(*source).skips(destination);
 }
 
-// The rows that say so may be overwritten or deleted before the next repair.
-void recordPossibleArrivals(const MessageFacts &facts, ValueMap &sourceMap)
+// Returns the latest output of a destination that its receiver has or may have, or null. An
+// overwrite keeps its ID but not its date, so the date decides.
+const ConnectorMessage *latestOutputAt(const MessageFamily &family, MetaDataId destination)
 {
-    std::vector<MetaDataId> ids = listedConnectors(sourceMap, MapKey::mayHaveArrivedAt);
-    for (const DestinationFacts &destination : facts.destinations) {
-        if (destination.result >= SendResult::MayHaveArrived
-            && std::ranges::count(ids, destination.id) == 0)
-            ids.push_back(destination.id);
+    const ConnectorMessage *latest = nullptr;
+    for (const Message &member : family) {
+        const ConnectorMessage *row = connectorAt(member, destination);
+        if (!row || row->status == MessageStatus::Filtered)
+            continue;
+        const bool mayHaveArrived = row->status != MessageStatus::Error
+            || row->sendResult >= SendResult::MayHaveArrived;
+        if (mayHaveArrived && (!latest || row->receivedDate >= latest->receivedDate))
+            latest = row;
     }
-    setListedConnectors(sourceMap, MapKey::mayHaveArrivedAt, ids);
+    return latest;
 }
 
-MessageFacts::State stateOf(const Family &family, const Message &message)
+DestinationFacts::State stateAt(const MessageFamily &family, MetaDataId id,
+                                const ChannelConfig &channel)
+{
+    using enum DestinationFacts::State;
+    const auto isHandedOver = [id](const Message &member) {
+        const ConnectorMessage *row = connectorAt(member, id);
+        return row && row->sendResult == SendResult::Routed;
+    };
+    if (deliveryTo(family, id) || std::ranges::any_of(family, isHandedOver)) {
+        const auto follows = [id](const Continuation &next) { return next.connector == id; };
+        return hasFailedLater(family, follows) ? Routed : Delivered;
+    }
+    if (hasOpenFailureAt(family, id))
+        return Failed;
+
+    const auto hasNotReachedIt = [&](const Message &member) {
+        return isKeptFrom(member, id) || hasLostItsDestinations(member, channel);
+    };
+    return std::ranges::any_of(family, hasNotReachedIt) ? Unreached : Unwanted;
+}
+
+MessageFacts::State stateOf(const MessageFamily &family, const Message &message)
 {
     using enum MessageFacts::State;
     if (!std::ranges::all_of(family, &Message::processed))
@@ -269,6 +157,7 @@ MessageFacts::State stateOf(const Family &family, const Message &message)
         return FailedAtSource;
     if (std::ranges::any_of(family, hasUnresolvedFailure))
         return FailedAtDestination;
+
     const bool hadFailed = std::ranges::any_of(
         message.connectorMessages, [](const ConnectorMessage &row) {
             return row.status == MessageStatus::Error && row.sendResult != SendResult::Routed;
@@ -276,143 +165,15 @@ MessageFacts::State stateOf(const Family &family, const Message &message)
     return hadFailed ? Resolved : NoFailure;
 }
 
-// Returns the Reprocessing::repaired of a run that takes over the failures of `failed`.
-std::vector<MetaDataId> repairedBy(const ReprocessDecision &decision, const Family &failed,
-                                   const Message &message)
+Result<void> checkRawContent(const Message &message)
 {
-    std::vector<MetaDataId> repaired = decision.owed;
-    // An overwrite keeps the rows of the other destinations.
-    if (decision.way == ReprocessDecision::Way::Overwrite)
-        std::erase_if(repaired, [&message](MetaDataId id) { return connectorAt(message, id); });
-    if (hasOpenFailureAt(failed, sourceMetaDataId))
-        repaired.push_back(sourceMetaDataId);
-    for (const MetaDataId id : decision.destinations) {
-        // Its own failure has been replaced by one that has kept the message from it.
-        const auto hadFailed = [id](const Message &member) {
-            return isKeptFrom(member, id)
-                && listsConnector(member.connectorMessages.front().sourceMap,
-                                  MapKey::repairedConnectors, id);
-        };
-        if (hasOpenFailureAt(failed, id) || std::ranges::any_of(failed, hadFailed))
-            repaired.push_back(id);
-    }
-    return repaired;
-}
-
-// Returns the earlier attempts of a message after the source and `replaced` have been overwritten.
-std::vector<EarlierAttempt> attemptsAfterOverwrite(
-    const Message &message, const std::optional<std::vector<MetaDataId>> &replaced)
-{
-    std::vector<EarlierAttempt> attempts = message.connectorMessages.front().earlierAttempts;
-    for (const ConnectorMessage &row : message.connectorMessages) {
-        if (row.status == MessageStatus::Error
-            && (row.isSource() || !replaced || std::ranges::count(*replaced, row.metaDataId) > 0))
-            attempts.push_back(attemptOf(row));
-    }
-    return attempts;
-}
-
-// Adds the failures that were closed in favor of a message, and that `connectors` have yet to
-// answer for by routing it.
-void addInheritedFailures(const ConnectorMessage &source, std::vector<MetaDataId> connectors,
-                          std::vector<EarlierFailure> &failures)
-{
-    if (isOpenFailure(source))
-        connectors.push_back(sourceMetaDataId);
-    for (const EarlierFailure &inherited : earlierFailures(source.sourceMap)) {
-        for (const MetaDataId id : connectors) {
-            const auto isSame = [&](const EarlierFailure &known) {
-                return known.via == id && known.channelId == inherited.channelId
-                    && known.messageId == inherited.messageId;
-            };
-            if ((inherited.via == id || inherited.via == EarlierFailure::anyConnector)
-                && std::ranges::none_of(failures, isSame))
-                failures.emplace_back(inherited).via = id;
-        }
-    }
-}
-
-ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
-{
-    const auto stored = [](const Value &value) { return mapToStored({{QString(), value}}); };
-    ValueMap changed;
-    for (auto entry = after.begin(); entry != after.end(); ++entry) {
-        if (!before.contains(entry.key()) || stored(before[entry.key()]) != stored(entry.value()))
-            changed.insert(entry.key(), entry.value());
-    }
-    return changed;
-}
-
-// The rest of a destination's maps came from the connectors before it, which may now run again
-// and set other values.
-SkippedDestination contributionOf(const Message &message, MetaDataId destination)
-{
-    const ConnectorMessage &row = *connectorAt(message, destination);
-    const ConnectorMessage *before = &message.connectorMessages.front();
-    for (const ConnectorMessage &other : message.connectorMessages) {
-        if (!other.isSource() && other.chainId == row.chainId && other.orderId < row.orderId
-            && (before->isSource() || other.orderId > before->orderId))
-            before = &other;
-    }
-    // The source's stored response map has the entries of all destinations.
-    return {.metaDataId = destination,
-            .channelMap = entriesChangedSince(before->channelMap, row.channelMap),
-            .responseMap = entriesChangedSince(
-                before->isSource() ? ValueMap() : before->responseMap, row.responseMap)};
-}
-
-// Adds to the source map what the destinations that have the message left for those that get it.
-void addSkippedMaps(const Family &family, const ChannelConfig &channel, ReprocessStep &step)
-{
-    const std::vector<SkippedDestination> inherited = skippedDestinations(step.input.sourceMap);
-    std::vector<SkippedDestination> skipped;
-    for (const auto &chain : destinationChains(channel)) {
-        bool isIncomplete = false;
-        for (const ChainPosition &position : chain) {
-            const MetaDataId id = position.metaDataId;
-            const auto known = std::ranges::find(inherited, id, &SkippedDestination::metaDataId);
-            const Message *delivery = deliveryTo(family, id);
-            if (std::ranges::count(step.decision.destinations, id) > 0) {
-                step.lacksMaps = step.lacksMaps || isIncomplete;
-            } else if (delivery) {
-                // After an overwrite, the maps of the source are no longer those that it began
-                // with.
-                const bool isKnown = known != inherited.end() && !known->responseMap.isEmpty()
-                    && delivery->messageId == step.messageId;
-                skipped.push_back(isKnown ? *known : contributionOf(*delivery, id));
-                isIncomplete = isIncomplete
-                    || !skipped.back().responseMap.contains(u"d%1"_s.arg(id));
-            } else if (known != inherited.end()) {
-                skipped.push_back(*known);
-            }
-        }
-    }
-    setSkippedDestinations(step.input.sourceMap, skipped);
-}
-
-Result<std::vector<MessageSummary>> copiesOf(MessageReader &reader, const ChannelId &channel,
-                                             MessageId id)
-{
-    MessageQuery query;
-    query.channelId = channel;
-    query.originalId = {id, id};
-    query.limit = std::numeric_limits<int>::max() / 2;
-    ASSIGN_OR_RETURN(MessagePage page, reader.find(query));
-    // The original of an imported message is elsewhere.
-    std::erase_if(page.messages, [](const MessageSummary &copy) { return !copy.originalId; });
-    return std::move(page.messages);
-}
-
-// Returns whether an earlier channel has made a copy of a message that has led to `id`.
-Result<bool> wasResentUpstream(MessageReader &reader, const ChannelId &channel, MessageId id)
-{
-    ASSIGN_OR_RETURN(const auto route, routeOf(reader, channel, id));
-    for (const MessageOrigin &place : route) {
-        ASSIGN_OR_RETURN(const auto copies, copiesOf(reader, place.channelId, place.messageId));
-        if (!copies.empty())
-            return true;
-    }
-    return false;
+    // Damage at a destination does not matter, and reprocessing is the way to repair it.
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    if (source && !source->damage.isEmpty())
+        return Error{ErrorCode::Corrupt, source->damage};
+    if (!source || !source->raw)
+        return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
+    return {};
 }
 
 } // namespace
@@ -421,20 +182,16 @@ Result<bool> wasResentUpstream(MessageReader &reader, const ChannelId &channel, 
 struct ReprocessPlanner::Subject
 {
     Message message;
-    Family family = {}; // Includes `message`. For a repair, there is no other.
+    MessageFamily family = {}; // What the new run replaces. For a repair, that is only `message`.
+    MessageFamily withCopies = {}; // Also has the runs that a repair takes skipped responses from.
     MessageId original = 0; // The oldest stored message that it is a copy of, or itself.
     Timestamp originalReceived = 0;
-    Family retries = {}; // Equal messages from its sender whose failures it takes over.
-    Family later = {}; // What its sender has sent in its place since: retries, or corrections.
-    bool isDiverted = false; // Whether such a correction has gone to another channel.
-    std::vector<MessageSummary> otherRuns = {}; // Its originals and copies, for a repair.
-    std::set<MetaDataId> passedOn = {}; // The destinations for which a copy answers.
 };
 
-Result<std::vector<Message>> ReprocessPlanner::loadFamily(const Message &selected) const
+Result<MessageFamily> ReprocessPlanner::loadFamily(const Message &selected) const
 {
     const MessageId id = selected.messageId;
-    Family family;
+    MessageFamily family;
     std::set<MessageId> seen;
     std::vector<MessageId> pending{id};
     while (!pending.empty()) {
@@ -442,12 +199,14 @@ Result<std::vector<Message>> ReprocessPlanner::loadFamily(const Message &selecte
         pending.pop_back();
         if (!seen.insert(next).second)
             continue;
+
         Result<Message> member = next == id ? selected : m_reader.load(m_channel.id, next);
         if (!member && member.error().code != ErrorCode::NotFound)
             return member.error();
-        if (member && !haveSameContent(selected, *member))
+        if (member && !haveSameInput(selected, *member))
             continue;
-        ASSIGN_OR_RETURN(const auto copies, copiesOf(m_reader, m_channel.id, next));
+
+        ASSIGN_OR_RETURN(const auto copies, Relatives::copiesOf(m_reader, m_channel.id, next));
         for (const MessageSummary &copy : copies) // These can outlive their original.
             pending.push_back(copy.messageId);
         if (member && member->originalId && !member->importId)
@@ -455,13 +214,14 @@ Result<std::vector<Message>> ReprocessPlanner::loadFamily(const Message &selecte
         if (member)
             family.push_back(std::move(*member));
     }
+
     std::ranges::sort(family, {}, &Message::messageId);
     return family;
 }
 
-Result<std::vector<Message>> ReprocessPlanner::loadSuccessors(const Message &message) const
+Result<MessageFamily> ReprocessPlanner::loadSuccessors(const Message &message) const
 {
-    Family found{message};
+    MessageFamily found{message};
     for (size_t at = 0; at < found.size(); ++at) {
         for (const ConnectorMessage &row : std::vector(found[at].connectorMessages)) {
             if (!isTakenOver(row.resolvedBy)
@@ -484,7 +244,8 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
     Subject subject;
     Message &message = subject.message;
     ASSIGN_OR_RETURN(message, m_reader.load(m_channel.id, id));
-    Family successors;
+
+    MessageFamily successors;
     if (m_request.isRepair() || isEdited) {
         ASSIGN_OR_RETURN(successors, loadSuccessors(message));
     }
@@ -494,59 +255,27 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
         if (!hasUnresolvedFailure(message) && holder != successors.end())
             message = *holder;
     }
-    subject.family = {message};
-    if (!m_request.isRepair() || message.originalId) {
-        ASSIGN_OR_RETURN(subject.family, loadFamily(message));
+
+    subject.withCopies = {message};
+    if (!m_request.isRepair() || message.originalId || !successors.empty()) {
+        ASSIGN_OR_RETURN(subject.withCopies, loadFamily(message));
     }
-    subject.original = subject.family.front().messageId;
-    subject.originalReceived = subject.family.front().receivedDate;
+    subject.original = subject.withCopies.front().messageId;
+    subject.originalReceived = subject.withCopies.front().receivedDate;
     if (m_request.isRepair()) {
+        // What the originals of a copy have left is in its record, unless the copy was edited.
+        std::erase_if(subject.withCopies, [&message](const Message &member) {
+            return member.messageId < message.messageId;
+        });
         subject.family = {message};
-    } else {
-        for (Message &successor : successors) {
-            if (std::ranges::count(subject.family, successor.messageId, &Message::messageId) == 0)
-                subject.family.push_back(std::move(successor));
-        }
-    }
-    if (m_request.isRepair() && hasOpenFailureAt(subject.family, sourceMetaDataId)) {
-        // Version 1.1 left this failure open until its copies had reached all destinations.
-        ASSIGN_OR_RETURN(const auto copies, copiesOf(m_reader, m_channel.id, message.messageId));
-        for (const MessageSummary &copy : copies) {
-            for (const ConnectorSummary &row : copy.connectors) {
-                if (copy.receivedDate >= message.connectorMessages.front().receivedDate)
-                    subject.passedOn.insert(row.metaDataId);
-            }
-        }
-    }
-    if (!(m_request.isRepair() || isEdited) || !hasUnresolvedFailure(message))
         return subject;
-    // A resend upstream has not closed a failure that came later, nor any in version 1.1.
-    if (!isEdited) {
-        ASSIGN_OR_RETURN(subject.otherRuns, otherRunsOf(m_reader, m_channel.id, message.messageId));
-        ASSIGN_OR_RETURN(const auto rerouted,
-                         routedInPlaceOf(m_reader, m_channel.id, message.messageId, m_allChannels));
-        std::ranges::transform(rerouted.messages, std::back_inserter(subject.later), statusesOf);
-        subject.isDiverted = rerouted.isDiverted;
     }
-    ASSIGN_OR_RETURN(const bool wasResent,
-                     wasResentUpstream(m_reader, m_channel.id, message.messageId));
-    const bool wasAnswered = wasAnsweredWithError(message, m_channel);
-    if (!wasResent && !wasAnswered)
-        return subject;
-    ASSIGN_OR_RETURN(Family equal, m_retransmissions.find(message));
-    for (Message &other : equal) {
-        bool isRerouted = false;
-        if (wasResent) {
-            ASSIGN_OR_RETURN(isRerouted,
-                             areRoutedFromOneOriginal(m_reader, m_channel.id, message.messageId,
-                                                      other.messageId));
-        }
-        if (!isEdited && other.messageId > message.messageId
-            && (isRerouted || (wasAnswered && !other.originalId)))
-            subject.later.push_back(std::move(other));
-        else if (hasUnresolvedFailure(other)
-                 && (isRerouted || (wasAnswered && wasAnsweredWithError(other, m_channel))))
-            subject.retries.push_back(std::move(other));
+
+    // A second correction takes the failure over from the first.
+    subject.family = subject.withCopies;
+    for (Message &successor : successors) {
+        if (std::ranges::count(subject.family, successor.messageId, &Message::messageId) == 0)
+            subject.family.push_back(std::move(successor));
     }
     return subject;
 }
@@ -568,10 +297,11 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
         if (!copies && copies.error().code == ErrorCode::NotFound)
             break;
         RETURN_IF_ERROR(copies);
+
         for (const MessageId copy : *copies) {
             // plan() reports a message that cannot be read.
             const Result<Message> message = m_reader.load(m_channel.id, copy);
-            const Result<Family> family = message ? loadFamily(*message) : message.error();
+            const Result<MessageFamily> family = message ? loadFamily(*message) : message.error();
             if (!family)
                 continue;
             originals[copy] = family->front().messageId;
@@ -581,6 +311,7 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
             }
         }
     }
+
     const auto originalOf = [&originals](MessageId id) {
         const auto found = originals.find(id);
         return found == originals.end() ? id : found->second;
@@ -609,21 +340,11 @@ std::vector<MetaDataId> ReprocessPlanner::requestedDestinations() const
 Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId id) const
 {
     ASSIGN_OR_RETURN(const Message message, m_reader.load(m_channel.id, id));
-    ASSIGN_OR_RETURN(const Family family, loadFamily(message));
+    ASSIGN_OR_RETURN(const MessageFamily family, loadFamily(message));
+
     std::map<MetaDataId, MessageId> outputs;
     for (const MetaDataId destination : requestedDestinations()) {
-        // The latest that the receiver has or may have. An overwrite keeps its ID, but not its
-        // date.
-        const ConnectorMessage *latest = nullptr;
-        for (const Message &member : family) {
-            const ConnectorMessage *row = connectorAt(member, destination);
-            if (row && row->status != MessageStatus::Filtered
-                && (row->status != MessageStatus::Error
-                    || row->sendResult >= SendResult::MayHaveArrived)
-                && (!latest || row->receivedDate >= latest->receivedDate))
-                latest = row;
-        }
-        if (latest) {
+        if (const ConnectorMessage *latest = latestOutputAt(family, destination)) {
             outputs[destination] = latest->messageId;
         } else if (isStillWantedAt(family, destination)) {
             outputs[destination] = family.front().messageId;
@@ -636,11 +357,24 @@ Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId 
     return outputs;
 }
 
+Result<bool> ReprocessPlanner::mayScriptActDifferently(MessageId id, MetaDataId destination) const
+{
+    const ConnectorConfig &config = *m_channel.connector(destination);
+    if (config.transportName != "JavaScript Writer"_L1
+        && !config.properties.flag("useScript", false))
+        return false;
+
+    ASSIGN_OR_RETURN(const Message message, m_reader.load(m_channel.id, id));
+    const ConnectorMessage *row = connectorAt(message, destination);
+    return row && row->sendAttempts > 0 && runOf(*row).sharedInputs != m_inputs.shared;
+}
+
 Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop_token &stop)
 {
     const std::optional<QString> &wanted = m_request.keyColumn;
     if (!m_request.isRepair() || (wanted && wanted->isEmpty()))
         return QString();
+
     const auto column = std::ranges::find_if(
         m_channel.metaDataColumns, [&wanted](const MetaDataColumn &each) {
             return wanted ? each.name.compare(*wanted, Qt::CaseInsensitive) == 0
@@ -653,6 +387,7 @@ Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop
             ErrorCode::Invalid,
             u"Channel \"%1\" has no custom metadata column %2"_s.arg(m_channel.name, *wanted)};
     }
+
     const Result<Subject> first = loadSubject(oldest); // plan() reports a failure.
     ASSIGN_OR_RETURN(m_newer,
                      NewerDeliveries::read(m_reader, m_channel.id, column->name,
@@ -667,25 +402,23 @@ Result<bool> ReprocessPlanner::isKeptByTarget(const ConnectorMessage &row,
     // The destination's scripts may have routed to other channels, so those count only if the
     // target is a template.
     const ChannelId named = writer.properties.trimmed("channelId");
-    MessageQuery query;
-    query.routedFrom = MessageOrigin{m_channel.id, row.messageId};
-    for (const ChannelId &target : named.contains(u'$') ? m_allChannels : std::vector{named}) {
-        query.channelId = target;
-        const Result<MessagePage> page = m_reader.find(query);
-        if (!page && page.error().code == ErrorCode::NotFound)
-            continue;
-        RETURN_IF_ERROR(page);
-        for (const MessageSummary &routed : page->messages) {
-            // An older one belongs to an earlier run that has been overwritten.
-            if (routed.origin->metaDataId != row.metaDataId
-                || routed.receivedDate < row.receivedDate)
-                continue;
-            const MessageOutcome outcome = routed.outcome();
-            const bool canBeRepaired = routed.rawSize >= 0;
-            if (outcome != MessageOutcome::Filtered
-                && (outcome != MessageOutcome::Failed || canBeRepaired))
-                return true;
-        }
+    std::vector<ChannelId> targets{named};
+    if (named.contains(u'$')) {
+        ASSIGN_OR_RETURN(targets, m_reader.routingTargets(m_channel.id));
+    }
+
+    const auto isKept = [](const MessageSummary &routed) {
+        const MessageOutcome outcome = routed.outcome();
+        const bool canBeRepaired = routed.rawSize >= 0;
+        return outcome != MessageOutcome::Filtered
+            && (outcome != MessageOutcome::Failed || canBeRepaired);
+    };
+    const MessageOrigin sender{m_channel.id, row.messageId, row.metaDataId};
+    for (const ChannelId &target : targets) {
+        ASSIGN_OR_RETURN(const auto routed,
+                         Relatives::routedBy(m_reader, sender, target, row.receivedDate));
+        if (std::ranges::any_of(routed, isKept))
+            return true;
     }
     return false;
 }
@@ -693,63 +426,36 @@ Result<bool> ReprocessPlanner::isKeptByTarget(const ConnectorMessage &row,
 Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
                                                    const ConnectorConfig &destination) const
 {
-    using enum DestinationFacts::State;
-    const Family &family = subject.family;
-    const MetaDataId id = destination.metaDataId;
-    // The pruner has removed the message that failed, so nothing says who has received it.
-    if (hasFailedLater(family, [id](const Continuation &next) {
-            return next.connector == id && next.kind == Continuation::Kind::Removed;
-        }))
-        return DestinationFacts{id, Failed, SendResult::MayHaveArrived};
-    DestinationFacts facts{id, Unwanted, resultOfFailures(family, id)};
-    const bool isHandedOver = std::ranges::any_of(family, [id](const Message &member) {
-        const ConnectorMessage *row = connectorAt(member, id);
-        return row && row->sendResult == SendResult::Routed;
-    });
-    if (deliveryTo(family, id) || isHandedOver) {
-        const auto follows = [id](const Continuation &next) { return next.connector == id; };
-        facts.state = hasFailedLater(family, follows) ? Routed : Delivered;
-        return facts;
-    }
-    if (hasOpenFailureAt(family, id)) {
-        facts.state = Failed;
-    } else if (std::ranges::any_of(family,
-                                   [&](const Message &member) {
-                                       return isKeptFrom(member, id)
-                                           || hasLostItsDestinations(member, m_channel);
-                                   })
-               && !subject.passedOn.contains(id)) {
-        facts.state = Unreached;
-    } else {
-        return facts;
-    }
     const Message &message = subject.message;
-    const ConnectorMessage *row = connectorAt(message, id);
-    const auto supersedes = [row](const MessageSummary &run) {
-        return row && hasFollowed(run, *row);
+    const MetaDataId id = destination.metaDataId;
+    DestinationFacts facts{.id = id, .preceding = precedingInChain(m_channel, id)};
+
+    // The pruner has removed the message that failed, so nothing says who has received it.
+    const auto isPruned = [id](const Continuation &next) {
+        return next.connector == id && next.kind == Continuation::Kind::Removed;
     };
-    if (subject.isDiverted
-        || std::ranges::any_of(subject.later, [id](const Message &m) { return standsIn(m, id); })
-        || std::ranges::any_of(subject.otherRuns, supersedes)) {
-        facts.state = Retransmitted;
+    if (hasFailedLater(subject.family, isPruned)) {
+        facts.state = DestinationFacts::State::Failed;
+        facts.result = SendResult::MayHaveArrived;
         return facts;
     }
-    facts.result = std::max(facts.result, resultOfFailures(subject.retries, id));
+
+    facts.state = stateAt(subject.family, id, m_channel);
+    for (const Message &member : subject.family)
+        facts.result = std::max(facts.result, resultOfFailures(member, id));
+    if (!facts.lacksMessage())
+        return facts;
+
+    facts.restart = restartReasonAt(message, destination, m_channel, m_inputs);
     if (const ConnectorMessage *source = connectorAt(message, sourceMetaDataId))
         facts.hasNewer = m_newer.exist(source->metaData, id, subject.original);
-    if (!row)
-        return facts;
-    if (row->status == MessageStatus::Error && destination.transportName == "Channel Writer"_L1) {
+
+    const ConnectorMessage *row = connectorAt(message, id);
+    if (row && row->status == MessageStatus::Error
+        && destination.transportName == "Channel Writer"_L1) {
         ASSIGN_OR_RETURN(const bool isKept, isKeptByTarget(*row, destination));
-        facts.state = isKept ? Routed : facts.state;
-    }
-    facts.canRepeat = canRepeat(message, *row, destination, m_basis);
-    for (const ConnectorMessage &other : message.connectorMessages) {
-        const ConnectorConfig *earlier = m_channel.connector(other.metaDataId);
-        if (facts.canRepeat && !other.isSource() && isOpenFailure(other) && earlier
-            && other.chainId == row->chainId && other.orderId < row->orderId
-            && mayUseResultOf(destination, *earlier))
-            facts.inputs.push_back(other.metaDataId);
+        if (isKept)
+            facts.state = DestinationFacts::State::Routed;
     }
     return facts;
 }
@@ -759,85 +465,135 @@ Result<MessageFacts> ReprocessPlanner::factsOf(const Subject &subject) const
     MessageFacts facts{stateOf(subject.family, subject.message)};
     facts.hasFailedLater = hasFailedLater(subject.family,
                                           [](const Continuation &) { return true; });
-    facts.isRetransmitted = subject.isDiverted
-        || std::ranges::any_of(subject.later, [](const Message &later) {
-                                return standsIn(later, sourceMetaDataId);
-                            });
     facts.isImported = subject.message.importId.has_value();
+    facts.inexactMaps = sourceRunOf(subject.message).inexactMaps;
+
+    std::vector<MetaDataId> lacking;
     for (const ConnectorConfig &destination : m_channel.destinations) {
-        if (destination.enabled) {
-            ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(subject, destination));
-        }
+        if (!destination.enabled)
+            continue;
+        ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(subject, destination));
+        if (facts.destinations.back().lacksMessage())
+            lacking.push_back(destination.metaDataId);
+    }
+    if (!m_request.isRepair())
+        return facts;
+
+    if (lacking.empty() && facts.state == MessageFacts::State::FailedAtSource)
+        lacking.push_back(sourceMetaDataId);
+    ASSIGN_OR_RETURN(const auto replaced, m_replacements.find(subject.message, m_channel, lacking));
+    for (const auto &[id, reason] : replaced) {
+        if (id == sourceMetaDataId)
+            facts.replacement = reason;
+        else
+            std::ranges::find(facts.destinations, id, &DestinationFacts::id)->replacement = reason;
     }
     return facts;
 }
 
-Result<void> ReprocessPlanner::addInput(const Subject &subject, const MessageFacts &facts,
-                                        ReprocessStep &step) const
+Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &step) const
 {
-    using Way = ReprocessDecision::Way;
     const Message &message = subject.message;
     const ReprocessDecision &decision = step.decision;
-    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
-    // Damage at a destination does not matter, and reprocessing is the way to repair it.
-    if (source && !source->damage.isEmpty())
-        return Error{ErrorCode::Corrupt, source->damage};
-    if (!source || !source->raw)
-        return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
-    const bool overwrites = decision.way == Way::Overwrite;
+    RETURN_IF_ERROR(checkRawContent(message));
+    const bool overwrites = decision.way == ReprocessDecision::Way::Overwrite;
     if (overwrites && !StorageSettings::forMode(m_channel.storageMode).storeRaw) {
         return Error{ErrorCode::Invalid,
                      u"its raw content would be lost, because the channel no longer stores any"_s};
     }
 
-    Family failed = subject.family;
-    failed.insert(failed.end(), subject.retries.begin(), subject.retries.end());
-    std::vector<MessageId> copies;
-    for (const Message &member : failed) {
-        if (member.messageId != message.messageId)
-            copies.push_back(member.messageId);
+    // As in OIE, a plain resend does not see the maps of the destinations that it leaves out. Nor
+    // does an edited copy, which may be another patient's message now.
+    const auto run = std::make_shared<RunRecord>(
+        recordOfNextRun(message, subject.family, decision, m_channel));
+    const bool isPlainResend = m_request.recipients == ReprocessRequest::Recipients::All
+        && decision.destinations == requestedDestinations();
+    if (isPlainResend) {
+        for (const SkippedDestination &skipped : runOf(message.connectorMessages.front()).skipped) {
+            if (std::ranges::count(decision.destinations, skipped.metaDataId) == 0)
+                run->skipped.push_back(skipped);
+        }
+    } else if (m_request.recipients != ReprocessRequest::Recipients::Edited) {
+        SkippedMaps maps = skippedMapsOf(message, subject.withCopies, decision.destinations,
+                                         m_channel);
+        run->skipped = std::move(maps.skipped);
+        step.lacksMaps = maps.isIncomplete && decision.reason != RestartReason::SendFailed;
     }
-    std::vector<EarlierFailure> below;
-    if (facts.hasFailedLater) {
-        std::vector<MessageId> runs;
-        for (const Message &member : subject.family)
-            runs.push_back(member.messageId);
-        ASSIGN_OR_RETURN(below, failuresBelow(m_reader, m_channel.id, runs));
-    }
-    if (m_request.isRepair())
-        addInheritedFailures(*source, decision.destinations, below);
-    // A Channel Writer has one route, even if a correction has changed its target.
-    for (EarlierFailure &failure : below) {
-        const ConnectorConfig *via = m_channel.connector(failure.via);
-        if (via && via->transportName == "Channel Writer"_L1 && via->transformer.steps.empty()
-            && via->filter.rules.empty() && !hasResponseSteps(*via))
-            failure.nextChannel.clear();
-    }
-    if (decision.way == Way::StoredContent) {
-        step.repeated = {message, decision.destinations, copies};
-        setEarlierFailures(step.repeated.message.connectorMessages.front().sourceMap, below);
+
+    ConnectorSet replaced(decision.destinations.begin(), decision.destinations.end());
+    if (decision.way == ReprocessDecision::Way::Restart) {
+        step.restart = {message, decision.repeatedSends, m_inputs};
+        ConnectorMessage &source = step.restart.message.connectorMessages.front();
+        source.run = run;
+        source.earlierAttempts = attemptsAfterReplacing(message, replaced);
         return {};
     }
 
     RawMessage &input = step.input;
-    input.content = source->raw->data;
-    input.sourceMap = source->sourceMap;
+    input.content = rawContentOf(message)->data;
+    input.sourceMap = message.connectorMessages.front().sourceMap;
     input.sourceMap.remove(MapKey::destinationSet);
     input.sourceMap.insert(MapKey::reprocessed, true);
     input.sourceMap.insert(MapKey::replaced, overwrites);
-    setEarlierFailures(input.sourceMap, below);
-    recordPossibleArrivals(facts, input.sourceMap);
-    const bool resendsAll = m_request.recipients == ReprocessRequest::Recipients::All
-        && decision.destinations == requestedDestinations();
-    input.destinationIds = resendsAll ? m_request.destinations : decision.destinations;
-    input.reprocessing = Reprocessing{
-        message.messageId,
-        overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage, copies,
-        repairedBy(decision, failed, message),
-        overwrites ? attemptsAfterOverwrite(message, input.destinationIds)
-                   : std::vector<EarlierAttempt>()};
-    if (!resendsAll)
-        addSkippedMaps(subject.family, m_channel, step);
+    input.destinationIds = isPlainResend ? m_request.destinations : decision.destinations;
+    input.run = run;
+
+    Reprocessing &reprocessing = input.reprocessing.emplace(Reprocessing{message.messageId});
+    for (const Message &member : subject.family) {
+        if (member.messageId != message.messageId)
+            reprocessing.copies.push_back(member.messageId);
+    }
+    if (overwrites) {
+        for (const ConnectorMessage &row : message.connectorMessages) {
+            if (row.isSource() || !input.destinationIds)
+                replaced.insert(row.metaDataId);
+        }
+        reprocessing.target = Reprocessing::Target::Overwrite;
+        reprocessing.earlierAttempts = attemptsAfterReplacing(message, replaced);
+    }
+    return {};
+}
+
+Result<ReprocessStep::Routes> ReprocessPlanner::routesOfScripts(const ConnectorMessage &row) const
+{
+    // A preprocessor that has failed has not counted its routes.
+    ReprocessStep::Routes routes;
+    if (row.routes == 0 && !(row.isSource() && row.status == MessageStatus::Error))
+        return routes;
+
+    qint64 unstored = row.routes;
+    const MessageOrigin sender{m_channel.id, row.messageId, row.metaDataId};
+    ASSIGN_OR_RETURN(const auto targets, m_reader.routingTargets(m_channel.id));
+    for (const ChannelId &target : targets) {
+        ASSIGN_OR_RETURN(const auto routed,
+                         Relatives::routedBy(m_reader, sender, target, row.receivedDate));
+        if (!routed.empty())
+            routes[target] = std::ssize(routed);
+        unstored -= std::ssize(routed);
+    }
+    if (unstored > 0)
+        routes[ChannelId()] = unstored;
+    return routes;
+}
+
+Result<void> ReprocessPlanner::addRoutes(const Message &message, ReprocessStep &step) const
+{
+    const ReprocessDecision &decision = step.decision;
+    for (const ConnectorMessage &row : message.connectorMessages) {
+        if (!row.isSource() && std::ranges::count(decision.destinations, row.metaDataId) == 0)
+            continue;
+
+        bool routesAgain = !row.isSource() || stageOf(decision.reason) == RestartStage::Source;
+        if (decision.repeatedSends.contains(row.metaDataId))
+            routesAgain = runOf(row).beforeSend && row.routes > runOf(row).beforeSend->routes;
+
+        ASSIGN_OR_RETURN(const auto routes, routesOfScripts(row));
+        for (const auto &[target, count] : routes) {
+            step.routedByScripts[target] += count;
+            if (routesAgain)
+                step.routedAgain[target] += count;
+        }
+    }
     return {};
 }
 
@@ -846,20 +602,36 @@ Result<ReprocessStep> ReprocessPlanner::plan(
 {
     ASSIGN_OR_RETURN(const Subject subject, loadSubject(id));
     ASSIGN_OR_RETURN(const MessageFacts facts, factsOf(subject));
+    const Message &message = subject.message;
+
     ReprocessRequest choices = m_request;
     if (destinations)
         choices.destinations = destinations;
-    ReprocessStep step{subject.message.messageId, decideReprocessing(facts, choices)};
+    ReprocessStep step{message.messageId, decideReprocessing(facts, choices)};
     step.original = subject.original;
     step.originalReceived = subject.originalReceived;
-    step.isRepairedLater = m_request.isRepair()
-        && hasFailedLater(subject.family, [this](const Continuation &next) {
-                               const auto &chosen = m_request.destinations;
-                               return next.place.connector
-                                   && (!chosen || std::ranges::count(*chosen, next.connector) > 0);
-                           });
-    if (step.decision.skip == ReprocessDecision::Skip::No)
-        RETURN_IF_ERROR(addInput(subject, facts, step));
+    step.isFiltered = std::ranges::count(message.connectorMessages, MessageStatus::Filtered,
+                                         &ConnectorMessage::status)
+        > 0;
+
+    const auto isOnChosenPath = [&chosen = m_request.destinations](const Continuation &next) {
+        return next.place.connector && (!chosen || std::ranges::count(*chosen, next.connector) > 0);
+    };
+    step.isRepairedLater = m_request.isRepair() && hasFailedLater(subject.family, isOnChosenPath);
+    if (step.decision.skip != ReprocessDecision::Skip::No)
+        return step;
+
+    RETURN_IF_ERROR(addInput(subject, step));
+    if (m_request.isRepair()) {
+        RETURN_IF_ERROR(addRoutes(message, step));
+        return step;
+    }
+
+    ASSIGN_OR_RETURN(const auto others, Relatives::otherRunsOf(m_reader, m_channel.id, id));
+    step.isCorrected = std::ranges::any_of(others, [&subject](const MessageSummary &other) {
+        return other.isEdited && other.messageId > subject.original
+            && std::ranges::count(subject.family, other.messageId, &Message::messageId) == 0;
+    });
     return step;
 }
 

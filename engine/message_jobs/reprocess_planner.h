@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/repeated_send.h"
+#include "engine/channel/destination_restart.h"
 #include "engine/message_jobs/newer_deliveries.h"
+#include "engine/message_jobs/next_run.h"
+#include "engine/message_jobs/possible_replacements.h"
 #include "engine/message_jobs/reprocess_decision.h"
-#include "engine/message_jobs/retransmissions.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/message_jobs.h"
@@ -19,26 +20,42 @@ struct ReprocessStep
     MessageId messageId = 0; ///< The selected message, or the one that has taken over its failure.
     ReprocessDecision decision = {};
     RawMessage input = {}; ///< For the ways Overwrite and Copy.
-    RepeatedSend repeated = {}; ///< For the way StoredContent.
+    DestinationRestart restart = {}; ///< For the way Restart.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
     MessageId original = 0; ///< The oldest stored message that it is a copy of, or itself.
     Timestamp originalReceived = 0;
     bool isRepairedLater = false; ///< Whether withRoutedFailures() adds a failure on its path.
+
+    // See the members of ReprocessPlan with these names.
+    using Routes = std::map<ChannelId, qint64>;
+    Routes routedAgain = {};
+    Routes routedByScripts = {};
+    bool isCorrected = false;
+    bool isFiltered = false;
 };
 
 /// Orders the messages of a ReprocessRequest, and reads what decideReprocessing() needs to know.
+///
+/// For example, message 7 was delivered at destination 1 and refused at 2, whose URL has since been
+/// corrected. plan() repairs it in four steps:
+///
+/// 1. loadSubject() reads message 7, or the copy that has taken over its failure.
+/// 2. factsOf() finds that 1 is Delivered, and that 2 has Failed with
+/// RestartReason::DestinationChanged.
+/// 3. decideReprocessing() chooses destination 2, and a restart without the source.
+/// 4. addInput() makes the RunRecord of that run. It takes over the failure at 2, and has the
+///    response that 1 had left.
 ///
 /// A repair judges one message by its own rows. A resend judges an original together with its
 /// copies. Changes nothing. Use on the reader's thread. Methods fail with its errors.
 class ReprocessPlanner
 {
 public:
-    /// `basis` is the ContentBasis of `channel`. `allChannels` are those that a Channel Writer may
-    /// have sent to. `reader` must outlive this object.
-    ReprocessPlanner(MessageReader &reader, const ChannelConfig &channel, QString basis,
-                     const ReprocessRequest &request, std::vector<ChannelId> allChannels)
-        : m_reader(reader), m_channel(channel), m_basis(std::move(basis)), m_request(request),
-          m_allChannels(std::move(allChannels)), m_retransmissions(reader, channel.id)
+    /// `inputs` are those of `channel`. `reader` must outlive this object.
+    ReprocessPlanner(MessageReader &reader, const ChannelConfig &channel, InputDigests inputs,
+                     const ReprocessRequest &request)
+        : m_reader(reader), m_channel(channel), m_inputs(std::move(inputs)), m_request(request),
+          m_replacements(reader, channel.id)
     {
         m_request.messages = {}; // plan() copies the request.
     }
@@ -58,6 +75,10 @@ public:
     /// that counts: the last that was delivered, or else the last attempt. Lacks the destinations
     /// whose failures a user has closed.
     Result<std::map<MetaDataId, MessageId>> lastOutputs(MessageId id) const;
+    /// Returns whether a destination is a script that has run for the message `id` with other
+    /// shared code or values than today's. What a script has done is not stored, so no comparison
+    /// shows that.
+    Result<bool> mayScriptActDifferently(MessageId id, MetaDataId destination) const;
     /// Plans one message from what is stored now. If `destinations` is set, it replaces those of
     /// the request. Also fails with NotFound or Corrupt if the raw content is missing or damaged.
     Result<ReprocessStep> plan(MessageId id,
@@ -67,25 +88,26 @@ private:
     struct Subject;
 
     /// Returns `selected` and its stored originals and copies, by ascending ID.
-    Result<std::vector<Message>> loadFamily(const Message &selected) const;
+    Result<MessageFamily> loadFamily(const Message &selected) const;
     /// Returns the messages that have taken over failures of `message`, directly or not.
-    Result<std::vector<Message>> loadSuccessors(const Message &message) const;
+    Result<MessageFamily> loadSuccessors(const Message &message) const;
     Result<Subject> loadSubject(MessageId id) const;
     Result<MessageFacts> factsOf(const Subject &subject) const;
     Result<DestinationFacts> factsAt(const Subject &subject,
                                      const ConnectorConfig &destination) const;
-    Result<void> addInput(const Subject &subject, const MessageFacts &facts,
-                          ReprocessStep &step) const;
+    Result<void> addInput(const Subject &subject, ReprocessStep &step) const;
+    Result<void> addRoutes(const Message &message, ReprocessStep &step) const;
+    /// Counts what the scripts of `row` have routed in its last run.
+    Result<ReprocessStep::Routes> routesOfScripts(const ConnectorMessage &row) const;
     /// Returns whether the target of a Channel Writer has taken over the message that `row` sent.
     Result<bool> isKeptByTarget(const ConnectorMessage &row, const ConnectorConfig &writer) const;
 
     MessageReader &m_reader;
     ChannelConfig m_channel;
-    QString m_basis;
+    InputDigests m_inputs;
     ReprocessRequest m_request;
-    std::vector<ChannelId> m_allChannels;
     NewerDeliveries m_newer;
-    mutable Retransmissions m_retransmissions; ///< A cache.
+    mutable PossibleReplacements m_replacements; ///< A cache.
 };
 
 } // namespace millrace

@@ -4,8 +4,8 @@
 #include "engine/channel_tests/history_check.h"
 #include "engine/channel_tests/output_comparison.h"
 #include "engine/message_jobs/reprocess_planner.h"
-#include "engine/message_jobs/routed_copies.h"
 #include "engine/runtime/preview_runner.h"
+#include "engine/store/message_relatives.h"
 
 namespace millrace {
 
@@ -13,23 +13,60 @@ namespace {
 
 using DestinationsByMessage = std::map<MessageId, std::vector<MetaDataId>>;
 
+void addPossiblyReplaced(ReprocessPlan &plan, const ReprocessStep &step)
+{
+    plan.possiblyReplaced.add(step.messageId);
+    ++plan.replacementReasons[*step.decision.replacement];
+
+    const std::vector<MetaDataId> &connectors = step.decision.replacedFailures;
+    if (connectors.empty())
+        return;
+    auto alike = std::ranges::find(
+        plan.replacedFailures, connectors,
+        [](const MessageSelection &each) { return each.query.connectors; });
+    if (alike == plan.replacedFailures.end()) {
+        alike = plan.replacedFailures.insert(alike, MessageSelection{{}, std::vector<MessageId>()});
+        alike->query.channelId = plan.channelId;
+        alike->query.connectors = connectors;
+    }
+    alike->ids->push_back(step.messageId);
+}
+
+void addRun(ReprocessPlan &plan, const ReprocessStep &step)
+{
+    ++plan.messages;
+    const RestartStage stage = stageOf(step.decision.reason);
+    if (stage == RestartStage::Source)
+        plan.scriptsRunAgain.add(step.messageId);
+    if (stage == RestartStage::Destination)
+        plan.destinationsRunAgain.add(step.messageId);
+    if (step.isCorrected)
+        plan.corrected.add(step.messageId);
+
+    for (const auto &[target, count] : step.routedAgain)
+        plan.routedAgain[target] += count;
+    for (const auto &[target, count] : step.routedByScripts)
+        plan.routedByScripts[target] += count;
+}
+
 void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
 {
     using Skip = ReprocessDecision::Skip;
     const ReprocessDecision &decision = step.decision;
     switch (decision.skip) {
-    case Skip::No: ++plan.messages; break;
+    case Skip::No: addRun(plan, step); break;
     case Skip::Delivered: ++plan.delivered; break;
     case Skip::Resolved: ++plan.resolved; break;
     case Skip::InProgress: ++plan.inProgress; break;
     case Skip::NotChosen: ++plan.notChosen; break;
     case Skip::Routed: ++plan.routed; break;
-    case Skip::Retransmitted: break;
+    case Skip::HeldBack: break;
     }
-    if (decision.isRetransmitted)
-        plan.retransmitted.add(step.messageId);
-    if (decision.skip == Skip::No && decision.way != ReprocessDecision::Way::StoredContent)
-        plan.scriptsRunAgain.add(step.messageId);
+    if (decision.replacement)
+        addPossiblyReplaced(plan, step);
+    if (decision.skip == Skip::Delivered && step.isFiltered)
+        ++plan.filtered;
+
     for (const MetaDataId destination : decision.destinations)
         ++plan.sends[destination];
     for (const MetaDataId destination : decision.repeats)
@@ -43,7 +80,8 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
 
 // Returns the destinations whose output has changed, and counts the other verdicts in `plan`.
 std::vector<MetaDataId> judgeOutputs(MessageId id, const std::map<MetaDataId, MessageId> &outputs,
-                                     const OutputComparison &comparison, ReprocessPlan &plan)
+                                     const OutputComparison &comparison,
+                                     const ReprocessPlanner &planner, ReprocessPlan &plan)
 {
     using Kind = OutputComparison::Verdict::Kind;
     constexpr size_t maxFields = 100; // The names of JSON members can be data.
@@ -51,7 +89,12 @@ std::vector<MetaDataId> judgeOutputs(MessageId id, const std::map<MetaDataId, Me
     std::set<Kind> kinds;
     std::set<QString> fields;
     for (const auto &[destination, message] : outputs) {
-        const OutputComparison::Verdict verdict = comparison.verdict(message, destination);
+        OutputComparison::Verdict verdict = comparison.verdict(message, destination);
+        if (verdict.kind == Kind::Same) {
+            const Result<bool> mayDiffer = planner.mayScriptActDifferently(message, destination);
+            if (!mayDiffer || *mayDiffer)
+                verdict.kind = Kind::Unknown;
+        }
         kinds.insert(verdict.kind);
         fields.insert(verdict.fields.begin(), verdict.fields.end());
         if (verdict.kind == Kind::Changed)
@@ -111,7 +154,7 @@ Result<DestinationsByMessage> findChangedOutputs(
 
     DestinationsByMessage changed;
     for (const auto &[id, ofMessage] : outputs) {
-        if (auto destinations = judgeOutputs(id, ofMessage, comparison, plan);
+        if (auto destinations = judgeOutputs(id, ofMessage, comparison, planner, plan);
             !destinations.empty())
             changed[id] = std::move(destinations);
     }
@@ -165,6 +208,8 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
     }
     addToPlan(plan, *step);
     if (step->decision.skip == ReprocessDecision::Skip::No) {
+        if (request.isRepair())
+            ++plan.restarts[step->decision.reason];
         selection.items.push_back({step->messageId, step->original, step->decision.destinations, 0,
                                    step->originalReceived});
     }
@@ -260,7 +305,8 @@ Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections, Me
     for (ReprocessSelection &selection : selections) {
         ReprocessPlan &plan = selection.plan;
         for (ReprocessItem &item : std::exchange(selection.items, {})) {
-            ASSIGN_OR_RETURN(const auto route, routeOf(reader, plan.channelId, item.messageId));
+            ASSIGN_OR_RETURN(const auto route,
+                             Relatives::routeOf(reader, plan.channelId, item.messageId));
             if (std::ranges::none_of(route, runsAgain)) {
                 selection.items.push_back(std::move(item));
                 continue;

@@ -34,7 +34,7 @@ millrace_add_module(millrace_model
         preview.cpp
         problem_subject.cpp
         property_tree.cpp
-        repair_records.cpp
+        run_record.cpp
         replay_verdict.cpp
         response.cpp
         response_xml.cpp
@@ -43,7 +43,6 @@ millrace_add_module(millrace_model
         script_elements.cpp
         script_text.cpp
         send_result.cpp
-        skipped_destination.cpp
         source_location.cpp
         sql_date_value.cpp
         storage_settings.cpp

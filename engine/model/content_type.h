@@ -25,6 +25,7 @@ enum class ContentType {
     Warnings = 17, ///< Holds ConnectorMessage::warnings, one per line.
     ResolutionNote = 18, ///< Holds MessageSummary::resolutionNote. Not exported.
     EarlierAttempts = 19, ///< Holds ConnectorMessage::earlierAttempts. Not searched or exported.
+    RunRecord = 20, ///< Holds ConnectorMessage::run. Not searched or exported.
 };
 
 } // namespace millrace

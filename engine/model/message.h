@@ -70,14 +70,13 @@ struct Reprocessing
     /// The result takes over the failures of the stored message, and of these others that stand for
     /// the same one, at the destinations that it goes to.
     std::vector<MessageId> copies = {};
-    /// The connectors whose failures it answers for. Those that do not get the message, because it
-    /// is filtered or they are left out, fail again.
-    std::vector<MetaDataId> repaired = {};
     /// For Overwrite: the new ConnectorMessage::earlierAttempts.
     std::vector<EarlierAttempt> earlierAttempts = {};
 };
 
+struct EarlierRoutes;
 struct MessageTrail;
+struct RunRecord;
 
 /// What a channel does with a new message while its database cannot be written.
 enum class DuringOutage {
@@ -124,6 +123,9 @@ struct RawMessage
     /// If set, the channel reports here what it has made of the message.
     std::shared_ptr<std::atomic<Routing>> routing = {};
     QStringList warnings = {}; ///< Those of the script that has made the message.
+    std::shared_ptr<const RunRecord> run = {}; ///< What its run begins with. May be null.
+    /// Set if the sender is running again, so that the message may replace one that has failed.
+    std::shared_ptr<EarlierRoutes> earlierRoutes = {};
 };
 
 /// Orders a queue. A message has the place of its ID, and the numbers up to that of the next ID are
@@ -204,9 +206,8 @@ struct ConnectorMessage
     int routes = 0;
     /// Set if a repair has put the message behind newer ones in its queue; see placeInQueue().
     std::optional<QueuePlace> queuePlace = {};
-    /// The ContentBasis that `sent` was made with. Empty if that is unknown, or if `sent` does not
-    /// suffice to repeat the send. Stored with that content, but not exported.
-    QString basis = {};
+    /// May be null; see runOf(). Stored, but neither exported nor sent to clients.
+    std::shared_ptr<const RunRecord> run = {};
     /// Those of all connectors, oldest first. Only the source has them. Stored, but not exported.
     std::vector<EarlierAttempt> earlierAttempts = {};
 
@@ -300,11 +301,7 @@ inline const QString batchId = u"batchId"_s;
 inline const QString batchSequenceId = u"batchSequenceId"_s;
 inline const QString batchComplete = u"batchComplete"_s;
 inline const QString reprocessed = u"reprocessed"_s;
-inline const QString skippedDestinations = u"skippedDestinations"_s;
-/// In a reprocessed message, the failed destinations that may have had it before.
-inline const QString mayHaveArrivedAt = u"mayHaveArrivedAt"_s;
-inline const QString repairedConnectors = u"repairedConnectors"_s; ///< Reprocessing::repaired.
-inline const QString earlierFailures = u"earlierFailures"_s; ///< See EarlierFailure.
+inline const QString sourceMessageId = u"sourceMessageId"_s; ///< Set by a Channel Writer.
 inline const QString replaced = u"replaced"_s;
 inline const QString postprocessor = u"Postprocessor"_s;
 inline const QString alertId = u"alertId"_s; ///< Set on messages created by an alert.

@@ -23,7 +23,7 @@ struct ReprocessRequest
     MessageSelection messages;
     std::optional<std::vector<MetaDataId>> destinations = {}; ///< Unset means all.
     /// Where the results of a resend go. A repair adds no message in either case: Overwrite makes
-    /// it run the scripts again even where it could send the stored content.
+    /// it restart at the source even where a later stage would do.
     enum class Target { NewMessages, Overwrite };
     Target target = Target::NewMessages;
     /// Which of the `destinations` get a message. Each original goes once, however many of its
@@ -59,6 +59,9 @@ struct ReprocessRequest
     /// What a resend does with the messages that an unfinished resend has sent already.
     enum class AlreadyResent { LeaveOut, Send };
     AlreadyResent alreadyResent = AlreadyResent::LeaveOut;
+    /// What a repair does with the failures of ReprocessPlan::possiblyReplaced.
+    enum class PossiblyReplaced { HoldBack, Send };
+    PossiblyReplaced possiblyReplaced = PossiblyReplaced::HoldBack;
 
     bool isRepair() const { return recipients == Recipients::Undelivered; }
 };
@@ -79,6 +82,45 @@ struct PlannedMessages
     }
 };
 
+/// Where a repair restarts a message.
+enum class RestartStage {
+    Send, ///< The stored Sent content is sent again.
+    Destination, ///< Its filter, transformer and template run again.
+    Source, ///< The message runs again from Raw, with the postprocessor.
+};
+
+/// Why a repair restarts at a stage. If several apply, the last of these does.
+enum class RestartReason {
+    SendFailed,
+
+    SendNotStored, ///< The send needs more than its Sent content, such as objects in the maps.
+    TransformsInQueue, ///< Include Filter/Transformer is on.
+    EarlierRepaired, ///< A connector before the destination has a new result.
+    DestinationFailed, ///< It has failed before its send, or was not reached.
+    DestinationChanged,
+
+    NotStored, ///< What a destination needs was not stored, or not exactly.
+    SharedChanged, ///< See ChannelInputs::shared().
+    SourceChanged,
+    SourceFailed, ///< Or it has not passed the message on.
+    Requested,
+};
+
+/// Returns the stage that `reason` calls for.
+constexpr RestartStage stageOf(RestartReason reason)
+{
+    if (reason == RestartReason::SendFailed)
+        return RestartStage::Send;
+    return reason < RestartReason::NotStored ? RestartStage::Destination : RestartStage::Source;
+}
+
+/// Why a failed message may no longer be wanted.
+enum class ReplacementReason {
+    EarlierTry, ///< Its sender got an error, and has sent an equal message since.
+    RoutedAgain, ///< A sender on its route has run again, and has routed other messages.
+    Corrected, ///< A user has since sent a copy of it.
+};
+
 /// What a ReprocessRequest would do now, in numbers of messages.
 struct ReprocessPlan
 {
@@ -89,9 +131,17 @@ struct ReprocessPlan
     /// Those of `messages` for which a later destination of a chain would not see the response and
     /// maps of a skipped one, because they are not stored.
     qint64 lackingMaps = 0;
-    /// Those of `messages` that run through the source's and the destinations' scripts again. For
-    /// the others, the stored Sent content is sent.
+    /// Those of `messages` that restart at the source. In a resend, that is all.
     PlannedMessages scriptsRunAgain = {};
+    /// Those that restart at a destination. For the rest, the stored Sent content is sent.
+    PlannedMessages destinationsRunAgain = {};
+    std::map<RestartReason, qint64> restarts = {}; ///< For a repair. Adds up to `messages`.
+    /// For a repair: how many messages the scripts that run again had routed, by target. An empty
+    /// ID stands for the targets that do not have them stored.
+    std::map<ChannelId, qint64> routedAgain = {};
+    /// What `routedAgain` would be if all restarted at the source, as unsaved edits can make them.
+    std::map<ChannelId, qint64> routedByScripts = {};
+    PlannedMessages corrected = {}; ///< For a resend: those that have a later, edited copy.
     /// The messages that a repair could send, whether or not their result is chosen. One with
     /// several destinations can be in several groups.
     std::map<SendResult, PlannedMessages> groups = {};
@@ -100,6 +150,7 @@ struct ReprocessPlan
     PlannedMessages outdated = {};
     // These are left out.
     qint64 delivered = 0; ///< No chosen destination has failed or lacks them.
+    qint64 filtered = 0; ///< Those of `delivered` that some connector has filtered.
     qint64 copies = 0; ///< Another selected message has the same original.
     qint64 notChosen = 0; ///< Their results are not chosen, or they are outdated.
     qint64 routed = 0; ///< A Channel Writer has failed, but its target has them.
@@ -107,9 +158,13 @@ struct ReprocessPlan
     qint64 imported = 0; ///< Another engine has processed them. A repair needs their IDs.
     qint64 inProgress = 0;
     qint64 unreadable = 0; ///< Their raw content is missing or damaged.
-    /// A later message stands for them, at one destination or more: their sender's retry after an
-    /// error, or what a later run of their origin has routed.
-    PlannedMessages retransmitted = {};
+    /// Those that a later message may have replaced, at one destination or more. See
+    /// ReprocessRequest::possiblyReplaced for whether they are left out.
+    PlannedMessages possiblyReplaced = {};
+    std::map<ReplacementReason, qint64> replacementReasons = {};
+    /// Selects the failures of `possiblyReplaced`, and no others, for
+    /// ResolveRequest::Reach::Message.
+    std::vector<MessageSelection> replacedFailures = {};
     /// Those that an unfinished job has sent, or a running one is about to send. See
     /// ReprocessRequest::alreadyResent for whether they are left out.
     PlannedMessages alreadyResent = {};
@@ -191,6 +246,10 @@ struct ResolveRequest
     enum class Action { Resolve, Reopen };
     Action action = Action::Resolve;
     QString note = {}; ///< Required for Resolve.
+    /// Path includes the failures of the messages' copies, and of what they have routed.
+    /// Message does not, and applies the connectors of the query even to a list of IDs.
+    enum class Reach { Path, Message };
+    Reach reach = Reach::Path;
 };
 
 /// Deletes messages, or some of their connector messages.
@@ -277,6 +336,7 @@ struct JobOutcome
     qint64 jobId = 0; ///< For reprocessing: the ReprocessJob, or zero if there was nothing to do.
     qint64 foreign = 0; ///< For importing: how many of the `done` messages are of another channel.
     qint64 scriptsRanAgain = 0; ///< For reprocessing: see ReprocessPlan::scriptsRunAgain.
+    qint64 missingAttachments = 0; ///< For importing: the tokens that came without an attachment.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

@@ -71,6 +71,7 @@ bool StorageSettings::stores(ContentType type, bool isSource) const
     case ContentType::ConnectorMap:
     case ContentType::ChannelMap:
     case ContentType::ResponseMap: return storeMaps;
+    case ContentType::RunRecord:
     case ContentType::SourceMap: return storeSourceMap;
     case ContentType::FilteredBy:
     case ContentType::Warnings:

@@ -436,6 +436,34 @@ bool Codec<SharedTrail>::decode(const QJsonValue &json, SharedTrail &, Conversio
     return json.isNull() || conversion.fail(u"expected null"_s);
 }
 
+// These decide which failures are closed, so they stay in the engine.
+using SharedRun = std::shared_ptr<const RunRecord>;
+using SharedRoutes = std::shared_ptr<EarlierRoutes>;
+
+template<>
+QJsonValue Codec<SharedRun>::encode(const SharedRun &, Conversion &)
+{
+    return {};
+}
+
+template<>
+bool Codec<SharedRun>::decode(const QJsonValue &json, SharedRun &, Conversion &conversion)
+{
+    return json.isNull() || conversion.fail(u"expected null"_s);
+}
+
+template<>
+QJsonValue Codec<SharedRoutes>::encode(const SharedRoutes &, Conversion &)
+{
+    return {};
+}
+
+template<>
+bool Codec<SharedRoutes>::decode(const QJsonValue &json, SharedRoutes &, Conversion &conversion)
+{
+    return json.isNull() || conversion.fail(u"expected null"_s);
+}
+
 // Only a Channel Writer asks for this report.
 using RoutingReport = std::shared_ptr<std::atomic<Routing>>;
 

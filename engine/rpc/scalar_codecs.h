@@ -36,6 +36,8 @@ MILLRACE_RPC_SCALAR(SideEffects);
 MILLRACE_RPC_SCALAR(DeferredContent);
 MILLRACE_RPC_SCALAR(std::shared_ptr<const PropertyTree>);
 MILLRACE_RPC_SCALAR(std::shared_ptr<const MessageTrail>);
+MILLRACE_RPC_SCALAR(std::shared_ptr<const RunRecord>);
+MILLRACE_RPC_SCALAR(std::shared_ptr<EarlierRoutes>);
 MILLRACE_RPC_SCALAR(std::shared_ptr<std::atomic<Routing>>);
 
 #undef MILLRACE_RPC_SCALAR

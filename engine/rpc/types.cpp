@@ -220,7 +220,7 @@ ENUM(ContentCondition::Kind, Text, Pattern);
 ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
      ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,
-     ResponseError, SourceMap, FilteredBy, Warnings, ResolutionNote, EarlierAttempts);
+     ResponseError, SourceMap, FilteredBy, Warnings, ResolutionNote, EarlierAttempts, RunRecord);
 ENUM(Breakpoint::Kind, Line, Exception);
 ENUM(DebugStep, Continue, Into, Over, Out);
 ENUM(DeleteAllRequest::WhenRunning, Refuse, StopAndRestart);
@@ -281,6 +281,12 @@ ENUM(ReprocessResult, Accepted, Waiting, Filtered, NotSent, Refused, MayHaveArri
      Removed, LeftOut);
 ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64);
 ENUM(ReprocessRequest::Version, Deployed, Saved);
+ENUM(ReprocessRequest::PossiblyReplaced, HoldBack, Send);
+ENUM(RestartReason, SendFailed, SendNotStored, TransformsInQueue, EarlierRepaired,
+     DestinationFailed, DestinationChanged, NotStored, SharedChanged, SourceChanged, SourceFailed,
+     Requested);
+ENUM(ReplacementReason, EarlierTry, RoutedAgain, Corrected);
+ENUM(ResolveRequest::Reach, Path, Message);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
 ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
 ENUM(ResponseCheck, None, Validate);
@@ -362,11 +368,12 @@ STRUCT(Response, status, message, statusMessage, error, check, errorLocation, re
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
 STRUCT(EarlierAttempt, metaDataId, connectorName, time, sendResult, reason);
-STRUCT(Reprocessing, messageId, target, copies, repaired, earlierAttempts);
+STRUCT(Reprocessing, messageId, target, copies, earlierAttempts);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
 STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
-       outputDurability, duringOutage, origin, attachments, inputId, error, routing, warnings);
+       outputDurability, duringOutage, origin, attachments, inputId, error, routing, warnings, run,
+       earlierRoutes);
 STRUCT(Continuation::Place, kind, channelId, channelName, messageId, connector, connectorName,
        sendResult, error, doubt);
 STRUCT(Continuation, kind, outcome, connector, id, resolvedBy, place);
@@ -390,25 +397,26 @@ STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connecto
        processedResponse, processedResponseDataType, sourceMap, connectorMap, channelMap,
        responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
        damage, filteredBy, deferredTransformed, deferredSent, warnings, resolvedBy, sendResult,
-       revision, doubt, routes, queuePlace, basis, earlierAttempts);
+       revision, doubt, routes, queuePlace, run, earlierAttempts);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
        connectorMessages, attachments, continuations);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
-       filtered, waiting, jobId, foreign, scriptsRanAgain);
+       filtered, waiting, jobId, foreign, scriptsRanAgain, missingAttachments);
 STRUCT(MessageSelection, query, ids);
 STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
-       keyColumn, outdated, ignored, alreadyResent);
+       keyColumn, outdated, ignored, alreadyResent, possiblyReplaced);
 STRUCT(PlannedMessages, count, ids);
-STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, scriptsRunAgain, groups,
-       keyColumn, outdated, delivered, copies, notChosen, routed, resolved, imported, inProgress,
-       unreadable, retransmitted, alreadyResent, unchanged, dropped, uncompared, differences,
-       isDeployScriptBlocked);
+STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, scriptsRunAgain,
+       destinationsRunAgain, restarts, routedAgain, routedByScripts, corrected, groups, keyColumn,
+       outdated, delivered, filtered, copies, notChosen, routed, resolved, imported, inProgress,
+       unreadable, possiblyReplaced, replacementReasons, replacedFailures, alreadyResent, unchanged,
+       dropped, uncompared, differences, isDeployScriptBlocked);
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
        total, results, messages);
 STRUCT(SearchGap, kind, channelId, example);
-STRUCT(ResolveRequest, messages, action, note);
+STRUCT(ResolveRequest, messages, action, note, reach);
 STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,
        unresolved, first, last);
 STRUCT(FieldStatisticsRequest, queries, maxMessages, baseline);

@@ -71,9 +71,9 @@ ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
     return services;
 }
 
-QString ChannelCompiler::contentBasis(const ChannelConfig &config) const
+InputDigests ChannelCompiler::inputDigests(const ChannelConfig &config) const
 {
-    return ContentBasis(config, servicesFor(config)).current();
+    return ChannelInputs(config, servicesFor(config)).current();
 }
 
 ValidationContext ChannelCompiler::contextFor(const ChannelId &id) const

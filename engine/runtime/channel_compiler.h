@@ -64,8 +64,8 @@ public:
     WorkspaceCode savedCode(const ChannelId &id) const;
     /// Returns the shared code that the channel would be compiled with now.
     SharedCode sharedCode(const ChannelConfig &config) const;
-    /// Returns the ContentBasis that the channel would have if it were compiled now.
-    QString contentBasis(const ChannelConfig &config) const;
+    /// Returns the digests that the channel would have if it were compiled now.
+    InputDigests inputDigests(const ChannelConfig &config) const;
     /// Returns a counter that increases whenever shared code may have changed.
     int sharedCodeVersion() const;
 

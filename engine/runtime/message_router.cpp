@@ -55,10 +55,10 @@ Result<DispatchResult> MessageRouter::reprocess(const ChannelId &id, RawMessage 
     return unavailable(id);
 }
 
-Result<void> MessageRouter::repeat(const ChannelId &id, const RepeatedSend &repair)
+Result<void> MessageRouter::restart(const ChannelId &id, const DestinationRestart &repair)
 {
     if (const auto channel = m_deployments.channel(id))
-        return channel->repeat(repair);
+        return channel->restart(repair);
     return unavailable(id);
 }
 

@@ -34,8 +34,8 @@ public:
                                     Channel::Admission admission);
     /// Delivers a stored message again, without splitting it and even if the channel is paused.
     Result<DispatchResult> reprocess(const ChannelId &id, RawMessage raw);
-    /// See Channel::repeat().
-    Result<void> repeat(const ChannelId &id, const RepeatedSend &repair);
+    /// See Channel::restart().
+    Result<void> restart(const ChannelId &id, const DestinationRestart &repair);
 
     Result<std::optional<Response>> routeMessage(const ChannelId &target,
                                                  RawMessage message) override;

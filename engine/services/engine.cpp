@@ -271,7 +271,7 @@ struct Engine::Components
                 .waits = waits,
                 .attempts = &attempts,
                 .scriptPool = {.onAbandoned = reportAbandonedScriptsTo(events)},
-                .basisKey = store->key().derive("content basis").toText(),
+                .digestKey = store->key().derive("content basis").toText(),
                 .hasDatabaseServer = SqlConnection::isAddress(store->database())};
     }
 

@@ -36,9 +36,11 @@ millrace_add_module(millrace_store
         load_queries.cpp
         memory_message_store.cpp
         message_paths.cpp
+        message_relatives.cpp
         message_removal.cpp
         message_rows.cpp
         queue_queries.cpp
+        run_record_upgrade.cpp
         schema.cpp
         search/message_matcher.cpp
         search/search_index.cpp

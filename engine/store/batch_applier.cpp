@@ -274,45 +274,56 @@ Result<void> BatchApplier::expandDeltas(MessageId messageId)
 // This operation is rare, so its statements are not cached.
 Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
 {
-    QString connectors;
-    if (operation.destinations) {
+    std::optional<std::vector<MetaDataId>> connectors = operation.destinations;
+    if (connectors && !operation.keepsSource) {
         // The other destinations keep their content, but lose the source's.
         RETURN_IF_ERROR(expandDeltas(operation.messageId));
-        connectors = u" IN (0"_s;
-        for (const MetaDataId id : *operation.destinations)
-            connectors += u",%1"_s.arg(id);
-        connectors += u')';
+        connectors->push_back(sourceMetaDataId);
     }
-    const QString byId = connectors.isEmpty() ? QString() : u" AND id"_s + connectors;
-    const QString byOwner = connectors.isEmpty() ? QString() : u" AND metadata_id"_s + connectors;
-    operation.counted.clear(); // a batch may be applied again after its group was rolled back
+    const auto isReplaced = [&connectors](const QString &column) {
+        return connectors ? u" AND %1 IN (%2)"_s.arg(column, sqlList(*connectors)) : QString();
+    };
+
+    operation.counted.clear(); // A batch may be applied again after its group was rolled back.
     {
-        ASSIGN_OR_RETURN(QSqlQuery rows,
-                         m_connection.query(
-                             u"SELECT c.id, c.status FROM d_mm%1 c, d_m%1 m WHERE c.message_id = ? "
-                             "AND m.id = c.message_id AND m.import_id IS NULL"
-                             " AND c.server_id = ?"_s.arg(m_local)
-                                 + QString(byId).replace(u" id"_s, u" c.id"_s),
-                             {operation.messageId, QString::fromUtf8(m_serverId)}));
-        while (rows.next())
+        ASSIGN_OR_RETURN(
+            QSqlQuery rows,
+            m_connection.query(u"SELECT c.id, c.status, c.resolved_by FROM d_mm%1 c, d_m%1 m"
+                               " WHERE c.message_id = ? AND m.id = c.message_id"
+                               " AND m.import_id IS NULL AND c.server_id = ?"_s.arg(m_local)
+                                   + isReplaced(u"c.id"_s),
+                               {operation.messageId, QString::fromUtf8(m_serverId)}));
+        while (rows.next()) {
+            if (operation.keepsSource && !rows.isNull(2)) {
+                return Error{ErrorCode::NotFound,
+                             u"message %1 has been resolved"_s.arg(operation.messageId)};
+            }
             operation.counted.push_back({rows.value(0).toInt(), statusOf(rows.value(1))});
+        }
+    }
+
+    const auto remove = [&](const QString &table, const QString &condition) {
+        return m_connection.execute(
+            (u"DELETE FROM %1%2 WHERE message_id = %3"_s.arg(table).arg(m_local).arg(
+                 operation.messageId)
+             + condition)
+                .toUtf8());
+    };
+    if (!operation.keepsSource)
+        RETURN_IF_ERROR(remove(u"d_ma"_s, {}));
+    for (const QString &id : std::as_const(operation.attachmentIds)) {
+        RETURN_IF_ERROR(
+            m_connection.query(u"DELETE FROM d_ma%1 WHERE message_id = ? AND id = ?"_s.arg(m_local),
+                               {operation.messageId, id}));
     }
     // The note may be that of a destination that stays.
-    const QString contents = byOwner.isEmpty()
-        ? byOwner
-        : byOwner + u" AND content_type <> %1"_s.arg(int(ContentType::ResolutionNote));
-    const std::pair<const char *, QString> tables[] = {
-        {"d_ma", {}}, {"d_mcm", byOwner}, {"d_mc", contents}, {"d_mm", byId}};
-    for (const auto &[table, some] : tables) {
-        const Result<void> deleted = m_connection.execute(
-            u"DELETE FROM %1%2 WHERE message_id = %3"_s.arg(QLatin1String(table))
-                .arg(m_local)
-                .arg(operation.messageId)
-                .toUtf8()
-            + some.toUtf8());
-        if (!deleted)
-            return deleted;
-    }
+    const QString isNoNote = connectors
+        ? u" AND content_type <> %1"_s.arg(int(ContentType::ResolutionNote))
+        : QString();
+    RETURN_IF_ERROR(remove(u"d_mcm"_s, isReplaced(u"metadata_id"_s)));
+    RETURN_IF_ERROR(remove(u"d_mc"_s, isReplaced(u"metadata_id"_s) + isNoNote));
+    RETURN_IF_ERROR(remove(u"d_mm"_s, isReplaced(u"id"_s)));
+
     ASSIGN_OR_RETURN(
         const int reset,
         m_connection.change(
@@ -330,29 +341,6 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
 Result<void> BatchApplier::run(const WriteBatch::ResolveFailures &operation)
 {
     return resolveByMessage(m_connection, m_local, m_tables->channelId, operation);
-}
-
-Result<void> BatchApplier::run(const WriteBatch::CloseFailures &operation)
-{
-    return resolveByRouting(m_connection, m_tables->channelId, operation);
-}
-
-Result<void> BatchApplier::run(const WriteBatch::RenewConnectorMessage &operation)
-{
-    ASSIGN_OR_RETURN(
-        const int renewed,
-        m_connection.change(
-            u"UPDATE d_mm%1 SET received_date = %2, queue_place = NULL"
-            " WHERE message_id = %3 AND id = %4 AND %5 AND resolved_by IS NULL"_s.arg(m_local)
-                .arg(operation.receivedDate)
-                .arg(operation.messageId)
-                .arg(operation.metaDataId)
-                .arg(isFailedConnector())
-                .toUtf8()));
-    if (renewed == 0)
-        return Error{ErrorCode::NotFound,
-                     u"message %1 has been deleted or resolved"_s.arg(operation.messageId)};
-    return {};
 }
 
 Result<void> BatchApplier::run(const WriteBatch::StoreQueuePlace &operation)

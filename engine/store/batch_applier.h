@@ -91,8 +91,6 @@ private:
     Result<void> run(const WriteBatch::InsertMessage &operation);
     Result<void> run(WriteBatch::ReopenMessage &operation);
     Result<void> run(const WriteBatch::ResolveFailures &operation);
-    Result<void> run(const WriteBatch::CloseFailures &operation);
-    Result<void> run(const WriteBatch::RenewConnectorMessage &operation);
     Result<void> run(const WriteBatch::StoreQueuePlace &operation);
     Result<void> run(const WriteBatch::InsertConnectorMessage &operation);
     Result<void> run(const WriteBatch::StoreContent &operation);

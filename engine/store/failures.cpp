@@ -106,29 +106,14 @@ Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
     return {};
 }
 
-Result<void> resolveByRouting(SqlConnection &connection, const ChannelId &channelId,
-                              const WriteBatch::CloseFailures &operation)
-{
-    for (const auto &[channel, id] : operation.earlier) {
-        ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channel));
-        if (!local)
-            continue;
-        const QString change =
-            u" SET resolved_by = %1 WHERE resolved_by IS NULL AND message_id = %2 AND "_s
-                .arg(channel == channelId ? operation.messageId : resolvedByRouting)
-                .arg(id);
-        RETURN_IF_ERROR(
-            connection.query(u"UPDATE d_mm%1"_s.arg(*local) + change + isFailedConnector()));
-        RETURN_IF_ERROR(connection.query(u"UPDATE path_entry"_s + change + isFailedEntry()
-                                             + u" AND channel_id = ?"_s,
-                                         {channel}));
-    }
-    return {};
-}
-
 Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const MessageId> ids,
                              const UserResolution &resolution)
 {
+    if (!resolution.followsPaths) {
+        return resolveInChannel(channel, {ids.begin(), ids.end()}, resolution.connectors,
+                                resolution.note);
+    }
+
     ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::load(channel, ids));
     ASSIGN_OR_RETURN(
         std::vector<MessageId> withRepairs,

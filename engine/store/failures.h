@@ -18,9 +18,6 @@ namespace millrace {
 Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
                               const ChannelId &channelId,
                               const WriteBatch::ResolveFailures &operation);
-/// Closes the failures in whose place a message has been routed to the channel `channelId`.
-Result<void> resolveByRouting(SqlConnection &connection, const ChannelId &channelId,
-                              const WriteBatch::CloseFailures &operation);
 /// Applies `resolution` to `ids`, a part of its messages that must not be empty, and to the
 /// rest of their paths. Returns the number of messages that it has changed.
 Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const MessageId> ids,

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/content_type.h"
 #include "engine/model/error_text.h"
-#include "engine/model/repair_records.h"
+#include "engine/model/run_record.h"
 #include "engine/store/content_codec.h"
 #include "engine/store/message_paths.h"
 #include "engine/store/message_rows.h"
@@ -125,14 +125,11 @@ Result<void> markEditedCopies(const ChannelRows &channel, Summaries &rows)
                          u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND metadata_id = 0"
                          " AND content_type = %4"_s.arg(
                              contentColumns, QString::number(channel.local), sqlList(copies),
-                             QString::number(int(ContentType::SourceMap)))));
+                             QString::number(int(ContentType::RunRecord)))));
     while (found.next()) {
         const Result<QByteArray> content = contentOf(channel, found);
-        if (!content || !content->contains(editedFromKey.toUtf8()))
-            continue;
-        MessageSummary &row = rows.at(found.value(0).toLongLong());
-        const Result<ValueMap> map = mapFromStored(*content);
-        row.isEdited = map && map->value(editedFromKey).toText().toLongLong() == row.originalId;
+        const Result<RunRecord> run = content ? RunRecord::fromStored(*content) : content.error();
+        rows.at(found.value(0).toLongLong()).isEdited = run && run->isEdited;
     }
     return {};
 }

@@ -32,7 +32,6 @@ public:
     }
     Result<void> operator()(const WriteBatch::StoreBatchPosition &) { return notInPreview(); }
     Result<void> operator()(const WriteBatch::RemoveBatchPosition &) { return notInPreview(); }
-    Result<void> operator()(const WriteBatch::RenewConnectorMessage &) { return notInPreview(); }
     Result<void> operator()(const WriteBatch::StoreQueuePlace &) { return notInPreview(); }
     template<typename Operation>
     Result<void> operator()(const Operation &operation)

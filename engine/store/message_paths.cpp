@@ -26,6 +26,7 @@ Result<void> addDocumentErrors(const ChannelRows &channel,
     QVariantList ids;
     for (const auto &entry : places)
         ids += entry.first;
+
     // The log has no index of documents, so it is read once for all of them.
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
@@ -33,6 +34,7 @@ Result<void> addDocumentErrors(const ChannelRows &channel,
             u"SELECT document_id, error FROM publish_audit WHERE document_id IN (%1) ORDER BY id"_s
                 .arg(QStringList(ids.size(), u"?"_s).join(u',')),
             ids));
+
     while (rows.next()) {
         const QString id = rows.value(0).toString();
         const Result<QByteArray> error = channel.codec.decode(
@@ -89,11 +91,7 @@ Timestamp startOfRun(const MessageSummary &message, MetaDataId connector)
 {
     const auto row = std::ranges::find(message.connectors, connector,
                                        &ConnectorSummary::metaDataId);
-    if (row == message.connectors.end())
-        return message.receivedDate;
-    // A repair that only repeats the send renews that row alone, and keeps what its scripts routed.
-    return row->routes > 0 ? std::min(row->receivedDate, message.connectors.front().receivedDate)
-                           : row->receivedDate;
+    return row == message.connectors.end() ? message.receivedDate : row->receivedDate;
 }
 
 bool hasCountedFailure(const MessageSummary &message)
@@ -137,6 +135,7 @@ public:
                 if (channel)
                     RETURN_IF_ERROR(addSteps(*channel, ids));
             }
+
             for (const auto &[id, ids] : std::exchange(m_wanted, {})) {
                 ASSIGN_OR_RETURN(const auto channel, otherChannel(m_paths.m_channel, id));
                 if (channel)
@@ -169,6 +168,7 @@ private:
             for (const ConnectorSummary &connector : node.message.connectors)
                 addRepair(channel, node, connector.metaDataId, connector.resolvedBy);
         }
+
         ASSIGN_OR_RETURN(const auto targets, targetsOf(channel));
         const auto addRoutesAndEntries = [&](const QString &list) -> Result<void> {
             for (const ChannelRows &target : targets)
@@ -176,6 +176,7 @@ private:
             return addEntries(channel, list);
         };
         RETURN_IF_ERROR(forEachIdList(ids, addRoutesAndEntries));
+
         for (const MessageId id : ids)
             addGaps(m_paths.m_nodes.at({channel.id, id}));
         return {};
@@ -187,13 +188,16 @@ private:
         for (const ConnectorSummary &connector : node.message.connectors) {
             if (connector.status == MessageStatus::Error)
                 continue;
-            const auto found = std::ranges::count_if(node.steps, [&connector](const Step &step) {
+
+            const auto isRouteOfThisRun = [&connector](const Step &step) {
+                const bool isNotedRemoval = step.kind == StepKind::Removed
+                    && step.outcome >= MessageOutcome::Resolved;
                 return step.connector == connector.metaDataId && !step.isOfEarlierRun
-                    && (step.kind == StepKind::Routed
-                        || (step.kind == StepKind::Removed
-                            && step.outcome >= MessageOutcome::Resolved));
-            });
-            if (found < connector.routes + (connector.sendResult == SendResult::Routed ? 1 : 0)) {
+                    && (step.kind == StepKind::Routed || isNotedRemoval);
+            };
+            const int byChannelWriter = connector.sendResult == SendResult::Routed ? 1 : 0;
+            if (std::ranges::count_if(node.steps, isRouteOfThisRun)
+                < connector.routes + byChannelWriter) {
                 node.steps.push_back(
                     {StepKind::Removed, connector.metaDataId, {}, MessageOutcome::Unconfirmed});
             }
@@ -267,7 +271,7 @@ private:
     std::map<ChannelId, std::set<MessageId>> m_wanted;
 };
 
-// Writes the entries that stand in for removed messages on the paths of those that stay.
+// Writes the entries that take the place of removed messages on the paths of those that stay.
 class MessagePaths::Replacement
 {
 public:
@@ -283,6 +287,7 @@ public:
         std::vector<MessageId> reached;
         for (const auto &[id, predecessor] : predecessors)
             reached.push_back(id);
+
         ASSIGN_OR_RETURN(const MessagePaths paths, load(m_channel, reached));
         for (const auto &[id, predecessor] : predecessors) {
             if (paths.outcome(id).value_or(MessageOutcome::Filtered) < MessageOutcome::Resolved)
@@ -302,11 +307,15 @@ public:
     {
         ASSIGN_OR_RETURN(const auto messages, LoadQueries::outlines(m_channel, sqlList(ids)));
         for (const MessageSummary &message : messages) {
+            // Recovery and repairs must be able to tell a deleted row from one that was never made.
+            const bool mayRunAgain = message.outcome() >= MessageOutcome::Resolved;
             for (const ConnectorSummary &row : message.connectors) {
-                const MessageOutcome outcome = connectorOutcome(row, {});
-                if (outcome < MessageOutcome::Resolved
-                    || std::ranges::count(connectors, row.metaDataId) == 0)
+                if (!mayRunAgain || std::ranges::count(connectors, row.metaDataId) == 0)
                     continue;
+
+                const MessageOutcome outcome = row.status == MessageStatus::Received
+                    ? MessageOutcome::Waiting
+                    : connectorOutcome(row, {});
                 const Predecessor predecessor{{m_channel.id, message.messageId}, row.metaDataId};
                 RETURN_IF_ERROR(addEntry(predecessor, StepKind::Removed, afterRemoval(outcome),
                                          {m_channel.id, 0}));
@@ -338,6 +347,7 @@ private:
             u"SELECT target_message_id, e.channel_id, message_id, metadata_id, NULL"
             " FROM path_entry e JOIN d_channels c ON c.channel_id = target_channel_id"
             " WHERE target_message_id IN (%2) AND c.local_channel_id = %1"_s};
+
         std::multimap<MessageId, Predecessor> predecessors;
         MessagesByChannel named;
         for (const QString &sql : queries) {
@@ -355,6 +365,7 @@ private:
                 named[predecessor.address.first].push_back(predecessor.address.second);
             }
         }
+
         std::map<Address, MessageSummary> stored;
         for (const auto &[id, messages] : named) {
             ASSIGN_OR_RETURN(const auto channel, otherChannel(m_channel, id));
@@ -364,13 +375,16 @@ private:
             for (MessageSummary &message : found)
                 stored[{id, message.messageId}] = std::move(message);
         }
+
         std::erase_if(predecessors, [&stored](const auto &entry) {
             const Predecessor &each = entry.second;
             const auto message = stored.find(each.address);
-            return message == stored.end()
-                || (each.routed
-                    && *each.routed
-                        < startOfRun(message->second, each.connector.value_or(sourceMetaDataId)));
+            if (message == stored.end())
+                return true;
+            const Timestamp lastRun = startOfRun(message->second,
+                                                 each.connector.value_or(sourceMetaDataId));
+            const bool isOfEarlierRun = each.routed && *each.routed < lastRun;
+            return isOfEarlierRun;
         });
         return predecessors;
     }
@@ -392,10 +406,12 @@ private:
             return {};
         if (!m_isRemoved(address))
             return addLink(predecessor, address);
+
         const MessageSummary &message = node->second.message;
         RETURN_IF_ERROR(addEntry(predecessor, StepKind::Removed,
                                  afterRemoval(outcomeOf(message.connectors, message.processed, {})),
                                  {address.first, 0}));
+
         for (const Step &step : node->second.steps) {
             if (!step.reference.isEmpty()) {
                 RETURN_IF_ERROR(moveHandover(step, predecessor));
@@ -486,6 +502,7 @@ void MessagePaths::evaluate()
         nodes.push_back(&node->second);
     std::ranges::stable_sort(nodes, std::greater(),
                              [](const Node *node) { return node->message.receivedDate; });
+
     // Reprocessing in place can make two messages repair each other. Each pass then carries the
     // outcomes of the one before around that cycle.
     constexpr int maxPasses = 4;
@@ -503,6 +520,7 @@ bool MessagePaths::evaluate(Node &node, int pass)
     if (std::exchange(node.pass, pass) == pass)
         return node.isFinal;
     node.isFinal = false;
+
     bool isExact = true;
     std::vector<Continuation> continuations;
     for (const Step &step : node.steps) {
@@ -512,6 +530,7 @@ bool MessagePaths::evaluate(Node &node, int pass)
             step.resolvedBy, {.kind = step.kind, .channelId = step.target.first}};
         if (step.outcome == MessageOutcome::Unconfirmed)
             next.place.doubt = Doubt::UnstoredTarget;
+
         if (step.isLink()) {
             const auto target = m_nodes.find(step.target);
             if (target == m_nodes.end())
@@ -522,6 +541,7 @@ bool MessagePaths::evaluate(Node &node, int pass)
                 continue;
             next.place = placeIn(step.target);
         }
+
         // A connector can route any number of messages, of which only the worst matters.
         const auto sibling = std::ranges::find_if(
             continuations, [&next](const Continuation &other) {
@@ -533,6 +553,7 @@ bool MessagePaths::evaluate(Node &node, int pass)
         else if (next.outcome > sibling->outcome)
             *sibling = std::move(next);
     }
+
     node.message.continuations = std::move(continuations);
     node.outcome = node.message.outcome();
     node.isFinal = true;
@@ -546,6 +567,7 @@ Continuation::Place MessagePaths::placeIn(const Address &address) const
     Continuation::Place place{.channelId = address.first, .messageId = address.second};
     if (node.outcome < MessageOutcome::Unconfirmed)
         return place;
+
     for (const ConnectorSummary &connector : message.connectors) {
         if (connectorOutcome(connector, message.continuations) == node.outcome) {
             place.connector = connector.metaDataId;
@@ -556,6 +578,7 @@ Continuation::Place MessagePaths::placeIn(const Address &address) const
             return place;
         }
     }
+
     const auto next = std::ranges::find(message.continuations, node.outcome,
                                         &Continuation::outcome);
     if (next == message.continuations.end())
@@ -572,6 +595,30 @@ std::optional<MessageOutcome> MessagePaths::outcome(MessageId id) const
     return node == m_nodes.end() ? std::nullopt : std::optional(node->second.outcome);
 }
 
+// Returns the transfer or document whose failure has decided `next`, or null. It can be that of the
+// first message `id` itself, or of one further along the path.
+const MessagePaths::Step *MessagePaths::failedHandoverOf(MessageId id,
+                                                         const Continuation &next) const
+{
+    const Continuation::Place &place = next.place;
+    const bool isHandover = place.kind == StepKind::Transfer || place.kind == StepKind::Document;
+    if (next.outcome != MessageOutcome::Failed || !isHandover)
+        return nullptr;
+
+    const bool isOwn = next.kind == place.kind;
+    const auto sender = m_nodes.find(isOwn ? Address(m_channel.id, id)
+                                           : Address(place.channelId, place.messageId));
+    if (sender == m_nodes.end())
+        return nullptr;
+
+    for (const Step &step : sender->second.steps) {
+        const bool isOfConnector = !isOwn || step.connector == next.connector;
+        if (step.kind == place.kind && step.outcome == MessageOutcome::Failed && isOfConnector)
+            return &step;
+    }
+    return nullptr;
+}
+
 Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
 {
     std::map<ChannelId, std::vector<Continuation::Place *>> places;
@@ -586,21 +633,9 @@ Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
             if (next.outcome == MessageOutcome::Failed && place.connector)
                 failed[place.channelId][place.messageId] =
                     m_nodes.at({place.channelId, place.messageId}).message;
-            const bool isHandover = place.kind == StepKind::Transfer
-                || place.kind == StepKind::Document;
-            if (next.outcome != MessageOutcome::Failed || !isHandover)
-                continue;
-            const bool isOwn = next.kind == place.kind;
-            const auto sender = m_nodes.find(isOwn ? Address(m_channel.id, message.messageId)
-                                                   : Address(place.channelId, place.messageId));
-            if (sender == m_nodes.end())
-                continue;
-            const std::vector<Step> &steps = sender->second.steps;
-            const auto handover = std::ranges::find_if(steps, [&](const Step &step) {
-                return step.kind == place.kind && step.outcome == MessageOutcome::Failed
-                    && (!isOwn || step.connector == next.connector);
-            });
-            if (handover == steps.end())
+
+            const Step *handover = failedHandoverOf(message.messageId, next);
+            if (!handover)
                 continue;
             if (place.kind == StepKind::Document) {
                 documents[handover->reference].push_back(&place);
@@ -612,6 +647,8 @@ Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
         }
     }
     RETURN_IF_ERROR(addDocumentErrors(m_channel, documents));
+
+    // Names and errors are read once for each channel.
     for (const auto &[id, inChannel] : places) {
         ASSIGN_OR_RETURN(const auto channel, otherChannel(m_channel, id));
         if (!channel)
@@ -622,6 +659,7 @@ Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
         if (const Result<void> added = LoadQueries::addErrors(*channel, errors);
             !added && added.error().code != ErrorCode::Corrupt)
             return added;
+
         for (Continuation::Place *place : inChannel) {
             place->channelName = name;
             const auto message = errors.find(place->messageId);
@@ -644,12 +682,14 @@ MessagesByChannel MessagePaths::routedMessages(const std::vector<MetaDataId> &co
     std::vector<std::pair<Address, bool>> pending;
     for (const MessageId id : m_first)
         pending.push_back({{m_channel.id, id}, false});
+
     while (!pending.empty()) {
         const auto [address, isRouted] = pending.back();
         pending.pop_back();
         const auto node = m_nodes.find(address);
         if (node == m_nodes.end() || !seen.emplace(address, isRouted).second)
             continue;
+
         for (const Step &step : node->second.steps) {
             const bool isChosen = isRouted || connectors.empty() || step.kind == StepKind::Repair
                 || std::ranges::count(connectors, step.connector) > 0;
@@ -657,6 +697,7 @@ MessagesByChannel MessagePaths::routedMessages(const std::vector<MetaDataId> &co
                 pending.emplace_back(step.target, isRouted || step.kind == StepKind::Routed);
         }
     }
+
     MessagesByChannel routed;
     for (const auto &[address, isRouted] : seen) {
         if (isRouted)
@@ -682,12 +723,14 @@ Result<void> MessagePaths::prepareRemoval(const ChannelRows &channel, const Mess
 {
     if (removal.part == MessageRemoval::Part::Contents)
         return {};
+
     const std::set<MessageId> removed(ids.begin(), ids.end());
     Replacement replacement(channel, removal.cause, [&](const Address &address) {
         return address.first == channel.id && removed.contains(address.second);
     });
     if (removal.part == MessageRemoval::Part::ConnectorMessages)
         return replacement.replaceConnectorMessages(ids, removal.connectors);
+
     const QString list = sqlList(ids);
     RETURN_IF_ERROR(replacement.replaceMessages(list));
     // The entry of a transfer or document that still exists says whether it is resolved.
@@ -727,10 +770,12 @@ Result<std::optional<std::vector<MessageId>>> outcomeCandidates(
     const ChannelRows &channel, const std::vector<MessageOutcome> &outcomes, int limit)
 {
     using Candidates = std::optional<std::vector<MessageId>>;
-    if (std::ranges::min(outcomes) < MessageOutcome::Resolved
-        || std::ranges::count(outcomes, MessageOutcome::Unconfirmed) > 0)
+    const bool areIndexed = std::ranges::min(outcomes) >= MessageOutcome::Resolved
+        && std::ranges::count(outcomes, MessageOutcome::Unconfirmed) == 0;
+    if (!areIndexed)
         return Candidates();
 
+    // Find the channels that a path from here can reach.
     std::map<ChannelId, ChannelRows> reachable{{channel.id, channel}};
     std::set<ChannelId> targets;
     for (std::vector<ChannelId> senders{channel.id}; !senders.empty();) {
@@ -743,6 +788,7 @@ Result<std::optional<std::vector<MessageId>>> outcomeCandidates(
         }
     }
 
+    // In each of them, find the messages that have one of the outcomes by themselves.
     std::map<ChannelId, std::set<MessageId>> found;
     MessagesByChannel pending;
     const auto add = [&](const ChannelId &id, MessageId message) {
@@ -776,6 +822,7 @@ Result<std::optional<std::vector<MessageId>>> outcomeCandidates(
                             {}));
             for (const MessageId original : originals)
                 add(rows.id, original);
+
             if (!targets.contains(rows.id))
                 return {};
             ASSIGN_OR_RETURN(

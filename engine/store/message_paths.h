@@ -16,6 +16,16 @@ namespace millrace {
 
 /// The paths that begin at some messages of one channel: a graph of the stored messages that they
 /// have led to, by routing or by a repair. It is read once, and not updated.
+///
+/// For example, message 5 of A has routed 8 and 9 to B. 8 was delivered. 9 has failed, and its copy
+/// 12 has taken that over and is queued:
+///
+///     A 5 -Routed-> B 8
+///         -Routed-> B 9 -Repair-> B 12
+///
+/// Each message gets the worst outcome of its own connectors and of what follows it, so 12, 9 and 5
+/// are Waiting. If 9 is removed, a row of path_entry links 5 to 12. If 8 is removed, 5 has counted
+/// two routes of which only one is found, and that gap makes it Unconfirmed at best.
 class MessagePaths
 {
 public:
@@ -75,6 +85,7 @@ private:
     explicit MessagePaths(const ChannelRows &channel) : m_channel(channel) {}
     void evaluate();
     bool evaluate(Node &node, int pass);
+    const Step *failedHandoverOf(MessageId id, const Continuation &next) const;
     Continuation::Place placeIn(const Address &address) const;
 
     const ChannelRows m_channel;

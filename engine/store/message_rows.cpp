@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/message_rows.h"
 
-#include "engine/model/repair_records.h"
+#include "engine/model/run_record.h"
 #include "engine/store/content_sharing.h"
 
 #include <QVariant>
@@ -122,8 +122,9 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::Transformed: owner.transformed = Content{content, dataType}; break;
     case ContentType::Encoded: owner.encoded = Content{content, dataType}; break;
     case ContentType::Sent:
-        owner.basis = dataType.startsWith(basisMark) ? dataType.sliced(1) : QString();
-        owner.sent = Content{content, owner.basis.isEmpty() ? dataType : QString()};
+        // Version 1.2 had a digest here. The row's checksum covers it, so an upgrade that removed
+        // it would have to rewrite all Sent content.
+        owner.sent = Content{content, dataType.startsWith(u'#') ? QString() : dataType};
         break;
     case ContentType::ResponseTransformed:
         owner.responseTransformed = Content{content, dataType};
@@ -138,6 +139,10 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::ChannelMap: return placeMap(owner.channelMap);
     case ContentType::ResponseMap: return placeMap(owner.responseMap);
     case ContentType::SourceMap: return placeMap(owner.sourceMap);
+    case ContentType::RunRecord: {
+        ASSIGN_OR_RETURN(editRun(owner), RunRecord::fromStored(content));
+        break;
+    }
     case ContentType::ResolutionNote: break;
     case ContentType::EarlierAttempts: owner.earlierAttempts = attemptsFromStored(content); break;
     case ContentType::FilteredBy: owner.filteredBy = rulesFromStored(content); break;

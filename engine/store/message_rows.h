@@ -65,9 +65,6 @@ QByteArray rulesToStored(const std::vector<SourceLocation> &rules);
 /// Reverses rulesToStored().
 std::vector<SourceLocation> rulesFromStored(const QByteArray &stored);
 
-/// Precedes the basis in the data_type of Sent content, where an imported message can have a name.
-inline constexpr QChar basisMark = u'#';
-
 /// The select list for contentOf() and readContent(). The d_mc table must have the alias `x`.
 inline const QString contentColumns =
     u"x.message_id, x.metadata_id, x.content_type, x.data_type, x.content"_s;

@@ -90,6 +90,7 @@ struct UserResolution
     std::vector<MessageId> ids;
     std::vector<MetaDataId> connectors; ///< Empty means all, and what they have handed over.
     std::optional<QString> note; ///< Unset to take it back.
+    bool followsPaths = true; ///< Whether it includes their copies, and what they have routed.
 };
 
 /// Where a stored message was imported from.
@@ -124,6 +125,11 @@ public:
     virtual Result<MessagePage> find(const MessageQuery &query) = 0;
     /// Like find(), but returns only the IDs.
     virtual Result<std::vector<MessageId>> findIds(const MessageQuery &query) = 0;
+    /// Returns the channels that have ever stored a message that `sender` has routed.
+    virtual Result<std::vector<ChannelId>> routingTargets(const ChannelId & /*sender*/)
+    {
+        return std::vector<ChannelId>();
+    }
     /// See MessageService::searchGaps(). Does not know the channel's storage mode.
     virtual Result<std::vector<SearchGap>> searchGaps(const MessageQuery &)
     {

@@ -9,8 +9,7 @@
 /// - d_mmN: connector messages; resolved_by holds a ResolvedBy, and send_result a SendResult or,
 ///   if none was recorded, null; doubt and routes are null in most rows, which means zero;
 ///   queue_place is ConnectorMessage::queuePlace
-/// - d_mcN: content, maps and errors; data_type holds the SourceLocation of an error, and the
-///   ConnectorMessage::basis of Sent content
+/// - d_mcN: content, maps and errors; data_type holds the SourceLocation of an error
 /// - d_mcmN: custom metadata, in one column each or together in millrace_encrypted
 /// - d_maN: attachments
 /// - d_msN: statistics; a null metadata_id marks the channel totals
@@ -35,7 +34,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 12;
+inline constexpr int currentVersion = 13;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 

@@ -91,6 +91,18 @@ Result<MessagesByChannel> SqlMessageReader::routedFailures(
     return paths.routedFailures(connectors);
 }
 
+Result<std::vector<ChannelId>> SqlMessageReader::routingTargets(const ChannelId &sender)
+{
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(sender));
+    ASSIGN_OR_RETURN(QSqlQuery rows,
+                     channel.connection.query(
+                         u"SELECT target_id FROM channel_route WHERE sender_id = ?"_s, {sender}));
+    std::vector<ChannelId> targets;
+    while (rows.next())
+        targets.push_back(rows.value(0).toString());
+    return targets;
+}
+
 Result<std::vector<AttachmentInfo>> SqlMessageReader::attachments(const ChannelId &channelId,
                                                                   MessageId messageId)
 {

@@ -40,6 +40,7 @@ public:
     Result<MessagesByChannel> routedFailures(const ChannelId &channelId,
                                              std::span<const MessageId> messageIds,
                                              const std::vector<MetaDataId> &connectors) override;
+    Result<std::vector<ChannelId>> routingTargets(const ChannelId &sender) override;
     Result<qint64> count(const ChannelId &channelId) override;
     Result<MessageId> highestId(const ChannelId &channelId) override;
     Result<MessagePage> find(const MessageQuery &query) override;

@@ -12,8 +12,9 @@ namespace {
 // Maps are small and often rewritten, so they are worth comparing.
 bool isMap(ContentType type)
 {
-    return type == ContentType::SourceMap || type == ContentType::ConnectorMap
-        || type == ContentType::ChannelMap || type == ContentType::ResponseMap;
+    return type == ContentType::RunRecord || type == ContentType::SourceMap
+        || type == ContentType::ConnectorMap || type == ContentType::ChannelMap
+        || type == ContentType::ResponseMap;
 }
 
 } // namespace

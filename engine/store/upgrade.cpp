@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/store/backup/compaction.h"
 #include "engine/store/channel_rows.h"
+#include "engine/store/run_record_upgrade.h"
 #include "engine/store/schema.h"
 #include "engine/store/sql_configuration_store.h"
 
@@ -188,6 +189,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = Schema::alterToVersion11(connection);
     if (state && version >= 1 && version <= 11)
         state = Schema::alterToVersion12(connection);
+    if (state && version >= 1 && version <= 12)
+        state = convertToVersion13(connection, codec);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

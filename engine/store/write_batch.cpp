@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/write_batch.h"
 
-#include "engine/model/repair_records.h"
+#include "engine/model/run_record.h"
 #include "engine/store/message_rows.h"
 
 #include <algorithm>
@@ -161,30 +161,24 @@ void WriteBatch::reopenMessage(MessageId messageId,
     m_operations.push_back(ReopenMessage{messageId, destinations, {}});
 }
 
+void WriteBatch::reopenDestinations(MessageId messageId,
+                                    const std::vector<MetaDataId> &destinations,
+                                    const QStringList &attachmentIds)
+{
+    m_reads = true;
+    m_operations.push_back(ReopenMessage{.messageId = messageId,
+                                         .destinations = destinations,
+                                         .counted = {},
+                                         .keepsSource = true,
+                                         .attachmentIds = attachmentIds});
+}
+
 void WriteBatch::resolveFailures(ResolveFailures operation)
 {
     if (!m_settings.enabled)
         return;
     m_reads = true;
     m_operations.push_back(std::move(operation));
-}
-
-void WriteBatch::closeFailures(CloseFailures operation)
-{
-    if (!m_settings.enabled || operation.earlier.empty())
-        return;
-    m_reads = true;
-    m_operations.push_back(std::move(operation));
-}
-
-void WriteBatch::renewConnectorMessage(const ConnectorMessage &failed)
-{
-    m_reads = true;
-    m_operations.push_back(
-        RenewConnectorMessage{failed.messageId, failed.metaDataId, failed.receivedDate});
-    for (const ContentType type :
-         {ContentType::Response, ContentType::ResponseTransformed, ContentType::ProcessedResponse})
-        dropContent(failed, type);
 }
 
 void WriteBatch::storeQueuePlace(const ConnectorMessage &owner)
@@ -263,6 +257,7 @@ void WriteBatch::insertConnectorMessage(const ConnectorMessage &message)
     m_operations.push_back(InsertConnectorMessage{
         message.messageId, message.metaDataId, message.receivedDate, message.status,
         message.connectorName, message.chainId, message.orderId, true, message.revision});
+    storeRun(message);
 }
 
 void WriteBatch::storeContent(const ConnectorMessage &owner, ContentType type,
@@ -273,10 +268,16 @@ void WriteBatch::storeContent(const ConnectorMessage &owner, ContentType type,
         putContent(StoreContent{owner.messageId, owner.metaDataId, type, content, dataType, false});
 }
 
-void WriteBatch::storeSent(const ConnectorMessage &owner)
+void WriteBatch::storeRun(const ConnectorMessage &owner)
 {
-    storeContent(owner, ContentType::Sent, owner.sent->data,
-                 owner.basis.isEmpty() ? QString() : basisMark + owner.basis);
+    if (!owner.run)
+        return;
+    const bool failsOrWaits = owner.status == MessageStatus::Error
+        || owner.status == MessageStatus::Queued
+        || (owner.status == MessageStatus::Pending && owner.sendResult < SendResult::Accepted);
+    const bool mayBeRestarted = failsOrWaits && !owner.isSource() && m_settings.storeMaps;
+    if (mayBeRestarted || owner.run->isAlwaysStored())
+        storeContent(owner, ContentType::RunRecord, owner.run->toStored());
 }
 
 void WriteBatch::storeEarlierAttempts(const ConnectorMessage &source)
@@ -378,6 +379,7 @@ void WriteBatch::updateStatus(const ConnectorMessage &owner, MessageStatus previ
     if (m_settings.enabled && owner.sendResult != SendResult::NotSent)
         update.send = sendUpdateOf(owner);
     m_operations.push_back(std::move(update));
+    storeRun(owner);
     if (owner.status == MessageStatus::Filtered && !owner.filteredBy.empty())
         storeContent(owner, ContentType::FilteredBy, rulesToStored(owner.filteredBy));
 }

@@ -68,6 +68,10 @@ public:
     /// missing or unprocessed.
     void reopenMessage(MessageId messageId,
                        const std::optional<std::vector<MetaDataId>> &destinations);
+    /// Like reopenMessage(), but keeps the source and all attachments other than `attachmentIds`.
+    /// Also fails with NotFound if a failure at one of `destinations` has been resolved.
+    void reopenDestinations(MessageId messageId, const std::vector<MetaDataId> &destinations,
+                            const QStringList &attachmentIds);
     /// Marks unresolved failures as resolved by the message `messageId`.
     struct ResolveFailures
     {
@@ -77,17 +81,6 @@ public:
         bool includesTransfers;
     };
     void resolveFailures(ResolveFailures operation);
-    /// Closes all open failures of messages in any channels, because `messageId` has been routed
-    /// in their place. Those that are gone are skipped.
-    struct CloseFailures
-    {
-        MessageId messageId;
-        std::vector<std::pair<ChannelId, MessageId>> earlier;
-    };
-    void closeFailures(CloseFailures operation);
-    /// Prepares a failed connector message for another send: stores its received date, and deletes
-    /// its responses and its place. The batch fails with NotFound unless its failure is open.
-    void renewConnectorMessage(const ConnectorMessage &failed);
     /// Stores ConnectorMessage::queuePlace, if that is set.
     void storeQueuePlace(const ConnectorMessage &owner);
     /// Inserts an exported message as processed, without counting it. Unfinished connector messages
@@ -101,8 +94,9 @@ public:
     /// Inserts or replaces one content row. A destination's Raw content is never stored.
     void storeContent(const ConnectorMessage &owner, ContentType type, const QByteArray &content,
                       const QString &dataType = {});
-    /// Stores the Sent content, which must be set, with its basis.
-    void storeSent(const ConnectorMessage &owner);
+    /// Stores the RunRecord if a repair may need it. insertConnectorMessage() and updateStatus()
+    /// include this.
+    void storeRun(const ConnectorMessage &owner);
     /// Stores the earlier attempts, if there are any.
     void storeEarlierAttempts(const ConnectorMessage &source);
     /// Stores the connector, channel and response maps. An empty map deletes its row.
@@ -200,12 +194,8 @@ public:
         MessageId messageId;
         std::optional<std::vector<MetaDataId>> destinations;
         std::vector<ReplacedRow> counted; /* filled in by the store */
-    };
-    struct RenewConnectorMessage
-    {
-        MessageId messageId;
-        MetaDataId metaDataId;
-        Timestamp receivedDate;
+        bool keepsSource = false;
+        QStringList attachmentIds = {}; ///< Those to delete, if the source is kept.
     };
     struct StoreQueuePlace
     {
@@ -318,7 +308,7 @@ public:
                      DeleteContent, StoreMetaData, UpdateStatus, UpdateErrorCode, UpdateSend,
                      MarkProcessed, RemoveContent, RemoveAttachments, StoreAttachment,
                      StoreBatchPosition, RemoveBatchPosition, ResolveFailures, UpdateDoubt,
-                     CloseFailures, RenewConnectorMessage, StoreQueuePlace>;
+                     StoreQueuePlace>;
 
     const ChannelId &channelId() const { return m_channelId; }
     Transaction transaction() const { return m_transaction; }

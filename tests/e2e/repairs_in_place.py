@@ -225,7 +225,7 @@ def content_that_fails_after_its_correction_was_queued_is_left_out(box):
     peer.answer = b""
     box.wait_for("out", sent=2, error=5, queued=0)
     peer.received = []
-    expect(reprocess(box, "--dry-run")["retransmitted"]["messageIds"], [1, 2, 6])
+    expect(reprocess(box, "--dry-run")["possiblyReplaced"]["messageIds"], [1, 2, 6])
     reprocess(box)
     box.wait_for("out", queued=0)
     expect(peer.received, [b"wrong"] * 2)  # 3 was not routed again, and 7 is the last copy.
@@ -249,13 +249,13 @@ def a_correction_counts_if_it_was_overwritten_or_went_to_another_channel(box):
     box.serve(sender(("audit", "seen"), ("elsewhere", "right")))
     resend(2)
     resend(3, "--overwrite")
-    box.serve(sender(("audit", "seen")))  # Nothing stands for 4 and 5.
+    box.serve(sender())  # Nothing is routed in place of 4 and 5.
     resend(4)
     for message in 1, 5:
         resend(message, "--overwrite")
     peer.answer = b""
     box.wait_for("out", sent=1, error=5, queued=0)
-    expect(reprocess(box, "--dry-run")["retransmitted"]["messageIds"], [1, 2, 3])
+    expect(reprocess(box, "--dry-run")["possiblyReplaced"]["messageIds"], [1, 2, 3])
     peer.received = []
     reprocess(box)
     box.wait_for("out", queued=0)
@@ -315,16 +315,11 @@ def a_duplicate_filter_on_the_way_to_a_failure_does_not_swallow_it(box):
     box.serve(with_filter(box.channel("middle", destination=writer), SOURCE, first_only), *others)
     box.send_all("in", "a")
     reprocess(box, "--resend", name="in")
-    expect((outcomes(box, "middle")[1], unresolved(box)), ("failed", 1))
-    dropping = with_filter(
-        box.channel("out", destination=http_sender(peer)), SOURCE, "return false;"
+    expect(
+        (outcomes(box, "middle")[1], outcomes(box), unresolved(box)), ("filtered", ["failed"], 1)
     )
-    box.serve(box.channel("middle", destination=writer), dropping)
-    reprocess(box, name="middle")
-    expect((outcomes(box)[1], unresolved(box)), ("failed", 1))
-    box.serve(box.channel("out", destination=http_sender(peer)))
     peer.answer, peer.received = reply(200), []
-    reprocess(box, name="in")
+    reprocess(box, "--include", "possibly-replaced", name="in")
     expect((peer.received, unresolved(box)), ([b"a"], 0))
 
 
@@ -341,7 +336,7 @@ def a_filter_does_not_swallow_the_failed_part_of_a_split_message(box):
         with_filter(box.channel("out", destination=http_sender(peer)), SOURCE, "return false;")
     )
     reprocess(box, "--resend", name="in")
-    expect((outcomes(box), unresolved(box)), (["delivered", "failed", "filtered", "filtered"], 1))
+    expect((outcomes(box), unresolved(box)), (["delivered", "failed", "filtered", "failed"], 1))
     box.serve(box.channel("out", destination=http_sender(peer)))
     reprocess(box)
     expect((peer.received, unresolved(box)), ([b"a", b"b"], 0))
@@ -367,18 +362,18 @@ def a_failure_that_routing_again_has_left_open_is_not_sent_twice(box):
     )
     peer.answer = reply(400)
     box.send_all("in", "aba")
-    # A failure that is closed during the resend ends up as version 1.1 has left it.
+    # A failure that is closed during the resend gets no successor.
     box.run("resolve", "--channel", "out", "--all", "--note", "closed")
     reprocess(box, "--id", 1, "--resend", name="in")
     peer.answer = reply(200)
     reprocess(box, "--id", 2, "--resend", name="in")
     box.run("resolve", "--channel", "out", "--all", "--reopen")
     peer.received = []
-    expect(reprocess(box, "--dry-run")["retransmitted"]["messageIds"], [1, 2])
+    expect(reprocess(box, "--dry-run")["possiblyReplaced"]["messageIds"], [1, 2])
     for _ in range(2):
         reprocess(box)
     expect(peer.received, [b"a", b"a"])  # The sender has sent it twice.
-    expect(outcomes(box), ["resolved", "failed"] + ["delivered"] * 3)
+    expect(outcomes(box), ["failed"] * 2 + ["delivered"] * 3)
 
 
 @check
@@ -397,15 +392,15 @@ def a_repair_says_if_it_does_not_apply_a_correction(box):
 
 
 @check
-def the_retries_of_a_sender_count_as_one_message(box):
+def the_earlier_tries_of_a_sender_are_held_back(box):
     peer = refusing(box, texts="aaabb", settings=ANSWERS)
     box.send_all("out", "b")
     plan = reprocess(box, "--dry-run")
-    expect((plan["messages"], plan["retransmitted"]["messageIds"]), (1, [1, 2, 4, 5]))
+    expect((plan["messages"], plan["possiblyReplaced"]["messageIds"]), (1, [1, 2, 4, 5]))
     for _ in range(2):
         reprocess(box)
     expect(peer.received, [b"b", b"a"])
-    expect(outcomes(box), ["resolved"] * 2 + ["delivered"] + ["failed"] * 2 + ["delivered"])
+    expect(outcomes(box), ["failed"] * 2 + ["delivered"] + ["failed"] * 2 + ["delivered"])
 
 
 @check

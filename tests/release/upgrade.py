@@ -9,8 +9,10 @@ import argparse
 import contextlib
 import os
 import pathlib
+import sqlite3
 import subprocess
 import sys
+import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -19,6 +21,7 @@ from amqp_peer import Client
 from as4_partner import FRAGMENT, SPLIT, Partner, connect
 from driver import adt, reserve_port, until
 from harness import QUEUED, check, expect, option_parser, run_checks
+from scripted_peers import Http, Peer, http_sender, reply
 
 TEXTS = [adt(b"%d" % n, "Müller ".encode() * 40**n).decode() for n in range(4)]
 FILES = {f"{n:05}": os.urandom(size) for n, size in enumerate([5 * FRAGMENT, 100, 2 * FRAGMENT])}
@@ -132,6 +135,68 @@ def upgrade(box, end):
     expect({path.name: path.read_bytes() for path in receiver.inbox.iterdir()}, FILES)
 
 
+def upgrade_repairs(box, interrupt=lambda: None):
+    """Upgrades open failures, repaired messages, copies and a paused job."""
+    new = box.binary
+    use(box, box.options.old)
+    if subprocess.check_output([box.binary, "--version"]).startswith(
+        (b"Millrace 1.0.", b"Millrace 1.1.")
+    ):
+        print("not run: that version has no repairs in place")
+        return
+
+    def reprocess(*options):
+        return box.json("reprocess", "--channel", "direct", *options, code=None)[0]
+
+    def state():
+        outcomes = [each["outcome"] for each in box.json("messages", "--channel", "direct")]
+        jobs = [(job["state"], job["results"]) for job in box.json("jobs")[0]]
+        return outcomes, len(failures(box)), reprocess("--all", "--dry-run")["groups"], jobs
+
+    peer = Peer(box, Http)
+    box.serve(box.channel("direct", destination=http_sender(peer)))
+    for text, peer.answer in zip("abcdefgh", [b""] + [reply(500)] * 7):
+        box.run("send", "--channel", "direct", "-", stdin=text.encode(), code=None)
+    # Only its source map now says that the first message may have arrived.
+    reprocess("--id", 1, "--overwrite", "--include", "may-have-arrived")
+    reprocess("--id", 2, "--resend")
+    peer.answer = reply(200)
+    reprocess("--id", 3)
+    reprocess("--id", 4, "--resend")
+    nowhere = http_sender(peer, host=f"http://127.0.0.1:{reserve_port()}/")
+    box.serve(box.channel("direct", destination=nowhere))
+    paused = reprocess("--all")["job"]
+    before = state()
+    expect((before[1], before[2]["may-have-arrived"], before[3][0][0]), (6, 1, "paused"))
+    box.kill()
+
+    use(box, new)
+    interrupt()
+    box.serve(box.channel("direct", destination=http_sender(peer)))
+    expect(state(), before)
+    assert "repairedConnectors" not in box.output("messages", "--channel", "direct")
+    peer.received = []
+    box.run("reprocess", "--resume", paused)
+    expect((b"".join(peer.received), len(failures(box))), (b"befgh", 1))
+
+
+def kill_upgrades(box):
+    """Kills the starting engine a little later each time, until an upgrade has been committed."""
+
+    def version():
+        with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database:
+            return database.execute("SELECT version FROM schema_version").fetchone()
+
+    old = version()
+    for milliseconds in range(2000):
+        engine = box.spawn("serve")
+        time.sleep(milliseconds / 1000)
+        engine.kill()
+        engine.wait()
+        if version() != old:
+            return
+
+
 def use_postgresql(box):
     server = postgres_server.Server(box.folder)
     server.start()
@@ -153,6 +218,22 @@ def after_a_kill(box):
 def after_a_kill_on_postgresql(box):
     use_postgresql(box)
     upgrade(box, box.kill)
+
+
+@check
+def with_repairs(box):
+    upgrade_repairs(box)
+
+
+@check
+def with_repairs_and_killed_upgrades(box):
+    upgrade_repairs(box, lambda: kill_upgrades(box))
+
+
+@check
+def with_repairs_on_postgresql(box):
+    use_postgresql(box)
+    upgrade_repairs(box)
 
 
 if __name__ == "__main__":

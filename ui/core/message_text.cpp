@@ -60,6 +60,7 @@ QString contentLabel(ContentType type)
     case ContentType::Warnings: return MessageTextTr::tr("Warnings");
     case ContentType::FilteredBy:
     case ContentType::EarlierAttempts:
+    case ContentType::RunRecord:
     case ContentType::ResolutionNote: break;
     }
     return {};

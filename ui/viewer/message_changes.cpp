@@ -396,9 +396,8 @@ std::optional<PreviewRequest> replayRequest(const Message &message, const Channe
     RawMessage input;
     input.content = source->raw->data;
     input.sourceMap = source->sourceMap;
-    // These describe which destinations were to get the message, and the replay needs them all.
+    // This says which destinations were to get the message, and the replay needs them all.
     input.sourceMap.remove(MapKey::destinationSet);
-    input.sourceMap.remove(MapKey::skippedDestinations);
     return PreviewRequest{{channel}, {input}, PreviewRequest::Detail::Values};
 }
 

@@ -96,6 +96,73 @@ QJsonObject plannedMessagesJson(const PlannedMessages &messages)
     return {{u"count"_s, messages.count}, {u"messageIds"_s, ids}};
 }
 
+// The name of a reason in JSON, and the end of a sentence that gives it.
+struct ReasonText
+{
+    QString name;
+    QString because;
+};
+
+ReasonText reasonText(RestartReason reason)
+{
+    using enum RestartReason;
+    switch (reason) {
+    case SendFailed: return {u"send-failed"_s, u"only the send has failed"_s};
+    case SendNotStored:
+        return {u"send-not-stored"_s, u"what the send needs was not stored exactly"_s};
+    case TransformsInQueue:
+        return {u"transforms-in-queue"_s, u"Include Filter/Transformer is on"_s};
+    case EarlierRepaired:
+        return {u"earlier-repaired"_s, u"an earlier connector has a new result"_s};
+    case DestinationFailed:
+        return {u"destination-failed"_s, u"it did not get as far as the send"_s};
+    case DestinationChanged: return {u"destination-changed"_s, u"it has changed"_s};
+    case NotStored: return {u"not-stored"_s, u"what a destination needs was not stored exactly"_s};
+    case SharedChanged:
+        return {u"shared-changed"_s,
+                u"shared code, a lookup table or the configuration map has changed"_s};
+    case SourceChanged:
+        return {u"source-changed"_s, u"the source or a script of the channel has changed"_s};
+    case SourceFailed:
+        return {u"source-failed"_s, u"the source has failed or has not passed them on"_s};
+    case Requested: return {u"requested"_s, u"--overwrite asks for that"_s};
+    }
+    Q_UNREACHABLE();
+}
+
+ReasonText reasonText(ReplacementReason reason)
+{
+    using enum ReplacementReason;
+    switch (reason) {
+    case EarlierTry: return {u"earlier-try"_s, u"their sender has since sent an equal message"_s};
+    case RoutedAgain: return {u"routed-again"_s, u"their sender has since routed other messages"_s};
+    case Corrected: return {u"corrected"_s, u"they have since been corrected or resent"_s};
+    }
+    Q_UNREACHABLE();
+}
+
+QJsonArray restartsJson(const ReprocessPlan &plan)
+{
+    constexpr const char *stages[] = {"send", "destination", "source"};
+    QJsonArray restarts;
+    for (const auto &[reason, count] : plan.restarts) {
+        restarts.append(QJsonObject{{u"stage"_s, QLatin1String(stages[int(stageOf(reason))])},
+                                    {u"reason"_s, reasonText(reason).name},
+                                    {u"messages"_s, count}});
+    }
+    return restarts;
+}
+
+QJsonObject possiblyReplacedJson(const ReprocessPlan &plan)
+{
+    QJsonObject reasons;
+    for (const auto &[reason, count] : plan.replacementReasons)
+        reasons.insert(reasonText(reason).name, count);
+    QJsonObject json = plannedMessagesJson(plan.possiblyReplaced);
+    json.insert(u"reasons"_s, reasons);
+    return json;
+}
+
 QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
 {
     QJsonArray destinations;
@@ -112,6 +179,10 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
     QJsonObject differences;
     for (const auto &[field, count] : plan.differences)
         differences.insert(field, count);
+    QJsonObject routedAgain;
+    for (const auto &[target, count] : plan.routedAgain)
+        routedAgain.insert(target, count);
+
     return {{u"messages"_s, plan.messages},
             {u"alreadyResent"_s, plannedMessagesJson(plan.alreadyResent)},
             {u"differences"_s, differences},
@@ -124,7 +195,11 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
             {u"destinations"_s, destinations},
             {u"lackingMaps"_s, plan.lackingMaps},
             {u"scriptsRunAgain"_s, plannedMessagesJson(plan.scriptsRunAgain)},
-            {u"retransmitted"_s, plannedMessagesJson(plan.retransmitted)},
+            {u"destinationsRunAgain"_s, plannedMessagesJson(plan.destinationsRunAgain)},
+            {u"restarts"_s, restartsJson(plan)},
+            {u"routedAgain"_s, routedAgain},
+            {u"corrected"_s, plannedMessagesJson(plan.corrected)},
+            {u"possiblyReplaced"_s, possiblyReplacedJson(plan)},
             {u"skipped"_s,
              QJsonObject{{u"delivered"_s, plan.delivered},
                          {u"copies"_s, plan.copies},
@@ -270,10 +345,17 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
 {
     for (const QString &option : {u"--include"_s, u"--exclude"_s}) {
         for (const QString &name : line.values(option)) {
+            if (name == "possibly-replaced"_L1) {
+                using enum ReprocessRequest::PossiblyReplaced;
+                request.possiblyReplaced = option == "--include"_L1 ? Send : HoldBack;
+                continue;
+            }
             const std::optional<SendResult> result = sendResultFromName(name);
             if (!result)
-                return Error{ErrorCode::Invalid,
-                             option + u" takes not-sent, refused, may-have-arrived or accepted"_s};
+                return Error{
+                    ErrorCode::Invalid,
+                    option
+                        + u" takes not-sent, refused, may-have-arrived, accepted or possibly-replaced"_s};
             if (option == "--include"_L1)
                 request.results.insert(*result);
             else
@@ -295,7 +377,8 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
 }
 
 // Says what a job leaves out, and what is risky about it.
-void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
+void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
+                const std::vector<ChannelSnapshot> &channels)
 {
     const auto warn = [](qint64 count, const QString &text) {
         if (count > 0)
@@ -333,15 +416,41 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
     warn(plan.lackingMaps,
          u"for %1 messages, later destinations of a chain will not see the "
          "responses and maps of skipped ones, which are not stored"_s);
-    warn(request.isRepair() ? plan.scriptsRunAgain.count : 0,
-         u"the scripts run again for %1 messages, including those of the source, so what they "
-         "route or write is repeated"_s);
+
+    for (const auto &[reason, count] : plan.restarts) {
+        const QString because = reasonText(reason).because;
+        if (stageOf(reason) == RestartStage::Source)
+            warn(count,
+                 u"the scripts run again for %1 messages, from the source, because "_s + because);
+        else if (stageOf(reason) == RestartStage::Destination)
+            warn(count, u"a destination's scripts run again for %1 messages, because "_s + because);
+    }
+    for (const auto &[target, count] : plan.routedAgain) {
+        const auto channel = findItemBy(channels, &ChannelSnapshot::id, target);
+        const QString name = channel ? u"\"%1\""_s.arg(channel->name)
+                                     : u"channels that do not have them stored"_s;
+        warn(count, u"scripts that run again had routed %1 messages to "_s + name);
+    }
+    if (request.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack) {
+        for (const auto &[reason, count] : plan.replacementReasons) {
+            warn(count,
+                 u"%1 messages are held back and stay failed, because "_s
+                     + reasonText(reason).because
+                     + u"; --dry-run lists them, and --include possibly-replaced sends them"_s);
+        }
+    }
     warn(
-        plan.retransmitted.count,
-        u"%1 messages are left out because they have since been sent again; --dry-run lists them"_s);
-    warn(
-        plan.messages == 0 ? plan.delivered + plan.resolved : 0,
-        u"%1 messages have no open failure; --resend would send them again, even if they are delivered or queued"_s);
+        plan.corrected.count,
+        u"%1 messages have since been edited and resent, and now go without that correction; --dry-run lists them"_s);
+
+    if (plan.messages == 0 && plan.possiblyReplaced.count == 0) {
+        warn(
+            plan.filtered,
+            u"%1 messages were filtered, and have no open failure; after a filter is corrected, --only-changed sends them once to the destinations that lack them"_s);
+        warn(
+            plan.delivered - plan.filtered + plan.resolved,
+            u"%1 messages have no open failure; --resend would send them again, even if they are delivered or queued"_s);
+    }
     warn(plan.imported,
          u"%1 imported messages are left out; name them with --id, or pass --resend"_s);
 }
@@ -472,7 +581,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         return misused(
             {ErrorCode::Invalid, u"--leave-out-outdated needs --key-column in this channel"_s});
     for (const ReprocessPlan &each : plans)
-        warnOfPlan(request, each);
+        warnOfPlan(request, each, services.channels.snapshots());
     return finishReprocessing([&] { return services.messages.reprocess(request); });
 }
 
@@ -602,6 +711,12 @@ Result<ExitCode> importMessages(const CommandLine &line, EngineAccess &engine)
     if (outcome.skipped > 0)
         printError(u"%1 messages had been imported before"_s.arg(outcome.skipped),
                    LogLevel::Warning);
+    if (outcome.missingAttachments > 0) {
+        printError(
+            u"warning: %1 attachments that the messages refer to are not in the files; export "
+            "the messages with their attachments"_s.arg(outcome.missingAttachments),
+            LogLevel::Warning);
+    }
     if (outcome.foreign > 0)
         printError(u"%1 of the imported messages were exported from another channel"_s.arg(
                        outcome.foreign),
@@ -686,8 +801,8 @@ void addMessageJobCommands(CommandList &list)
         .flag("--overwrite", "Run the scripts again; a resend then adds no messages")
         .flag("--resend", "Send a copy to all destinations, failed or not")
         .option("--include", "RESULT",
-                "Also send what is may-have-arrived or accepted (repeatable)")
-        .choices("may-have-arrived accepted")
+                "Also send what is may-have-arrived, accepted or possibly-replaced (repeatable)")
+        .choices("may-have-arrived accepted possibly-replaced")
         .option("--exclude", "RESULT", "Leave out what is not-sent or refused (repeatable)")
         .choices("not-sent refused")
         .option("--key-column", "NAME", "The metadata column that identifies the patient")

@@ -349,19 +349,25 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compil
     return others;
 }
 
+bool isAttachmentNeeded(const Message &message, const std::vector<MetaDataId> &replaced,
+                        const QString &attachmentId)
+{
+    const QByteArray id = attachmentId.toUtf8();
+    return std::ranges::any_of(message.connectorMessages, [&](const ConnectorMessage &row) {
+        const bool stays = !row.isSource() && std::ranges::count(replaced, row.metaDataId) == 0;
+        return stays
+            && ((row.sent && row.sent->data.contains(id))
+                || (row.encoded && row.encoded->data.contains(id))
+                || mapToStored(row.channelMap).contains(id));
+    });
+}
+
 Result<void> keepAttachmentIds(const CompiledChannel &compiled, MessageId messageId,
                                const std::optional<std::vector<MetaDataId>> &replaced,
                                std::vector<Attachment> &attachments, QByteArray &raw)
 {
     const std::unique_ptr<MessageReader> reader = compiled.store->openReader();
     ASSIGN_OR_RETURN(const Message stored, reader->load(compiled.config.id, messageId));
-    const auto isNeeded = [&](const QByteArray &id) {
-        return replaced && std::ranges::any_of(stored.connectorMessages, [&](const auto &row) {
-                   return !row.isSource() && std::ranges::count(*replaced, row.metaDataId) == 0
-                       && ((row.sent && row.sent->data.contains(id))
-                           || (row.encoded && row.encoded->data.contains(id)));
-               });
-    };
     // An ID that a script has chosen stays, because other scripts may ask for it.
     const auto hasNewId = [&stored](const Attachment &attachment) {
         const auto token = findAttachmentToken(localAttachmentToken(attachment.id));
@@ -379,7 +385,7 @@ Result<void> keepAttachmentIds(const CompiledChannel &compiled, MessageId messag
         if (same != attachments.end()) {
             raw.replace(localAttachmentToken(same->id), localAttachmentToken(old.id));
             same->id = old.id;
-        } else if (isNeeded(old.id.toUtf8())) {
+        } else if (replaced && isAttachmentNeeded(stored, *replaced, old.id)) {
             attachments.push_back(std::move(old));
         }
     }

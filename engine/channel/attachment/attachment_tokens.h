@@ -88,6 +88,10 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compil
                                                    MessageId messageId, const ValueMap &sourceMap,
                                                    QByteArray &raw);
 
+/// Returns whether a destination of `message` outside `replaced` refers to an attachment.
+bool isAttachmentNeeded(const Message &message, const std::vector<MetaDataId> &replaced,
+                        const QString &attachmentId);
+
 /// Keeps the tokens of a message valid while it is reprocessed in place, which replaces all of its
 /// attachments. Such tokens may wait in the queue of a destination that does not run again.
 ///

@@ -6,6 +6,7 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/store_outage.h"
+#include "engine/model/run_record.h"
 
 namespace millrace {
 
@@ -13,6 +14,11 @@ namespace millrace {
 bool ChannelAttachments::keepsNothingOf(const ChannelId &channelId) const
 {
     return channelId == m_compiled.config.id && !m_storage.enabled;
+}
+
+bool ChannelAttachments::isOwnMessage(const ChannelId &channelId, MessageId messageId) const
+{
+    return m_message && channelId == m_compiled.config.id && messageId == m_message->messageId;
 }
 
 // A Mapper would catch the error of an outage, and the message would go on without its attachment.
@@ -55,6 +61,11 @@ Result<std::vector<AttachmentInfo>> ChannelAttachments::list(const ChannelId &ch
     auto listed = readStore([&] { return reader().attachments(channelId, messageId); });
     if (!listed && listed.error().code == ErrorCode::NotFound)
         return std::vector<AttachmentInfo>();
+    if (listed && isOwnMessage(channelId, messageId)) {
+        const QStringList &replaced = runOf(*m_message).replacedAttachments;
+        std::erase_if(*listed,
+                      [&](const AttachmentInfo &each) { return replaced.contains(each.id); });
+    }
     return listed;
 }
 
@@ -77,6 +88,16 @@ Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId mes
     const StorageSettings settings = isOwn ? m_storage
                                            : StorageSettings{.encryption = {.attachments = true}};
     WriteBatch batch(channelId, settings);
+    if (isOwnMessage(channelId, messageId) && settings.storeAttachments) {
+        // A repair removes what a script has added, but not what it has only updated.
+        ASSIGN_OR_RETURN(const auto known, list(channelId, messageId));
+        if (std::ranges::count(known, attachment.id, &AttachmentInfo::id) == 0) {
+            RunRecord &run = editRun(*m_message);
+            run.addedAttachments += attachment.id;
+            run.replacedAttachments.removeAll(attachment.id);
+            batch.storeRun(*m_message);
+        }
+    }
     batch.storeAttachment(messageId, std::move(attachment));
     const Durability durability = settings.durable ? Durability::Durable : Durability::Relaxed;
     return m_pending ? m_pending->commitSeparately(std::move(batch), durability)

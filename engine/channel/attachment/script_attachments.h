@@ -35,6 +35,7 @@ public:
                                   Reattach what) override;
 
 private:
+    bool isOwnMessage(const ChannelId &channelId, MessageId messageId) const;
     bool keepsNothingOf(const ChannelId &channelId) const;
     template<typename Read>
     auto readStore(const Read &access) -> decltype(access());

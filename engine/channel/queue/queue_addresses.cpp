@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/model/run_record.h"
 
 namespace millrace {
 
@@ -37,12 +38,14 @@ Result<JobOutcome> rewriteAddresses(const CompiledChannel &compiled, const Desti
         if (page.empty())
             return outcome;
         WriteBatch batch(compiled.config.id, compiled.storage, Transaction::Queued);
-        for (const ConnectorMessage &message : page) {
+        for (ConnectorMessage message : page) {
             const auto change = readdressed(compiled, destination, message);
             if (!change) {
                 outcome.addFailure(message.messageId, change.error().message);
             } else if (*change) {
                 batch.storeContent(message, ContentType::Sent, (*change)->sent);
+                editRun(message).destinationInputs.clear(); // It is now a mix of two versions.
+                batch.storeRun(message);
                 ++outcome.done;
             }
         }

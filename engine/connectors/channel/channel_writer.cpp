@@ -5,7 +5,7 @@
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
-#include "engine/model/repair_records.h"
+#include "engine/model/run_record.h"
 
 namespace millrace {
 
@@ -102,7 +102,7 @@ Result<std::unique_ptr<DestinationConnector>> ChannelWriter::create(ConnectorCon
 ValueMap ChannelWriter::sourceMapFor(const OutgoingMessage &message) const
 {
     const QString idKey = u"sourceChannelId"_s;
-    const QString messageKey = u"sourceMessageId"_s;
+    const QString messageKey = MapKey::sourceMessageId;
     const ValueMap &own = message.message->sourceMap;
     ValueMap map;
     if (own.contains(idKey)) {
@@ -155,7 +155,7 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
         raw.attachments.push_back(std::move(part));
     }
     raw.sourceMap = sourceMapFor(message);
-    passOnEarlierFailures(*message.message, raw);
+    raw.earlierRoutes = earlierRoutesOf(*message.message, EarlierRoutes::Sender::ChannelWriter);
     raw.outputDurability = message.durability;
     raw.duringOutage = DuringOutage::Wait;
     raw.trail = message.trail;

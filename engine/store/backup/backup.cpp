@@ -58,6 +58,8 @@ private:
     // Later versions have only added optional columns and new tables, which a copy leaves empty.
     static constexpr int oldestCopiedVersion = 2;
     static constexpr int oldestIndexedVersion = 6;
+    // The step from this version to the next needs the key, and is taken when the copy is opened.
+    static constexpr int lastVersionWithoutKey = 12;
 
     static Result<void> requireVersion(SqlConnection &connection, int lowest, int highest,
                                        const QString &problem)
@@ -91,8 +93,9 @@ private:
         if (state && version < 10)
             state = Schema::convertEarlierPaths(m_target);
         if (state)
-            state = m_target.execute("UPDATE schema_version SET version = "
-                                     + QByteArray::number(Schema::currentVersion));
+            state = m_target.execute(
+                "UPDATE schema_version SET version = "
+                + QByteArray::number(std::max(version, lastVersionWithoutKey)));
         return state ? clearEngineRun(m_target) : state;
     }
 

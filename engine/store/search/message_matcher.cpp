@@ -222,8 +222,8 @@ QString MessageMatcher::contentClause() const
                      [](const Text &text) { return text.condition.types.empty(); }))
         clause += u" AND content_type IN (%1)"_s.arg(numberList(types));
     else
-        clause += u" AND content_type NOT IN (%1, %2)"_s.arg(int(ContentType::FilteredBy))
-                      .arg(int(ContentType::EarlierAttempts));
+        clause += u" AND content_type NOT IN (%1)"_s.arg(numberList(std::vector{
+            ContentType::FilteredBy, ContentType::EarlierAttempts, ContentType::RunRecord}));
     if (!m_connectors.empty())
         clause += u" AND metadata_id IN (%1)"_s.arg(numberList(m_connectors));
     return clause;

@@ -86,7 +86,7 @@ Result<std::vector<SearchTerm>> termsOfBlock(const ChannelRows &channel, Block b
         u"SELECT message_id, metadata_id, content_type, data_type, substr(content, 1, %1) FROM d_mc%2"_s
                 .arg(maxIndexedBytes)
                 .arg(channel.local)
-            + where,
+            + where + u" AND content_type <> %1"_s.arg(int(ContentType::RunRecord)),
         16, addContent);
     const Result<qint64> encrypted = scanned
         ? channel.number(u"SELECT count(millrace_encrypted) FROM d_mcm%1"_s.arg(channel.local)

@@ -15,9 +15,9 @@ class tst_ReprocessDecision : public QObject
 
     static QByteArray describe(const ReprocessDecision &decision)
     {
-        const char *skips[] = {"send",       "delivered", "resolved",     "in-progress",
-                               "not-chosen", "routed",    "retransmitted"};
-        const char *ways[] = {"repeat", "overwrite", "copy"};
+        const char *skips[] = {"send",       "delivered", "resolved", "in-progress",
+                               "not-chosen", "routed",    "held-back"};
+        const char *ways[] = {"restart", "overwrite", "copy"};
         QByteArray text = decision.skip == ReprocessDecision::Skip::No ? ways[int(decision.way)]
                                                                        : skips[int(decision.skip)];
         const auto add = [&text](const char *label, const std::vector<MetaDataId> &ids) {
@@ -27,7 +27,9 @@ class tst_ReprocessDecision : public QObject
         };
         add("", decision.destinations);
         add(", repeats", decision.repeats);
-        add(", owes", decision.owed);
+        add(", stored", {decision.repeatedSends.begin(), decision.repeatedSends.end()});
+        add(", fails", decision.leftUnreached);
+        add(", may close", decision.replacedFailures);
         for (const SendResult result : decision.groups)
             text += " [" + sendResultName(result).toLatin1() + ']';
         return text + (decision.isOutdated ? " outdated" : "");
@@ -56,9 +58,19 @@ private Q_SLOTS:
         const Request onlyCurrent = with(&Request::outdated, Request::Outdated::LeaveOut);
         const Request withScripts = with(&Request::target, Request::Target::Overwrite);
         const Request edit = with(&Request::recipients, Request::Recipients::Edited);
-        const auto unsent = [](MetaDataId id, std::vector<MetaDataId> inputs = {}) {
-            return DestinationFacts{id, Failed, NotSent, false, true, inputs};
+        const auto unsent = [](MetaDataId id, std::vector<MetaDataId> preceding = {}) {
+            return DestinationFacts{id,       Failed, NotSent, false, RestartReason::SendFailed,
+                                    preceding};
         };
+        const auto replaced = [](DestinationFacts facts) {
+            facts.replacement = ReplacementReason::EarlierTry;
+            return facts;
+        };
+        const auto inexactAt = [](MetaDataId id, MessageFacts facts) {
+            facts.inexactMaps = {id};
+            return facts;
+        };
+        const Request anyway = with(&Request::possiblyReplaced, Request::PossiblyReplaced::Send);
         const auto failed = [](std::vector<DestinationFacts> destinations) {
             return MessageFacts{FailedAtDestination, destinations};
         };
@@ -78,30 +90,43 @@ private Q_SLOTS:
             {failed({{1, Failed, Accepted}, {2, Failed, Refused}}), repair,
              "overwrite 2 [refused] [accepted]"},
 
-            {failed({{1, Delivered}, unsent(2), {3, Unwanted}}), repair, "repeat 2 [not-sent]"},
-            {failed({unsent(1), unsent(2)}), repair, "repeat 1 2 [not-sent]"},
+            {failed({{1, Delivered}, unsent(2), {3, Unwanted}}), repair,
+             "restart 2, stored 2 [not-sent]"},
+            {failed({unsent(1), unsent(2)}), repair, "restart 1 2, stored 1 2 [not-sent]"},
             {failed({unsent(1)}), withScripts, "overwrite 1 [not-sent]"},
             {failed({unsent(1), {2, Failed}}), repair, "overwrite 1 2 [not-sent]"},
-            {failed({unsent(1), {2, Failed}}), onlyFirst, "repeat 1 [not-sent]"},
-            {failed({unsent(1), unsent(2, {1})}), repair, "overwrite 1 2 [not-sent]"},
+            {failed({unsent(1), {2, Failed}}), onlyFirst, "restart 1, stored 1 [not-sent]"},
+            {failed({unsent(1), unsent(2, {1})}), repair, "restart 1 2, stored 1 [not-sent]"},
+            {inexactAt(0, failed({unsent(1)})), repair, "restart 1, stored 1 [not-sent]"},
+            {inexactAt(1, failed({unsent(1), unsent(2, {1})})), repair, "overwrite 1 2 [not-sent]"},
+            {inexactAt(2, failed({unsent(1), unsent(2, {1})})), repair,
+             "restart 1 2, stored 1 [not-sent]"},
             {{FailedAtSource, {unsent(1)}}, repair, "overwrite 1 [not-sent]"},
-            {{FailedAtDestination, {unsent(1)}, false, false, true}, repair, "copy 1 [not-sent]"},
+            {{FailedAtDestination, {unsent(1)}, false, {}, true}, repair, "copy 1 [not-sent]"},
 
             {failed({{1, Routed, MayHaveArrived}}), everyGroup, "routed"},
-            {failed({{1, Routed}, unsent(2)}), repair, "repeat 2 [not-sent]"},
+            {failed({{1, Routed}, unsent(2)}), repair, "restart 2, stored 2 [not-sent]"},
             {failed({{1, Routed}}), resend, "copy 1, repeats 1"},
-            {failed({{1, Retransmitted}}), everyGroup, "retransmitted"},
-            {{FailedAtSource, {}, false, true}, repair, "retransmitted"},
+
+            {failed({replaced(unsent(1))}), everyGroup, "held-back, may close 1"},
+            {failed({replaced(unsent(1))}), anyway, "restart 1, stored 1, may close 1 [not-sent]"},
+            {failed({replaced(unsent(1)), unsent(2)}), repair,
+             "restart 2, stored 2, may close 1 [not-sent]"},
+            {{FailedAtSource, {replaced({1}), {2}}}, repair, "overwrite 2, fails 1 [not-sent]"},
+            {{FailedAtSource, {}, false, ReplacementReason::Corrected},
+             repair,
+             "held-back, may close 0"},
 
             {failed({{1, Failed, NotSent, true}}), repair, "overwrite 1 [not-sent] outdated"},
             {failed({{1, Failed, NotSent, true}}), onlyCurrent, "not-chosen [not-sent] outdated"},
             {failed({{1, Failed, NotSent, true}, unsent(2)}), onlyCurrent,
-             "repeat 2 [not-sent] outdated"},
+             "restart 2, stored 2 [not-sent] outdated"},
             {failed({{1, Failed, Accepted, true}}), repair, "not-chosen [accepted]"},
 
-            {failed({unsent(1), {2, Unreached}}), onlyFirst, "overwrite 1, owes 2 [not-sent]"},
+            {failed({unsent(1), {2, Unreached}}), onlyFirst,
+             "restart 1, stored 1, fails 2 [not-sent]"},
             {{FailedAtSource, {{1}, {2}}}, repair, "overwrite 1 2 [not-sent]"},
-            {{FailedAtSource, {{1}, {2}}}, onlyFirst, "overwrite 1, owes 2 [not-sent]"},
+            {{FailedAtSource, {{1}, {2}}}, onlyFirst, "overwrite 1, fails 2 [not-sent]"},
             {{FailedAtSource, {{1, Unwanted}}}, repair, "overwrite [not-sent]"},
             {{FailedAtSource, {}}, onlyRefused, "not-chosen [not-sent]"},
             {{FailedAtSource, {{1, Delivered}}}, repair, "overwrite [not-sent]"},

@@ -96,6 +96,7 @@ private Q_SLOTS:
     void reprocessNeedsTheChannel();
     void deploysAndReprocesses();
     void reportsRepeatedFailure();
+    void closesEarlierTriesWithOneClick();
     void choosesAmongTheGroupsOfARepair();
     void exportsEncryptedArchive();
     void escapeAndDisabledDestinations();
@@ -365,6 +366,36 @@ void tst_MessageActions::reportsRepeatedFailure()
     QTRY_VERIFY_WITH_TIMEOUT(
         find<QTextBrowser>("errors")->toPlainText().contains(u"Earlier attempt"_s), pollTimeoutMs);
     ui::test::keepScreen(*m_browser, u"messages-failed-again"_s);
+}
+
+void tst_MessageActions::closesEarlierTriesWithOneClick()
+{
+    PropertyTree document = m_engine->channels().channelConfig(m_channel)->document;
+    document.set("preprocessingScript", "throw 'broken';");
+    document.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
+                 "Auto-generate (Destinations completed)");
+    QVERIFY(m_engine->channels()
+                .saveChannel(*authoring::readChannel(document), Unconditional())
+                .result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    for (int tries = 0; tries < 3; ++tries)
+        send(1, 1);
+
+    open();
+    QVERIFY(waitForIdle());
+    select({0, 1, 2});
+    press(Qt::Key_R, Qt::ControlModifier);
+    QVERIFY(waitForIdle());
+    QCOMPARE(find<QLabel>("count-possibly-replaced")->text(), u"2"_s);
+    QCOMPARE(startText(), u"Repair 1 message"_s);
+    ui::test::keepScreen(*m_browser, u"messages-possibly-replaced"_s);
+    choose("group-possibly-replaced");
+    QCOMPARE(startText(), u"Repair 3 messages"_s);
+
+    choose("resolvePossiblyReplaced");
+    QCOMPARE(barText().trimmed(), u"2 messages resolved."_s);
+    QCOMPARE(startText(), u"Repair 1 message"_s);
+    QVERIFY(!find<QCheckBox>("group-possibly-replaced")->isVisible());
 }
 
 void tst_MessageActions::choosesAmongTheGroupsOfARepair()

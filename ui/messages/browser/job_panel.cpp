@@ -293,6 +293,7 @@ void JobPanel::addReprocess()
     m_choices->hide();
     connect(m_choices, &RepairChoices::changed, this, &JobPanel::describe);
     connect(m_choices, &RepairChoices::filterRequested, this, &JobPanel::filterRequested);
+    connect(m_choices, &RepairChoices::resolveRequested, this, &JobPanel::resolveRequested);
     addRow({}, m_choices);
 
     if (m_job == Job::Resend) {
@@ -614,6 +615,12 @@ std::vector<ReprocessRequest> JobPanel::reprocessRequests() const
     return requests;
 }
 
+void JobPanel::refreshPlan()
+{
+    if (!isHidden() && reprocesses())
+        describe();
+}
+
 void JobPanel::planReprocess()
 {
     m_planning.cancel();
@@ -697,7 +704,8 @@ void JobPanel::showPlans()
         lines = {tr("Save the changes first. Only a saved version can be compared.")};
     // Unsaved edits are not in the plan, but change what the stored content was made with.
     if (repairs && count > 0)
-        lines += repairMethodText(count, deploys && saves ? count : scriptRunsIn(*m_plans));
+        lines += deploys && saves ? editedRepairText(*m_plans, m_scope)
+                                  : repairStagesText(*m_plans, m_scope);
     if (!repairs && m_how->checkedId() == Overwrite)
         lines += tr("Each message is resent under its existing ID. Its previous results are "
                     "permanently replaced.");

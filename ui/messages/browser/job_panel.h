@@ -58,6 +58,8 @@ public:
     void setFiles(const QStringList &files);
     /// Sets the file or folder to export to.
     void setPath(const QString &path);
+    /// Plans an open repair or resend again, because its messages have changed.
+    void refreshPlan();
     /// Hides the panel and emits dismissed().
     void dismiss();
 

@@ -313,6 +313,7 @@ void MessageActions::resolve(const std::vector<ResolveRequest> &requests)
     const bool resolves = requests.front().action == ResolveRequest::Action::Resolve;
     runAll<qint64>(
         tr("Saving…"), jobs, [this, resolves](const std::vector<Result<qint64>> &counts) {
+            m_panel->refreshPlan();
             qint64 sum = 0;
             for (const Result<qint64> &count : counts) {
                 // A channel that was never deployed has no messages.
@@ -498,6 +499,9 @@ void MessageActions::importMessages(const QStringList &files, const QString &pas
                         QStringList parts{tr("%1 imported.").arg(counted(outcome.done))};
                         if (outcome.foreign > 0)
                             parts += tr("From another channel: %1.").arg(grouped(outcome.foreign));
+                        if (outcome.missingAttachments > 0)
+                            parts += tr("Attachments that are not in the files: %1.")
+                                         .arg(grouped(outcome.missingAttachments));
                         if (outcome.skipped > 0)
                             parts += tr("Imported before: %1.").arg(grouped(outcome.skipped));
                         JobOutcome rest = outcome;

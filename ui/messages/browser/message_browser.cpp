@@ -4,7 +4,7 @@
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/repair_records.h"
+#include "engine/model/run_record.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/error_groups_view.h"
 #include "ui/messages/browser/fields_view.h"
@@ -462,7 +462,7 @@ void MessageBrowser::connectActions()
         if (!source || !source->raw)
             return;
         ValueMap sourceMap = source->sourceMap;
-        removeRunRecords(sourceMap);
+        removeRunEntries(sourceMap);
         Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap, shownMessage());
     });
     const auto openScript = [this](MetaDataId connector, const SourceLocation &location) {

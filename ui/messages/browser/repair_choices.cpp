@@ -37,6 +37,19 @@ QString explanationOf(SendResult result)
     Q_UNREACHABLE();
 }
 
+QString explanationOf(ReplacementReason reason)
+{
+    switch (reason) {
+    case ReplacementReason::EarlierTry:
+        return RepairChoices::tr("Their sender got an error, and has since sent an equal message.");
+    case ReplacementReason::RoutedAgain:
+        return RepairChoices::tr("Their sender has run again, and has routed other messages.");
+    case ReplacementReason::Corrected:
+        return RepairChoices::tr("They have since been corrected or resent.");
+    }
+    Q_UNREACHABLE();
+}
+
 qint64 totalOf(const std::map<ChannelId, PlannedMessages> &messages)
 {
     qint64 total = 0;
@@ -108,23 +121,18 @@ RepairChoices::RepairChoices(const JobScope &scope, QWidget *parent)
     int row = 0;
     for (const SendResult result : allSendResults) {
         Group &group = m_groups[result];
-        group.box = new QCheckBox(sendResultLabel(result));
-        group.box->setObjectName(u"group-"_s + sendResultName(result));
-        group.box->setAccessibleDescription(explanationOf(result));
-        group.box->setFont(semibold(font()));
+        addGroup(group, sendResultName(result), sendResultLabel(result), grid, row++);
+        group.explain(explanationOf(result));
         group.box->setChecked(ReprocessRequest().results.contains(result));
-        connect(group.box, &QCheckBox::toggled, this, &RepairChoices::changed);
-        group.count = new QLabel;
-        group.count->setObjectName(u"count-"_s + sendResultName(result));
-        group.count->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-        LinkButton *link = createShowLink(group.messages);
-        link->setObjectName(u"show-"_s + sendResultName(result));
-        group.widgets = {group.box, group.count,
-                         new ColorLabel(explanationOf(result), Token::Text2), link};
-        for (int column = Box; column < Rest; ++column)
-            grid->addWidget(group.widgets[size_t(column)], row, column);
-        ++row;
     }
+
+    addGroup(m_replaced, u"possibly-replaced"_s, tr("Possibly replaced"), grid, row);
+    m_resolveReplaced = new LinkButton(tr("Mark as resolved"));
+    m_resolveReplaced->setObjectName(u"resolvePossiblyReplaced"_s);
+    m_resolveReplaced->setToolTip(tr("Close these failures without sending anything"));
+    connect(m_resolveReplaced, &QAbstractButton::clicked, this,
+            [this] { Q_EMIT resolveRequested(m_resolutions); });
+    grid->addWidget(m_resolveReplaced, row++, Rest, Qt::AlignLeft);
 
     constexpr int maxFields = 4;
     m_moreFields = new ColorLabel(Token::Text2);
@@ -142,14 +150,48 @@ RepairChoices::RepairChoices(const JobScope &scope, QWidget *parent)
         });
     }
     for (QWidget *wide : {createRemark(m_outdated, u"Outdated"_s, &m_leavesOutOutdated),
-                          createRemark(m_retransmitted, u"Retransmitted"_s, nullptr), m_fieldRow,
+                          createRemark(m_corrected, u"Corrected"_s, nullptr), m_fieldRow,
                           createRemark(m_resent, u"Resent"_s, &m_leavesOutResent),
                           createRemark(m_dropped, u"Dropped"_s, nullptr),
                           createRemark(m_uncompared, u"Uncompared"_s, nullptr)})
         grid->addWidget(wide, row++, Box, 1, Rest + 1);
-    m_uncompared.text->setToolTip(tr("Their output is not stored, they are unfinished, or a script "
-                                     "needs files, the network or Java."));
+    m_uncompared.text->setToolTip(
+        tr("Their output is not stored, they are unfinished, or a script "
+           "needs files, the network or Java, or sends with shared code that has changed."));
     setPlans({});
+}
+
+void RepairChoices::addGroup(Group &group, const QString &name, const QString &label,
+                             QGridLayout *grid, int row)
+{
+    group.box = new QCheckBox(label);
+    group.box->setObjectName(u"group-"_s + name);
+    group.box->setFont(semibold(font()));
+    connect(group.box, &QCheckBox::toggled, this, &RepairChoices::changed);
+
+    group.count = new QLabel;
+    group.count->setObjectName(u"count-"_s + name);
+    group.count->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    group.explanation = new ColorLabel(Token::Text2);
+    LinkButton *link = createShowLink(group.messages);
+    link->setObjectName(u"show-"_s + name);
+
+    group.widgets = {group.box, group.count, group.explanation, link};
+    for (int column = 0; QWidget * widget : group.widgets)
+        grid->addWidget(widget, row, column++);
+}
+
+void RepairChoices::Group::explain(const QString &text)
+{
+    explanation->setText(text);
+    box->setAccessibleDescription(text);
+}
+
+void RepairChoices::Group::showCount()
+{
+    count->setText(grouped(totalOf(messages)));
+    for (QWidget *widget : widgets)
+        widget->setHidden(messages.empty());
 }
 
 QWidget *RepairChoices::createRemark(Remark &remark, const QString &name, bool *isLeftOut)
@@ -208,10 +250,9 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
             if (plan.groups.contains(result))
                 group.messages[plan.channelId] = plan.groups.at(result);
         }
-        group.count->setText(grouped(totalOf(group.messages)));
-        for (QWidget *widget : group.widgets)
-            widget->setHidden(group.messages.empty());
+        group.showCount();
     }
+    showPossiblyReplaced(plans);
 
     QStringList columns;
     for (const ReprocessPlan &plan : plans) {
@@ -225,8 +266,8 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
              "since.");
     m_outdated.show(plans, &ReprocessPlan::outdated, warning.replace(u"%2"_s, columns.join(u'/')));
     m_outdated.toggle->setText(m_leavesOutOutdated ? tr("Send anyway") : tr("Leave out"));
-    m_retransmitted.show(plans, &ReprocessPlan::retransmitted,
-                         tr("Left out because they have since been sent again: %1."));
+    m_corrected.show(plans, &ReprocessPlan::corrected,
+                     tr("Sent without the correction that an edited copy has made since: %1."));
     m_resent.show(plans, &ReprocessPlan::alreadyResent,
                   m_leavesOutResent
                       ? tr("Left out because an unfinished job has sent them: %1.")
@@ -237,6 +278,32 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
     m_uncompared.show(plans, &ReprocessPlan::uncompared,
                       tr("Left out where their output cannot be compared: %1."));
     offerFields(plans);
+}
+
+void RepairChoices::showPossiblyReplaced(const std::vector<ReprocessPlan> &plans)
+{
+    m_replaced.messages.clear();
+    m_resolutions.clear();
+    std::map<ReplacementReason, qint64> reasons;
+    for (const ReprocessPlan &plan : plans) {
+        if (plan.possiblyReplaced.count > 0)
+            m_replaced.messages[plan.channelId] = plan.possiblyReplaced;
+        for (const auto &[reason, count] : plan.replacementReasons)
+            reasons[reason] += count;
+        for (const MessageSelection &failures : plan.replacedFailures) {
+            m_resolutions.push_back({.messages = failures,
+                                     .note = tr("Replaced by a later message"),
+                                     .reach = ResolveRequest::Reach::Message});
+        }
+    }
+
+    QStringList lines;
+    for (const auto &[reason, count] : reasons)
+        lines += explanationOf(reason)
+            + (reasons.size() > 1 ? u" (%1)"_s.arg(grouped(count)) : QString());
+    m_replaced.explain(lines.join(u'\n'));
+    m_replaced.showCount();
+    m_resolveReplaced->setHidden(m_resolutions.empty());
 }
 
 void RepairChoices::offerFields(const std::vector<ReprocessPlan> &plans)
@@ -279,6 +346,8 @@ void RepairChoices::applyTo(ReprocessRequest &request) const
         if (group.box->isChecked())
             request.results.insert(result);
     }
+    if (m_replaced.box->isChecked())
+        request.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
     if (m_leavesOutOutdated)
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
     if (!m_leavesOutResent)

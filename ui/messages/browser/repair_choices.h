@@ -7,6 +7,7 @@
 #include <QWidget>
 
 class QCheckBox;
+class QGridLayout;
 class QLabel;
 
 namespace millrace::ui {
@@ -23,9 +24,9 @@ void chooseFilter(QWidget *link, const MessagesByChannel &messages, const JobSco
                   const std::function<void(const QString &)> &apply);
 
 /// The part of the Repair and Resend forms that groups a repair's messages by whether the receiver
-/// has them, lets the user choose among the groups, and warns of outdated messages. For a resend,
-/// it lists the fields that differ and the messages that are left out. No operation can fail. UI
-/// thread only.
+/// has them or they are possibly replaced, lets the user choose among the groups, and warns of
+/// outdated messages. For a resend, it lists the fields that differ and the messages that are left
+/// out. No operation can fail. UI thread only.
 class RepairChoices : public QWidget
 {
     Q_OBJECT
@@ -45,6 +46,8 @@ Q_SIGNALS:
     void changed();
     /// The user wants the list to show the messages that match `filter`.
     void filterRequested(const QString &filter);
+    /// The user wants the failures closed that are possibly replaced.
+    void resolveRequested(const std::vector<millrace::ResolveRequest> &requests);
 
 private:
     /// A line that counts some messages of the plans. It is hidden if there are none.
@@ -63,10 +66,17 @@ private:
     {
         QCheckBox *box = nullptr;
         QLabel *count = nullptr;
+        QLabel *explanation = nullptr;
         std::vector<QWidget *> widgets;
         MessagesByChannel messages;
+
+        void explain(const QString &text);
+        void showCount(); ///< Hides the group if it has no messages.
     };
 
+    void addGroup(Group &group, const QString &name, const QString &label, QGridLayout *grid,
+                  int row);
+    void showPossiblyReplaced(const std::vector<ReprocessPlan> &plans);
     /// If `isLeftOut` is not null, the remark gets a link that toggles it.
     QWidget *createRemark(Remark &remark, const QString &name, bool *isLeftOut);
     LinkButton *createShowLink(const MessagesByChannel &messages);
@@ -75,8 +85,11 @@ private:
 
     const JobScope m_scope;
     std::map<SendResult, Group> m_groups;
+    Group m_replaced;
+    LinkButton *m_resolveReplaced = nullptr;
+    std::vector<ResolveRequest> m_resolutions; ///< What that link asks for.
     Remark m_outdated;
-    Remark m_retransmitted;
+    Remark m_corrected;
     Remark m_resent;
     Remark m_dropped;
     Remark m_uncompared;

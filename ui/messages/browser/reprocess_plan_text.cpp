@@ -23,6 +23,68 @@ qint64 sumOverPlans(const std::vector<ReprocessPlan> &plans, qint64 ReprocessPla
     return sum;
 }
 
+template<typename Key>
+std::map<Key, qint64> sumOverPlans(const std::vector<ReprocessPlan> &plans,
+                                   std::map<Key, qint64> ReprocessPlan::*figures)
+{
+    std::map<Key, qint64> sums;
+    for (const ReprocessPlan &plan : plans) {
+        for (const auto &[key, count] : plan.*figures)
+            sums[key] += count;
+    }
+    return sums;
+}
+
+QString restartText(RestartReason reason)
+{
+    using enum RestartReason;
+    switch (reason) {
+    case SendFailed: return ReprocessPlanTr::tr("The stored content is sent again.");
+    case SendNotStored:
+        return ReprocessPlanTr::tr(
+            "The destination runs again: what its send needs was not stored exactly.");
+    case TransformsInQueue:
+        return ReprocessPlanTr::tr(
+            "The destination runs again: its queue includes the filter and transformer.");
+    case EarlierRepaired:
+        return ReprocessPlanTr::tr(
+            "A destination runs again: an earlier connector has a new result.");
+    case DestinationFailed:
+        return ReprocessPlanTr::tr(
+            "The destination runs again: it did not get as far as the send.");
+    case DestinationChanged:
+        return ReprocessPlanTr::tr("The destination runs again: it has changed.");
+    case NotStored:
+        return ReprocessPlanTr::tr("The scripts run again from the source: what a destination "
+                                   "needs was not stored exactly.");
+    case SharedChanged:
+        return ReprocessPlanTr::tr("The scripts run again from the source: shared code, a lookup "
+                                   "table or the configuration map has changed.");
+    case SourceChanged:
+        return ReprocessPlanTr::tr(
+            "The scripts run again from the source: it or a script of the channel has changed.");
+    case SourceFailed:
+        return ReprocessPlanTr::tr("The scripts run again from the source: it has failed, or has "
+                                   "not passed the message on.");
+    case Requested:
+        return ReprocessPlanTr::tr("The scripts run again from the source, as you have chosen.");
+    }
+    Q_UNREACHABLE();
+}
+
+// Returns a list such as "3 to “Audit”, 1 to “Billing”".
+QString routesText(const std::map<ChannelId, qint64> &routes, const JobScope &scope)
+{
+    QStringList parts;
+    for (const auto &[target, count] : routes) {
+        parts += target.isEmpty()
+            ? ReprocessPlanTr::tr("%1 to channels that do not have them stored").arg(grouped(count))
+            : ReprocessPlanTr::tr("%1 to “%2”")
+                  .arg(grouped(count), scope.channel(target).config.name);
+    }
+    return parts.join(u", "_s);
+}
+
 } // namespace
 
 QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
@@ -64,7 +126,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
         ? ReprocessPlanTr::tr("Sends nothing.")
         : ReprocessPlanTr::tr("Sends %1, in the original order.").arg(sends.join(u", "_s));
     const bool hasRemarks = std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
-        return plan.alreadyResent.count + plan.retransmitted.count + plan.dropped.count
+        return plan.alreadyResent.count + plan.possiblyReplaced.count + plan.dropped.count
             + plan.uncompared.count
             > 0;
     });
@@ -83,23 +145,32 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
     return text;
 }
 
-qint64 scriptRunsIn(const std::vector<ReprocessPlan> &plans)
+QString repairStagesText(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
 {
-    qint64 sum = 0;
-    for (const ReprocessPlan &plan : plans)
-        sum += plan.scriptsRunAgain.count;
-    return sum;
+    QStringList lines;
+    const auto restarts = sumOverPlans(plans, &ReprocessPlan::restarts);
+    for (const auto &[reason, count] : restarts) {
+        lines += restarts.size() == 1
+            ? restartText(reason)
+            : ReprocessPlanTr::tr("%1 (%2 of them)").arg(restartText(reason), grouped(count));
+    }
+
+    if (const auto routes = sumOverPlans(plans, &ReprocessPlan::routedAgain); !routes.empty()) {
+        lines += ReprocessPlanTr::tr("Scripts that run again had routed %1, and may repeat that.")
+                     .arg(routesText(routes, scope));
+    }
+    return lines.join(u'\n');
 }
 
-QString repairMethodText(qint64 messages, qint64 scriptRuns)
+QString editedRepairText(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
 {
-    if (scriptRuns == 0)
-        return ReprocessPlanTr::tr("The stored content is sent again.");
-    return scriptRuns == messages
-        ? ReprocessPlanTr::tr("The scripts run again, including those of the source.")
-        : ReprocessPlanTr::tr(
-              "The scripts run again for %1 of them, including those of the source.")
-              .arg(grouped(scriptRuns));
+    QStringList lines{ReprocessPlanTr::tr("The scripts run again from the first stage that has "
+                                          "failed or changed. Save to see which that is.")};
+    if (const auto routes = sumOverPlans(plans, &ReprocessPlan::routedByScripts); !routes.empty()) {
+        lines += ReprocessPlanTr::tr("Scripts that may run again had routed %1.")
+                     .arg(routesText(routes, scope));
+    }
+    return lines.join(u'\n');
 }
 
 QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans)

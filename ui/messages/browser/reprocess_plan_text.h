@@ -10,9 +10,9 @@ namespace millrace::ui {
 QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
 /// Says what is risky about `plans`, or returns an empty string.
 QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans);
-/// Returns for how many messages of `plans` the scripts run again.
-qint64 scriptRunsIn(const std::vector<ReprocessPlan> &plans);
-/// Says how a repair sends `messages` messages, if the scripts run again for `scriptRuns` of them.
-QString repairMethodText(qint64 messages, qint64 scriptRuns);
+/// Says where the repairs of `plans` restart and why, and what their scripts had routed.
+QString repairStagesText(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
+/// Likewise, if edits that the plans do not include are to be deployed first.
+QString editedRepairText(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
 
 } // namespace millrace::ui

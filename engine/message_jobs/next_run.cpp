@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/message_jobs/next_run.h"
+
+#include "engine/message_jobs/possible_replacements.h"
+#include "engine/message_jobs/restart_reasons.h"
+
+namespace millrace {
+
+namespace {
+
+using RunWay = ReprocessDecision::Way;
+
+bool runsConnector(const ReprocessDecision &decision, MetaDataId id)
+{
+    if (id == sourceMetaDataId)
+        return decision.way != RunWay::Restart;
+    return std::ranges::count(decision.destinations, id) > 0;
+}
+
+void recordFailures(const Message &member, const ReprocessDecision &decision,
+                    const ChannelConfig &channel, RunRecord &next)
+{
+    if (hasFailureToTakeOver(member, sourceMetaDataId))
+        next.takenOver.insert(sourceMetaDataId);
+
+    for (const ConnectorConfig &destination : channel.destinations) {
+        const MetaDataId id = destination.metaDataId;
+        if (runsConnector(decision, id) && hasFailureToTakeOver(member, id))
+            next.takenOver.insert(id);
+        // The row that says so may be replaced or deleted before the next repair.
+        if (resultOfFailures(member, id) >= SendResult::MayHaveArrived)
+            next.mayHaveArrivedAt.insert(id);
+    }
+}
+
+// Returns the attachments of the stages that run again.
+QStringList replacedAttachmentsOf(const Message &message, const ReprocessDecision &decision)
+{
+    QStringList replaced = runOf(message.connectorMessages.front()).replacedAttachments;
+    for (const ConnectorMessage &row : message.connectorMessages) {
+        const RunRecord &run = runOf(row);
+        for (const QString &id : run.addedAttachments) {
+            const bool isFromSend = run.beforeSend
+                && !run.beforeSend->addedAttachments.contains(id);
+            const bool isAddedAgain = decision.repeatedSends.contains(row.metaDataId)
+                ? isFromSend
+                : runsConnector(decision, row.metaDataId);
+            replaced.removeAll(id); // A script can choose the same ID in each run.
+            if (isAddedAgain)
+                replaced += id;
+        }
+    }
+
+    replaced.removeIf([&message](const QString &id) {
+        return std::ranges::count(message.attachments, id, &AttachmentInfo::id) == 0;
+    });
+    return replaced;
+}
+
+// Keeps what the replaced rows have said about the past, and notes which of the others get stale.
+void recordRunInPlace(const Message &message, const RunRecord &last,
+                      const ReprocessDecision &decision, const ChannelConfig &channel,
+                      RunRecord &next)
+{
+    next.isEdited = last.isEdited;
+    next.imitatesChannelWriter = last.imitatesChannelWriter;
+    next.wasAnsweredWithError = wasAnsweredWithError(message, channel);
+    next.earlierStarts = last.earlierStarts;
+
+    const auto runs = [&decision](MetaDataId id) { return runsConnector(decision, id); };
+    for (const ConnectorMessage &row : message.connectorMessages) {
+        const MetaDataId id = row.metaDataId;
+        if (runs(id)) {
+            next.earlierStarts.push_back({id, row.receivedDate});
+            continue;
+        }
+        if (last.inexactMaps.contains(id))
+            next.inexactMaps.insert(id);
+        if (last.stale.contains(id) || runs(sourceMetaDataId)
+            || std::ranges::any_of(precedingInChain(channel, id), runs))
+            next.stale.insert(id);
+    }
+}
+
+ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
+{
+    const auto stored = [](const Value &value) { return mapToStored({{QString(), value}}); };
+    ValueMap changed;
+    for (auto entry = after.begin(); entry != after.end(); ++entry) {
+        if (!before.contains(entry.key()) || stored(before[entry.key()]) != stored(entry.value()))
+            changed.insert(entry.key(), entry.value());
+    }
+    return changed;
+}
+
+// Returns what an earlier run has found out about a skipped destination, or null.
+const SkippedDestination *knownContribution(const RunRecord &run, MetaDataId destination)
+{
+    const auto known = std::ranges::find(run.skipped, destination, &SkippedDestination::metaDataId);
+    return known != run.skipped.end() && !known->responseMap.isEmpty() ? &*known : nullptr;
+}
+
+// Returns how a destination has changed the maps that it began with. The rest of its maps came from
+// the connectors before it, which may now run again and set other values.
+SkippedDestination contributionOf(const Message &message, const ConnectorMessage &row)
+{
+    const RunRecord run = sourceRunOf(message);
+    const QString ownKey = responseMapKey(row.metaDataId);
+    if (const SkippedDestination *known = knownContribution(run, row.metaDataId)) {
+        SkippedDestination contribution = *known;
+        if (row.responseMap.contains(ownKey)) // It may have left its queue since.
+            contribution.responseMap.insert(ownKey, row.responseMap.value(ownKey));
+        return contribution;
+    }
+
+    ConnectorMessage before = message.connectorMessages.front();
+    before.responseMap = run.sourceResponses;
+    for (const ConnectorMessage &other : message.connectorMessages) {
+        const bool precedes = !other.isSource() && other.chainId == row.chainId
+            && other.orderId < row.orderId;
+        const bool isNearer = before.isSource() || other.orderId > before.orderId;
+        if (precedes && isNearer && !knownContribution(run, other.metaDataId))
+            before = other;
+    }
+    ConnectorMessage start = row;
+    inheritMaps(start, before, run.skipped);
+
+    SkippedDestination contribution{
+        .metaDataId = row.metaDataId,
+        .channelMap = entriesChangedSince(start.channelMap, row.channelMap),
+        .responseMap = entriesChangedSince(start.responseMap, row.responseMap)};
+
+    // The queue of an earlier destination can change its maps after this one has copied them. Those
+    // differences are not this one's work.
+    for (const ConnectorMessage &other : message.connectorMessages) {
+        if (other.metaDataId != row.metaDataId)
+            contribution.responseMap.remove(responseMapKey(other.metaDataId));
+    }
+    const bool hasEndedLater = !before.isSource() && before.responseDate > row.receivedDate;
+    for (const QString &key : start.channelMap.keys()) {
+        if (!hasEndedLater && row.responseMap.contains(ownKey) && !row.channelMap.contains(key))
+            contribution.removedKeys += key;
+    }
+    return contribution;
+}
+
+// Returns whether the maps of a skipped destination lack something that no other connector
+// restores.
+bool hasLostMaps(const Message &message, const SkippedDestination &skipped)
+{
+    const ConnectorSet inexact = sourceRunOf(message).inexactMaps;
+    const bool hasAddedObjects = inexact.contains(skipped.metaDataId)
+        && !inexact.contains(sourceMetaDataId) && !skipped.channelMap.isEmpty();
+    return hasAddedObjects || !skipped.responseMap.contains(responseMapKey(skipped.metaDataId));
+}
+
+} // namespace
+
+const Message *deliveryTo(const MessageFamily &family, MetaDataId destination)
+{
+    for (auto member = family.rbegin(); member != family.rend(); ++member) {
+        const ConnectorMessage *row = connectorAt(*member, destination);
+        if (row && row->status != MessageStatus::Error && row->status != MessageStatus::Filtered)
+            return &*member;
+    }
+    return nullptr;
+}
+
+RunRecord recordOfNextRun(const Message &message, const MessageFamily &family,
+                          const ReprocessDecision &decision, const ChannelConfig &channel)
+{
+    RunRecord next;
+    for (const Message &member : family) {
+        next.replaces.insert(member.messageId);
+        next.replaces.merge(sourceRunOf(member).replaces);
+        recordFailures(member, decision, channel, next);
+    }
+    for (const MetaDataId id : decision.leftUnreached) {
+        const bool keepsItsRow = decision.way != RunWay::Copy && connectorAt(message, id);
+        if (!keepsItsRow)
+            next.takenOver.insert(id);
+    }
+    next.replacedAttachments = replacedAttachmentsOf(message, decision);
+    if (decision.way == RunWay::Copy)
+        return next;
+
+    const RunRecord last = sourceRunOf(message);
+    recordRunInPlace(message, last, decision, channel, next);
+    if (decision.way == RunWay::Overwrite)
+        return next;
+
+    next.restarted = decision.destinations;
+    next.sharedInputs = last.sharedInputs;
+    next.sourceInputs = last.sourceInputs;
+    next.sourceResponses = last.sourceResponses;
+    next.addedAttachments = last.addedAttachments;
+    return next;
+}
+
+SkippedMaps skippedMapsOf(const Message &message, const MessageFamily &family,
+                          const std::vector<MetaDataId> &chosen, const ChannelConfig &channel)
+{
+    const std::vector<SkippedDestination> &skippedBefore =
+        runOf(message.connectorMessages.front()).skipped;
+    SkippedMaps maps;
+    for (const auto &chain : destinationChains(channel)) {
+        bool isChainIncomplete = false;
+        for (const auto &[id, chainId, orderId] : chain) {
+            if (std::ranges::count(chosen, id) > 0) {
+                maps.isIncomplete = maps.isIncomplete || isChainIncomplete;
+                continue;
+            }
+
+            const Message *delivery = deliveryTo(family, id);
+            const Message &holder = delivery ? *delivery : message;
+            const auto inherited = std::ranges::find(skippedBefore, id,
+                                                     &SkippedDestination::metaDataId);
+            if (const ConnectorMessage *row = connectorAt(holder, id))
+                maps.skipped.push_back(contributionOf(holder, *row));
+            else if (inherited != skippedBefore.end())
+                maps.skipped.push_back(*inherited);
+            else
+                continue;
+
+            maps.skipped.back().chainId = chainId;
+            maps.skipped.back().orderId = orderId;
+            if (delivery && hasLostMaps(*delivery, maps.skipped.back()))
+                isChainIncomplete = true;
+        }
+    }
+    return maps;
+}
+
+std::vector<EarlierAttempt> attemptsAfterReplacing(const Message &message,
+                                                   const ConnectorSet &replaced)
+{
+    std::vector<EarlierAttempt> attempts = message.connectorMessages.front().earlierAttempts;
+    for (const ConnectorMessage &row : message.connectorMessages) {
+        if (row.status == MessageStatus::Error && replaced.contains(row.metaDataId))
+            attempts.push_back(attemptOf(row));
+    }
+    return attempts;
+}
+
+} // namespace millrace

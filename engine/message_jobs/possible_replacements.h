@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/channel_config.h"
+#include "engine/model/message_jobs.h"
+#include "engine/store/message_store.h"
+
+#include <set>
+
+namespace millrace {
+
+/// Returns whether the sender of a message was told that it had failed, and so may have sent it
+/// again. `channel` decides if the response is not stored.
+bool wasAnsweredWithError(const Message &message, const ChannelConfig &channel);
+
+/// Finds the failures of one channel that a later message may have replaced. Whatever it finds is a
+/// guess: it holds a failure back from a repair, and never closes it.
+///
+/// It remembers a digest of each message that it has compared, so that a job reads each once. Use
+/// it on the reader's thread.
+class PossibleReplacements
+{
+public:
+    using Reasons = std::map<MetaDataId, ReplacementReason>;
+
+    /// How many IDs after a message are searched for its sender's next try.
+    static constexpr MessageId reach = 5000;
+
+    /// `reader` must outlive this object.
+    PossibleReplacements(MessageReader &reader, ChannelId channelId)
+        : m_reader(reader), m_channelId(std::move(channelId))
+    {}
+
+    /// Returns those of the connectors `lacking` at which `message` is possibly replaced. Blocks,
+    /// and fails with the errors of the reader.
+    Result<Reasons> find(const Message &message, const ChannelConfig &channel,
+                         const std::vector<MetaDataId> &lacking);
+
+private:
+    Result<void> addEarlierTries(const Message &message, const std::vector<MetaDataId> &lacking,
+                                 Reasons &reasons);
+    Result<void> readAfter(MessageId id);
+    Result<void> addDigests(std::span<const MessageId> ids);
+
+    MessageReader &m_reader;
+    const ChannelId m_channelId;
+    std::map<MessageId, MessageId> m_unread; ///< The first unread ID of each block, by its start.
+    std::map<QByteArray, std::set<MessageId>> m_byDigest;
+};
+
+} // namespace millrace

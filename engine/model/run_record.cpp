@@ -1,0 +1,360 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/model/run_record.h"
+
+#include "engine/model/error_text.h"
+
+#include <QCborArray>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace millrace {
+
+namespace {
+
+// The stored form of a struct is the array of its members in this order. New ones go at the end.
+auto storedMembers(SkippedDestination &each)
+{
+    return std::tie(each.metaDataId, each.chainId, each.orderId, each.channelMap, each.responseMap,
+                    each.removedKeys);
+}
+
+auto storedMembers(StateBeforeSend &state)
+{
+    return std::tie(state.connectorMap, state.channelMap, state.responseMap, state.addedAttachments,
+                    state.doubt, state.routes);
+}
+
+auto storedMembers(RunStart &start)
+{
+    return std::tie(start.connector, start.time);
+}
+
+auto storedMembers(RunRecord &run)
+{
+    return std::tie(run.replaces, run.restarted, run.earlierStarts, run.wasAnsweredWithError,
+                    run.isEdited, run.imitatesChannelWriter, run.takenOver, run.mayHaveArrivedAt,
+                    run.sharedInputs, run.sourceInputs, run.destinationInputs, run.sourceResponses,
+                    run.skipped, run.stale, run.inexactMaps, run.hasInexactMapsAtSend,
+                    run.sendsByScript, run.beforeSend, run.addedAttachments,
+                    run.replacedAttachments);
+}
+
+template<typename T>
+QCborValue toCbor(T value)
+{
+    if constexpr (std::is_scalar_v<T>) {
+        return qint64(value);
+    } else if constexpr (std::is_same_v<T, QString> || std::is_same_v<T, QByteArray>) {
+        return value;
+    } else if constexpr (std::is_same_v<T, ValueMap>) {
+        return mapToStored(value);
+    } else if constexpr (requires { value.has_value(); }) {
+        return value ? toCbor(*value) : QCborValue();
+    } else if constexpr (std::ranges::range<T>) {
+        QCborArray items;
+        for (const auto &item : value)
+            items.append(toCbor(item));
+        return items;
+    } else {
+        QCborArray members;
+        std::apply([&members](const auto &...each) { (members.append(toCbor(each)), ...); },
+                   storedMembers(value));
+        return members;
+    }
+}
+
+// Returns false if `stored` is not what toCbor() makes. A missing member keeps its default.
+template<typename T>
+bool readCbor(const QCborValue &stored, T &value)
+{
+    if (stored.isUndefined())
+        return true;
+
+    if constexpr (std::is_scalar_v<T>) {
+        value = T(stored.toInteger());
+        return stored.isInteger();
+    } else if constexpr (std::is_same_v<T, QString>) {
+        value = stored.toString();
+        return stored.isString();
+    } else if constexpr (std::is_same_v<T, QByteArray>) {
+        value = stored.toByteArray();
+        return stored.isByteArray();
+    } else if constexpr (std::is_same_v<T, ValueMap>) {
+        const Result<ValueMap> map = mapFromStored(stored.toByteArray());
+        if (map)
+            value = *map;
+        return map.ok();
+    } else if constexpr (requires { value.has_value(); }) {
+        return readCbor(stored, value.emplace());
+    } else if constexpr (std::ranges::range<T>) {
+        const QCborArray items = stored.toArray();
+        for (qsizetype at = 0; at < items.size(); ++at) {
+            typename T::value_type item{};
+            if (!readCbor(items.at(at), item))
+                return false;
+            value.insert(value.end(), std::move(item));
+        }
+        return stored.isArray();
+    } else {
+        const QCborArray members = stored.toArray();
+        qsizetype at = 0;
+        return stored.isArray()
+            && std::apply([&](auto &...each) { return (readCbor(members.at(at++), each) && ...); },
+                          storedMembers(value));
+    }
+}
+
+bool valueSurvivesStorage(const Value &value)
+{
+    if (const ValueList *list = value.list())
+        return std::ranges::all_of(*list, valueSurvivesStorage);
+    return !value.get<DateValue>() && !value.get<std::shared_ptr<const ValueObject>>()
+        && !value.get<std::shared_ptr<const ScriptObject>>();
+}
+
+} // namespace
+
+bool RunRecord::isAlwaysStored() const
+{
+    return !replaces.empty() || !takenOver.empty() || isEdited || imitatesChannelWriter
+        || sendsByScript || !addedAttachments.isEmpty();
+}
+
+bool RunRecord::skips(MetaDataId destination) const
+{
+    return std::ranges::count(skipped, destination, &SkippedDestination::metaDataId) > 0;
+}
+
+QByteArray RunRecord::toStored() const
+{
+    return toCbor(*this).toCbor();
+}
+
+Result<RunRecord> RunRecord::fromStored(const QByteArray &stored)
+{
+    QCborParserError parsing;
+    const QCborValue members = QCborValue::fromCbor(stored, &parsing);
+    RunRecord run;
+    if (parsing.error != QCborError::NoError || !members.isArray() || !readCbor(members, run))
+        return Error{ErrorCode::Corrupt, u"the record of its run cannot be read"_s};
+    return run;
+}
+
+const RunRecord &runOf(const ConnectorMessage &row)
+{
+    static const RunRecord empty;
+    return row.run ? *row.run : empty;
+}
+
+RunRecord &editRun(ConnectorMessage &row)
+{
+    const auto copy = std::make_shared<RunRecord>(runOf(row));
+    row.run = copy;
+    return *copy;
+}
+
+RunRecord recordForNext(const RunRecord &before)
+{
+    return {.replaces = before.replaces,
+            .restarted = before.restarted,
+            .takenOver = before.takenOver,
+            .sharedInputs = before.sharedInputs,
+            .sourceInputs = before.sourceInputs,
+            .sourceResponses = before.sourceResponses,
+            .inexactMaps = before.inexactMaps,
+            .replacedAttachments = before.replacedAttachments};
+}
+
+bool survivesStorage(const ValueMap &map)
+{
+    return std::all_of(map.cbegin(), map.cend(), valueSurvivesStorage);
+}
+
+void recordInexactMaps(ConnectorMessage &row)
+{
+    if (!survivesStorage(row.channelMap) || !survivesStorage(row.responseMap))
+        editRun(row).inexactMaps.insert(row.metaDataId);
+}
+
+void inheritMaps(ConnectorMessage &next, const ConnectorMessage &before,
+                 const std::vector<SkippedDestination> &skipped)
+{
+    next.channelMap = before.channelMap;
+    next.responseMap = before.responseMap;
+
+    for (const SkippedDestination &each : skipped) {
+        const bool isBetween = each.chainId == next.chainId && each.orderId < next.orderId
+            && (before.isSource() || each.orderId > before.orderId);
+        if (!isBetween)
+            continue;
+        next.channelMap.insert(each.channelMap);
+        next.responseMap.insert(each.responseMap);
+        for (const QString &key : each.removedKeys)
+            next.channelMap.remove(key);
+    }
+}
+
+std::shared_ptr<EarlierRoutes> earlierRoutesOf(const ConnectorMessage &row,
+                                               EarlierRoutes::Sender sender)
+{
+    const RunRecord &run = runOf(row);
+    if (run.replaces.empty())
+        return nullptr;
+    return std::make_shared<EarlierRoutes>(EarlierRoutes{sender, run.replaces, row.receivedDate});
+}
+
+std::vector<MetaDataId> destinationSetOf(const ValueMap &sourceMap)
+{
+    std::vector<MetaDataId> ids;
+    const Value set = sourceMap.value(MapKey::destinationSet);
+    if (const ValueList *list = set.list()) {
+        for (const Value &id : *list) {
+            const qint32 *exact = id.get<qint32>(); // Scripts may also store doubles.
+            ids.push_back(exact ? *exact : int(id.toText().toDouble()));
+        }
+    }
+    return ids;
+}
+
+ValueList connectorList(const std::vector<MetaDataId> &ids)
+{
+    ValueList list;
+    for (const MetaDataId id : ids)
+        list.emplace_back(qint32(id));
+    return list;
+}
+
+void removeRunEntries(ValueMap &sourceMap)
+{
+    for (const QString &key : {MapKey::destinationSet, MapKey::reprocessed, MapKey::replaced})
+        sourceMap.remove(key);
+}
+
+QByteArray passedVariables(ValueMap sourceMap)
+{
+    removeRunEntries(sourceMap);
+    for (const QString &key : {MapKey::batchId, MapKey::batchSequenceId, MapKey::batchComplete,
+                               MapKey::sourceMessageId, u"sourceMessageIds"_s})
+        sourceMap.remove(key);
+    return mapToStored(sourceMap);
+}
+
+QString responseMapKey(MetaDataId destination)
+{
+    return QLatin1Char('d') + QString::number(destination);
+}
+
+const ConnectorMessage *connectorAt(const Message &message, MetaDataId id)
+{
+    const auto found = std::ranges::find(message.connectorMessages, id,
+                                         &ConnectorMessage::metaDataId);
+    return found == message.connectorMessages.end() ? nullptr : &*found;
+}
+
+bool wasDeletedAt(const Message &message, MetaDataId destination)
+{
+    const auto isDeletedRow = [destination](const Continuation &next) {
+        return next.kind == Continuation::Kind::Removed && next.connector == destination;
+    };
+    return !connectorAt(message, destination)
+        && std::ranges::any_of(message.continuations, isDeletedRow);
+}
+
+bool isKeptFrom(const Message &message, MetaDataId destination)
+{
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    const bool hasFailed = std::ranges::any_of(message.connectorMessages,
+                                               isOpenFailure<ConnectorMessage>);
+    if (!source || !hasFailed || connectorAt(message, destination)
+        || wasDeletedAt(message, destination))
+        return false;
+
+    // The channel may have been edited since, but these lists have the order in which it ran.
+    const RunRecord &run = runOf(*source);
+    const bool wasRestarted = std::ranges::count(run.restarted, destination) > 0;
+    const std::vector<MetaDataId> order = wasRestarted ? run.restarted
+                                                       : destinationSetOf(source->sourceMap);
+    const bool hasOrder = source->sourceMap.contains(
+        MapKey::destinationSet); // Not in Metadata mode.
+    const bool wasMeantForIt = !hasOrder || std::ranges::count(order, destination) > 0;
+
+    if (source->status != MessageStatus::Transformed) {
+        const bool endedAtSource = isOpenFailure(*source)
+            || source->status == MessageStatus::Filtered;
+        return endedAtSource
+            && (run.takenOver.contains(destination) || (wasMeantForIt && !run.skips(destination)));
+    }
+
+    const bool hasResponded = source->responseMap.contains(responseMapKey(destination));
+    if (!wasMeantForIt || hasResponded)
+        return false;
+
+    const ConnectorMessage *lastReached = nullptr;
+    for (const MetaDataId id : order) {
+        if (id == destination)
+            break;
+        if (const ConnectorMessage *row = connectorAt(message, id))
+            lastReached = row;
+    }
+    return lastReached ? isOpenFailure(*lastReached) : !hasOrder;
+}
+
+bool hasFailureToTakeOver(const Message &message, MetaDataId connector)
+{
+    const auto isFailedHandover = [connector](const Continuation &next) {
+        return !next.isStoredMessage() && next.connector == connector
+            && next.outcome == MessageOutcome::Failed;
+    };
+    if (const ConnectorMessage *row = connectorAt(message, connector))
+        return isOpenFailure(*row)
+            || (!row->isSource() && std::ranges::any_of(message.continuations, isFailedHandover));
+
+    // Say that destination 2 had failed, and its repair has then failed at the source. It has no
+    // row now, but its failure must still not end in a filter.
+    return isKeptFrom(message, connector)
+        && runOf(message.connectorMessages.front()).takenOver.contains(connector);
+}
+
+SendResult resultOfFailures(const Message &message, MetaDataId destination)
+{
+    const ConnectorMessage *row = connectorAt(message, destination);
+    const SendResult last = row && row->status != MessageStatus::Sent ? row->sendResult
+                                                                      : SendResult::NotSent;
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    if (source && runOf(*source).mayHaveArrivedAt.contains(destination))
+        return std::max(last, SendResult::MayHaveArrived);
+    return last;
+}
+
+EarlierAttempt attemptOf(const ConnectorMessage &failed)
+{
+    return {failed.metaDataId, failed.connectorName, std::max(failed.receivedDate, failed.sendDate),
+            failed.sendResult,
+            errorSummary(failed.processingError.isEmpty() ? failed.responseError
+                                                          : failed.processingError)};
+}
+
+QByteArray attemptsToStored(const std::vector<EarlierAttempt> &attempts)
+{
+    QJsonArray all;
+    for (const EarlierAttempt &each : attempts) {
+        all.append(QJsonArray{each.metaDataId, each.connectorName, qint64(each.time),
+                              int(each.sendResult), each.reason});
+    }
+    return QJsonDocument(all).toJson(QJsonDocument::Compact);
+}
+
+std::vector<EarlierAttempt> attemptsFromStored(const QByteArray &stored)
+{
+    std::vector<EarlierAttempt> attempts;
+    const QJsonArray all = QJsonDocument::fromJson(stored).array();
+    for (const QJsonValue each : all) {
+        attempts.push_back(
+            {each[0].toInt(), each[1].toString(), each[2].toInteger(),
+             std::clamp(SendResult(each[3].toInt()), SendResult::NotSent, SendResult::Routed),
+             each[4].toString()});
+    }
+    return attempts;
+}
+
+} // namespace millrace

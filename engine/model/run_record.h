@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// What a run of a message records for a later repair. A *run* is one pass through a channel: the
+/// first, or one that a repair or a resend has started. See docs/internals/repairs.md. The
+/// functions are thread-safe.
+
+#include "engine/model/message.h"
+
+#include <map>
+#include <set>
+
+namespace millrace {
+
+using ConnectorSet = std::set<MetaDataId>;
+
+/// The error of a connector whose failure stays open because its repair was filtered.
+inline const QString filteredRepairError = u"The repair was filtered, and has sent nothing."_s;
+
+/// A destination that a run leaves out, with what it did to the maps when it last ran.
+struct SkippedDestination
+{
+    MetaDataId metaDataId = 0;
+    int chainId = 0;
+    int orderId = 0;
+    ValueMap channelMap = {}; ///< The entries that it has added or changed.
+    ValueMap responseMap = {}; ///< Likewise. Empty if it has not run, or its maps are not stored.
+    QStringList removedKeys = {}; ///< Of the channel map.
+};
+
+/// The part of a connector message that the scripts of a send and of its response can change.
+struct StateBeforeSend
+{
+    ValueMap connectorMap = {};
+    ValueMap channelMap = {};
+    ValueMap responseMap = {};
+    QStringList addedAttachments = {};
+    Doubt doubt = Doubt::None;
+    int routes = 0;
+};
+
+/// When a run has reached a connector.
+struct RunStart
+{
+    MetaDataId connector = sourceMetaDataId;
+    Timestamp time = 0;
+};
+
+/// The record of one run at one connector. A destination begins with a copy of the record of the
+/// connector before it; see recordForNext().
+struct RunRecord
+{
+    // What the run replaces.
+
+    /// The messages of the same channel that hold its earlier runs. That includes the message
+    /// itself if it runs again in place.
+    std::set<MessageId> replaces = {};
+    /// If the source did not run again: the destinations that did, in the order of their chains.
+    std::vector<MetaDataId> restarted = {};
+    /// When the runs began that have been replaced in place. Only the source has these.
+    std::vector<RunStart> earlierStarts = {};
+    /// Whether the first run answered its sender with an error. Set once that answer is replaced.
+    std::optional<bool> wasAnsweredWithError = {};
+    bool isEdited = false; ///< Whether it is an edited copy of Message::originalId.
+    /// Set if a script has routed the message with the variables that a Channel Writer would pass.
+    bool imitatesChannelWriter = false;
+
+    // Which failures it takes over.
+
+    /// These connectors had failed. If the run does not reach one or is filtered there, that
+    /// connector fails again.
+    ConnectorSet takenOver = {};
+    ConnectorSet mayHaveArrivedAt = {}; ///< In a failed attempt of an earlier run.
+
+    // What its content was made from. The digests are those of ChannelInputs, or empty if unknown.
+
+    QByteArray sharedInputs = {};
+    QByteArray sourceInputs = {};
+    QByteArray destinationInputs = {};
+    /// The response map as the source has left it. The stored one also has the later entries.
+    ValueMap sourceResponses = {};
+    std::vector<SkippedDestination> skipped = {}; ///< In their order. Only the source has these.
+    /// The skipped destinations whose content is older than the result of a connector before them.
+    ConnectorSet stale = {};
+    /// The connectors that have passed on maps which the store cannot give back exactly.
+    ConnectorSet inexactMaps = {};
+    bool hasInexactMapsAtSend = false; ///< Likewise, for the maps that this destination sent with.
+    bool sendsByScript = false; ///< Whether a script has made what was sent.
+    /// Set if a send has failed in which scripts have run.
+    std::optional<StateBeforeSend> beforeSend = {};
+    QStringList addedAttachments = {}; ///< By the scripts of this connector.
+    /// Those that the scripts had added which now run again. They are deleted, or hidden from
+    /// scripts if a skipped destination refers to them.
+    QStringList replacedAttachments = {};
+
+    /// Returns whether the record matters even if its connector succeeds. That of an ordinary
+    /// message does not, and is stored only with a destination that fails or waits.
+    bool isAlwaysStored() const;
+    bool skips(MetaDataId destination) const;
+
+    /// Returns the content row, which is CBOR.
+    QByteArray toStored() const;
+    /// Reverses toStored(). Fails with Corrupt.
+    static Result<RunRecord> fromStored(const QByteArray &stored);
+};
+
+/// Returns the record of `row`, or an empty one. The reference is valid until the next editRun().
+const RunRecord &runOf(const ConnectorMessage &row);
+/// Returns the record of `row` for a change that does not affect the earlier copies of `row`.
+RunRecord &editRun(ConnectorMessage &row);
+/// Returns the record with which the connector after `before` begins.
+RunRecord recordForNext(const RunRecord &before);
+/// Returns whether a script would find the same values in `map` after it has been stored.
+bool survivesStorage(const ValueMap &map);
+/// Adds `row` to its RunRecord::inexactMaps, if its maps call for that.
+void recordInexactMaps(ConnectorMessage &row);
+/// Gives `next` the maps of `before`, as changed by those of `skipped` that lie between the two.
+void inheritMaps(ConnectorMessage &next, const ConnectorMessage &before,
+                 const std::vector<SkippedDestination> &skipped);
+
+/// Tells the target of a route where to find the messages that the routed one may replace. The
+/// routes of one script or batch share an instance, on one thread.
+struct EarlierRoutes
+{
+    enum class Sender { ChannelWriter, Script };
+    /// A message of an earlier run whose path has failed.
+    struct Part
+    {
+        MessageId id = 0;
+        bool isWhole = false; ///< Whether it is the one message of a Channel Writer.
+        QByteArray digest = {}; ///< Of its Raw content and variables. Empty if that is unknown.
+    };
+
+    Sender sender = Sender::Script;
+    std::set<MessageId> runs = {}; ///< The sender's RunRecord::replaces.
+    Timestamp before = 0; ///< When the sender's present run began.
+    /// By target and ascending ID. A target reads its list once, and removes what it has replaced.
+    std::map<ChannelId, std::vector<Part>> unclaimed = {};
+};
+
+/// Returns RawMessage::earlierRoutes for what `row` routes. That is null in a first run.
+std::shared_ptr<EarlierRoutes> earlierRoutesOf(const ConnectorMessage &row,
+                                               EarlierRoutes::Sender sender);
+
+/// Returns the destinations that the source map lists under MapKey::destinationSet, in its order.
+std::vector<MetaDataId> destinationSetOf(const ValueMap &sourceMap);
+/// Returns the value of that entry.
+ValueList connectorList(const std::vector<MetaDataId> &ids);
+/// Removes the entries that describe one run of a message instead of its input.
+void removeRunEntries(ValueMap &sourceMap);
+/// Returns the variables that a sender has passed, in a form that can be compared. It leaves out
+/// what differs between two runs of that sender: message IDs and positions in a batch.
+QByteArray passedVariables(ValueMap sourceMap);
+/// Returns the key of a destination in the response map, such as "d1".
+QString responseMapKey(MetaDataId destination);
+
+/// Returns the connector message `id`, or null.
+const ConnectorMessage *connectorAt(const Message &message, MetaDataId id);
+/// Returns whether a user has deleted the connector message of `destination`.
+bool wasDeletedAt(const Message &message, MetaDataId destination);
+/// Returns whether an open failure has kept a message from a destination, which so has no row.
+bool isKeptFrom(const Message &message, MetaDataId destination);
+/// Returns whether a run that replaces `message` at `connector` takes over a failure there.
+bool hasFailureToTakeOver(const Message &message, MetaDataId connector);
+/// Returns the result of all attempts of `message` at a destination that have not ended as SENT.
+SendResult resultOfFailures(const Message &message, MetaDataId destination);
+
+/// Returns what is kept of a connector message with the status ERROR when it is replaced.
+EarlierAttempt attemptOf(const ConnectorMessage &failed);
+/// Encodes attempts as a content row.
+QByteArray attemptsToStored(const std::vector<EarlierAttempt> &attempts);
+/// Reverses attemptsToStored().
+std::vector<EarlierAttempt> attemptsFromStored(const QByteArray &stored);
+
+} // namespace millrace
