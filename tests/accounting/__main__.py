@@ -107,6 +107,8 @@ def run_seed(options, seed):
                 workspace.top, kept, ignore=shutil.ignore_patterns("*.reserve", "*.sock")
             )
             (kept / "scenario.txt").write_text(pprint.pformat(workspace.scenario, width=160))
+            lines = [f"{rule.name}: {text}\n" for rule, text in trial.findings]
+            (kept / "findings.txt").write_text("".join(lines))
         return trial.findings
 
 

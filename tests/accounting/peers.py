@@ -175,6 +175,7 @@ class Sender:
         self.told = collections.defaultdict(
             list
         )  # by message ID: each offer's acknowledgment code, or None
+        self.request = "POST /"  # over HTTP
         self._connections = []
         folder.mkdir()
 
@@ -230,8 +231,8 @@ class Sender:
         self._connections.append(connection)
         if self.transport is Transport.HTTP:
             connection.socket.sendall(
-                b"POST / HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: text/plain; charset=UTF-8\r\n"
-                b"Content-Length: %d\r\n\r\n%s" % (len(content), content)
+                b"%s HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: text/plain; charset=UTF-8\r\n"
+                b"Content-Length: %d\r\n\r\n%s" % (self.request.encode(), len(content), content)
             )
         else:
             connection.socket.sendall(b"\x0b%s\x1c\r" % content)

@@ -7,28 +7,42 @@ import collections
 import json
 
 from .model import Rule
-from .repair_peers import Behavior, Version
-from .repair_scenario import DROPPED, MESSAGE_IDS, answers, paths_from
+from .repair_lineage import Held, Lineage
+from .repair_peers import NO_TICKET, Behavior, Version, ticket_of
+from .repair_scenario import (
+    DROPPED,
+    MESSAGE_IDS,
+    ROUTED,
+    THROWN,
+    answers,
+    end_of,
+    hops_from,
+    number_of,
+    overlaps,
+    paths_from,
+    predecessors,
+)
+from .repair_stages import Stage, earliest_stage, faultless_content
 from .scenario import Mode, Queue, Script, Transport
-
-OPEN = "failed", "waiting", "unconfirmed"  # the outcomes that claim no delivery
 
 
 def is_unstored(link):
     return bool(link.target) and link.target.mode is Mode.DISABLED
 
 
-def is_blind(link, message_id):
-    """Returns whether nobody can know what becomes of a message that takes this link."""
-    return is_unstored(link) or message_id in link.misroutes
+def is_blind(hop):
+    """Returns whether nobody can know what becomes of a message that takes this hop."""
+    return is_unstored(hop.link) or hop.id in hop.link.misroutes
 
 
-def links_from(channel, message_id):
-    for each in channel.links:
-        if message_id not in each.filters:
-            yield each
-            if each.target:
-                yield from links_from(each.target, message_id)
+def is_conditional(hop):
+    return bool(hop.link.split) and hop.passed[-1] not in hop.link.split.always
+
+
+def deciding_connector(channel, row, number):
+    """Returns `number`, or if the message has not come there, the last connector on its way."""
+    way = [0, *predecessors(channel, number), number] if number else [0]
+    return [each for each in way if each in row.statuses][-1]
 
 
 class Oracle:
@@ -36,6 +50,8 @@ class Oracle:
         self.workspace, self.peers = workspace, workspace.peers
         self.entry = workspace.scenario.entry
         self.channels = list(self.entry.tree())
+        self.paths = [path for each in MESSAGE_IDS for path in paths_from(self.entry, each)]
+        self.lineage = Lineage(self.channels)
         # What the sender and the operator have done. Pairs are a name and a message ID.
         self.kills = 0
         self.copies = collections.Counter()  # by ID: how often the sender has sent it
@@ -45,81 +61,165 @@ class Oracle:
         self.corrected = set()  # IDs
         self.unordered = set()  # the IDs whose correction cannot supersede every earlier run
         self.wanted = {}  # by receiver and ID: the Version that a correction was to bring
-        self.announced = collections.Counter()  # by channel and ID: runs, until the next observe()
+        self.included = collections.Counter()  # by receiver and ID: possibly replaced, but sent
+        # These last until the next observe().
+        self.announced = collections.defaultdict(list)  # by channel and key: the Stage of each run
+        self.held_back = []  # the channel, key and connector of failures that a repair must leave
+        self.resolving = set()  # channels and IDs
         # What the last observe() has found.
         self.rows, self.effects = {each.name: {} for each in self.channels}, []
-        self._attempts_seen = collections.Counter()
+        self._attempts_seen = collections.defaultdict(int)
 
     def rows_of(self, channel, message_id):
         return {key: row for key, row in self.rows[channel.name].items() if row.id == message_id}
 
     def describe(self, message_id):
-        """Returns all that is known about a message."""
+        """Returns all that is known about a message, its whole and its parts."""
         lines = [
-            f"message {key} of {channel.name}: {row.outcome}, original {row.original}, "
-            + str({n: (status, row.send_result(n)) for n, status in row.statuses.items()})
+            f"message {node.key} of {channel.name}: {row.id} {'deleted' if node.is_deleted else row.outcome}, "
+            f"step {node.step}, sender {node.sender and node.sender.key}, original {row.original}, open {row.open_failures}, "
+            + ", ".join(
+                f"{n} {status} {row.send_result(n) or ''}" for n, status in row.statuses.items()
+            )
             for channel in reversed(self.channels)
-            for key, row in self.rows_of(channel, message_id).items()
+            for node in self.lineage.nodes(channel)
+            if overlaps((row := node.row).id, [message_id])
         ]
         for name, receiver in self.peers.items():
-            attempts = receiver.attempts_of(message_id)
-            texts = [f"{a.version.name} {a.control_id[:8]} {a.behavior.name}" for a in attempts]
+            attempts = [each for each in receiver.attempts if overlaps(each.id, [message_id])]
+            texts = [
+                f"{a.id} {a.version.name} {a.control_id[:8]} {a.behavior.name}" for a in attempts
+            ]
             lines.append(f"receiver {name}: {', '.join(texts)}")
-        effects = collections.Counter(each for each in self.effects if each.id == message_id)
-        texts = [f"{e.channel} {e.what} {e.version.name} x{count}" for e, count in effects.items()]
-        return [*lines, f"scripts: {', '.join(texts)}"]
+        effects = collections.Counter(
+            f"{each.channel}/{each.key} {each.what} {each.version.name}"
+            for each in self.effects
+            if overlaps(each.id, [message_id])
+        )
+        return [*lines, "scripts: " + ", ".join(f"{text} x{n}" for text, n in effects.items())]
 
     def observe(self, after_repair):
         """Reads the site, which must be at rest, and checks what has happened since the last call."""
         before, earlier_effects = self.rows, self.effects
         self.rows = {each.name: self.workspace.messages(each) for each in self.channels}
         self.effects = self.workspace.effects()
+        self.lineage.update(self.rows)
+
         if after_repair:
             yield from self._check_in_place(before)
-        yield from self._check_effects(before, self.effects[len(earlier_effects) :])
+            yield from self._check_held_back(before)
+            yield from self._check_content(before)
+        yield from self._check_effects(before, self.effects[len(earlier_effects) :], after_repair)
         yield from self._check_superseded(earlier_effects)
         yield from self._check_repeats()
+        yield from self._check_owed()
         for channel in self.channels:
-            # A copy answers only for the destinations that it was sent to.
-            for row in (each for each in self.rows[channel.name].values() if not each.original):
-                yield from self._check_outcome(channel, row)
-                yield from self._check_send_results(channel, row)
+            yield from self._check_closed(channel, before[channel.name])
+            for key, row in self.rows[channel.name].items():
+                if (
+                    not row.original
+                ):  # A copy answers only for the destinations that it was sent to.
+                    yield from self._check_outcome(self.lineage.node(channel, key))
+                    yield from self._check_send_results(channel, row)
+
+        self._attempts_seen.update({name: len(each.attempts) for name, each in self.peers.items()})
+        self.announced.clear()
+        self.held_back.clear()
+        self.resolving.clear()
 
     def _runs(self, name, what, message_id):
         return sum(each[:3] == (name, what, message_id) for each in self.effects)
 
-    def _is_dropped(self, channel, path, message_id):
+    def _is_dropped(self, hops):
         """Returns whether a duplicate filter on the way has ever dropped the message."""
-        channels = [channel, *(each.target for each in path if each.target)]
-        return any(self._runs(each.name, DROPPED, message_id) for each in channels)
-
-    def _is_dropped_above(self, channel, message_id):
-        """Returns whether a duplicate filter has kept the message from reaching `channel` again."""
         return any(
-            self._is_dropped(self.entry, path[: at + 1], message_id)
-            for path in paths_from(self.entry, message_id)
-            for at, link in enumerate(path)
-            if link.target is channel
+            self._runs(hop.channel.name, DROPPED, hop.id)
+            or self._runs(hop.link.name, DROPPED, hop.passed)
+            for hop in hops
         )
 
-    def _is_unconfirmed(self, link, message_id):
-        return is_blind(link, message_id) or (
-            not link.target and bool(self.peers[link.name].ignored(message_id))
+    def _is_unconfirmed(self, hop):
+        return is_blind(hop) or (
+            not hop.link.target and bool(self.peers[hop.link.name].ignored(hop.id))
         )
 
-    def _is_routed_again(self, message_id):
-        return message_id in self.corrected or any(
-            self._runs(channel.name, script.name, message_id) > 1
-            for channel in self.channels
-            for script in channel.script_routes
+    def _is_taken(self, hop, node):
+        """Returns false for a conditional part that was not routed on behalf of this message."""
+        return not is_conditional(hop) or any(
+            each.row.id == hop.passed and node in each.ancestry()
+            for each in self.lineage.nodes(hop.link.target)
         )
 
-    def _shows(self, channels, message_id, outcomes):
-        return any(
-            row.outcome in outcomes
-            for channel in channels
-            for row in self.rows_of(channel, message_id).values()
-        )
+    def _hops_below(self, channel, message_id, is_taken=lambda hop: True):
+        for hop in filter(is_taken, hops_from(channel, message_id)):
+            yield hop
+            if hop.link.target:
+                yield from self._hops_below(hop.link.target, hop.passed, is_taken)
+
+    def _is_owed(self, path):
+        """Returns whether the receiver should have this part and lacks it, and a user can know."""
+        name, part = end_of(path)
+        if self.peers[name].accepted(part) or (name, part) in self.closed:
+            return False
+        # What lies before the last channel that has stored it no longer matters.
+        for hop in reversed(path):
+            if self._is_unconfirmed(hop):
+                return False
+            if self.rows_of(hop.channel, hop.id):
+                return True
+        return self.copies[path[0].id] > 0
+
+    def _stops(self, path):
+        """Returns each Node and connector at which the part has an open failure or waits."""
+        stops = []
+        for hop in path:
+            for key, row in self.rows_of(hop.channel, hop.id).items():
+                number = deciding_connector(hop.channel, row, number_of(hop))
+                is_waiting = row.statuses.get(number_of(hop)) in ("QUEUED", "PENDING")
+                if is_waiting or number in row.open_failures:
+                    stops.append((self.lineage.node(hop.channel, key), number))
+        return stops
+
+    def _check_owed(self):
+        for path in filter(self._is_owed, self.paths):
+            if not self._stops(path):
+                name, part = end_of(path)
+                yield Rule.OWED, part, f"{name} lacks it, and nothing on its way is open"
+
+    def _check_closed(self, channel, before):
+        """Finds a successor for each failure that has been closed since the last observation."""
+        used = set()
+        for key, row in self.rows[channel.name].items():
+            node = self.lineage.node(channel, key)
+            for number in row.closed_failures:
+                was_closed = key in before and number in before[key].closed_failures
+                if was_closed or (channel.name, row.id) in self.resolving:
+                    continue
+                # Of the equal parts of one run, each needs a successor of its own.
+                claims = [
+                    (each, node.sender, node.step, number) for each in self._heirs(node, number)
+                ]
+                if free := [each for each in claims if each not in used]:
+                    used.add(free[0])
+                else:
+                    yield Rule.CLOSED, row.id, f"connector {number} of message {key} of {channel.name} is closed without a successor"
+
+    def _heirs(self, node, number):
+        """Yields the successors that have come to this connector, or have failed on the way."""
+        for each in self.lineage.successors(node):
+            last = deciding_connector(node.channel, each.row, number)
+            if each.has_come_to(number) or last in each.row.failures:
+                yield each
+        for sender in node.ancestry()[1:]:
+            yield from (each for each in self.lineage.successors(sender) if each.row.open_failures)
+
+    def note_resolving(self, channel, message_id):
+        """Notes that a user resolves a message, which includes all that follows from it."""
+        self.closed |= set(map(end_of, paths_from(channel, message_id)))
+        self.resolving = {(channel.name, message_id)}
+        self.resolving |= {
+            (hop.link.name, hop.passed) for hop in self._hops_below(channel, message_id)
+        }
 
     def _check_in_place(self, before):
         for channel in self.channels:
@@ -133,119 +233,175 @@ class Oracle:
                     if any(row.attempt(n) != earlier.attempt(n) for n in earlier.failures):
                         yield Rule.IN_PLACE, row.id, f"{place} has lost its failed attempt"
 
-    def _check_effects(self, before, effects):
-        stored = {each.name for each in self.channels if each.mode is not Mode.DISABLED}
-        runs = collections.Counter(each[:3] for each in effects if each.what != DROPPED)
-        for (name, script, message_id), count in runs.items():
-            arrivals = sum(
-                row.id == message_id and not row.original and key not in before[name]
-                for key, row in self.rows[name].items()
-            )
-            announced = self.announced[name, message_id]
-            if name in stored and count > arrivals + announced:
-                yield Rule.EFFECTS, message_id, f"the {script} of {name} ran {count} times, for {arrivals} new messages and {announced} announced runs"
-        self.announced.clear()
+    def _check_held_back(self, before):
+        for name, key, number in self.held_back:
+            row = self.rows[name][key]
+            if row.attempt(number) != before[name][key].attempt(number):
+                yield Rule.HELD, row.id, f"connector {number} of message {key} of {name} was repaired"
 
-    def check_plan(self, channel, row):
-        """Applies to a message whose scripts are to run again, although nothing has changed."""
-        number, *others = row.failures or [0]
-        destination = channel.destinations[number - 1]
-        has_only_failed_to_send = (
-            number
-            and not (others or destination.target)
-            and row.is_finished
-            and row.connectors[number]["content"]["sent"]
-            and len(row.statuses) == len(channel.destinations) + 1
-        )
-        # Recovery does not know what a message's content was made with.
-        if has_only_failed_to_send and not self.kills and row.id not in self.touched:
-            yield Rule.STORED, row.id, f"the plan runs the scripts of {channel.name} again"
+    def _check_content(self, before):
+        for channel in self.channels:
+            for number, link in enumerate(channel.destinations, 1):
+                attempts = [] if link.target else self.peers[link.name].attempts
+                for attempt in attempts[self._attempts_seen[link.name] :]:
+                    expected = [faultless_content(self.entry, channel, link, attempt)]
+                    if link.asks and not self._has_answer(channel, number, attempt.id, before):
+                        expected += [
+                            expected[0].replace(ticket_of(link.asks, attempt.id), NO_TICKET)
+                        ]
+                    if attempt.content not in expected:
+                        yield Rule.FAULTLESS, attempt.id, f"{link.name} got {attempt.content!r} instead of {expected[0]!r}"
+
+    def _has_answer(self, channel, number, message_id, before):
+        """Returns whether the asked destination has delivered all that this one has just sent."""
+        names, earlier = [each.name for each in channel.destinations], before[channel.name]
+        asked = names.index(channel.destinations[number - 1].asks) + 1
+        statuses = {
+            row.statuses.get(asked)
+            for key, row in self.rows_of(channel, message_id).items()
+            if key not in earlier or row.attempt(number) != earlier[key].attempt(number)
+        }
+        return statuses == {"SENT"}
+
+    def _check_effects(self, before, effects, after_repair):
+        runs = collections.Counter((each.channel, each.key, each.what) for each in effects)
+        for (name, key, what), count in runs.items():
+            if what in (DROPPED, ROUTED, THROWN) or key not in self.rows[name]:
+                continue
+            earlier, message_id = before[name].get(key), self.rows[name][key].id
+            stage = Stage.SOURCE if what in Script.__members__ else Stage.DESTINATION
+            announced = sum(each <= stage for each in self.announced[name, key])
+            text = f"{what} ran {count} times for message {key} of {name}"
+            if count > (not earlier) + announced + self.lineage.is_after_kill:
+                yield Rule.EFFECTS, message_id, f"{text}, with {announced} announced runs"
+            if after_repair and earlier and stage is Stage.DESTINATION:
+                if earlier.statuses.get(int(what[-1])) == "SENT":
+                    yield Rule.EFFECTS, message_id, f"{text}, which it had delivered"
+
+    def stage_of(self, channel, key):
+        return earliest_stage(channel, key, self.rows[channel.name][key], self.effects)
+
+    def check_plan(self, channel, plan, options, selected):
+        """Checks the plan for one channel, which covers at least the keys `selected`."""
+        rows = self.rows[channel.name]
+        lists = {Stage.SOURCE: "scriptsRunAgain", Stage.DESTINATION: "destinationsRunAgain"}
+        for stage, member in lists.items():
+            for key in plan[member]["messageIds"]:
+                self.announced[channel.name, key].append(stage)
+                needed = Stage.SOURCE if "--overwrite" in options else self.stage_of(channel, key)
+                if stage < needed or ("--overwrite" in options and stage != needed):
+                    yield Rule.STAGE, rows[
+                        key
+                    ].id, f"message {key} of {channel.name} restarts at the {stage.name}, not the {needed.name}"
+
+        listed = plan["possiblyReplaced"]["messageIds"]
+        for key, row in rows.items():
+            node, place = self.lineage.node(channel, key), f"message {key} of {channel.name}"
+            held = {number: self.lineage.held(node, number) for number in row.open_failures}
+            predicted = max(held.values(), default=Held.NO)
+            if predicted is Held.NO and key in listed:
+                yield Rule.HELD, row.id, f"{place} is listed, but nothing can have replaced it"
+            if predicted is Held.YES and key in selected and key not in listed:
+                yield Rule.HELD, row.id, f"{place} is possibly replaced, but is not listed"
+            if "possibly-replaced" not in options and plan["messages"]:
+                self.held_back += [(channel.name, key, n) for n in held if held[n] is Held.YES]
 
     def _check_superseded(self, earlier_effects):
-        for path in paths_from(self.entry):
-            link = path[-1]
-            attempts, first_new = (
-                list(self.peers[link.name].attempts),
-                self._attempts_seen[link.name],
-            )
-            self._attempts_seen[link.name] = len(attempts)
-            if any(map(is_unstored, path)):
+        for path in self.paths:
+            (name, part), last = end_of(path), path[-1]
+            if any(is_unstored(hop.link) for hop in path) or self.included[name, part]:
                 continue
+            attempts, first_new = list(self.peers[name].attempts), self._attempts_seen[name]
             for index, attempt in enumerate(attempts[first_new:], first_new):
-                known = [each for each in attempts[:index] if each.id == attempt.id]
+                if attempt.id != part:
+                    continue
+                known = [each for each in attempts[:index] if each.id == part]
                 # Its channel may have a correction that it has not got. A queue may still owe both.
-                if link.queue is Queue.NEVER:
-                    source = link.name[:-1], Script.SOURCE.name, attempt.id
+                if last.link.queue is Queue.NEVER:
+                    source = last.channel.name, Script.SOURCE.name, part
                     known += [each for each in earlier_effects if each[:3] == source]
                 is_superseded = any(each.version > attempt.version for each in known)
-                if is_superseded and attempt.id not in self.unordered | self.deleted:
-                    yield Rule.SUPERSEDED, attempt.id, f"{link.name} was sent the version {attempt.version.name}"
+                if is_superseded and not overlaps(part, self.unordered | self.deleted):
+                    yield Rule.SUPERSEDED, part, f"{name} was sent the version {attempt.version.name}"
 
-    def _most_copies(self, path, message_id):
+    def _most_copies(self, path):
         """A script that routes makes a message each time. _check_effects() judges how often it ran."""
-        copies, channel = self.copies[message_id], self.entry
-        for link in path:
-            for script, route in channel.script_routes.items():
-                if route is link:
-                    copies = self._runs(channel.name, script.name, message_id)
-            channel = link.target
-        if message_id in self.corrected:
-            return max(copies, self.copies[message_id])
-        return self.limits.get((path[-1].name, message_id), copies)
+        copies = self.copies[path[0].id]
+        for hop in path:
+            for script, route in hop.channel.script_routes.items():
+                if route is hop.link:
+                    copies = self._runs(hop.channel.name, script.name, hop.id)
+            if hop.link.split:
+                copies = self._runs(hop.link.name, ROUTED, hop.passed)
+        if overlaps(path[-1].id, self.corrected):
+            return max(copies, *(self.copies[hop.id] for hop in path))
+        return self.limits.get(end_of(path), copies)
 
     def _check_repeats(self):
-        for path in paths_from(self.entry):
-            name, repeats = path[-1].name, []
-            for message_id in MESSAGE_IDS:
-                receiver, most = self.peers[name], self._most_copies(path, message_id)
-                versions = collections.Counter(each.version for each in receiver.final(message_id))
-                repeats += [message_id] * sum(max(0, n - most) for n in versions.values())
-                control_ids = {each.control_id for each in receiver.attempts_of(message_id)}
-                runs = self._runs(name[:-1], Script.SOURCE.name, message_id)
-                if len(control_ids) > runs + self.kills:
-                    yield Rule.STORED, message_id, f"{name} got {len(control_ids)} control IDs from {runs} runs"
-            if len(repeats) > self.kills * len(path):
-                yield Rule.REPEAT, repeats[
-                    0
-                ], f"{name} got {repeats} again, with {self.kills} kills"
+        repeats = collections.defaultdict(list)  # by receiver
+        for path in self.paths:
+            name, part = end_of(path)
+            receiver, most = self.peers[name], self._most_copies(path) + self.included[name, part]
+            versions = collections.Counter(each.version for each in receiver.final(part))
+            repeats[name] += [part] * sum(max(0, n - most) for n in versions.values())
+            if len(repeats[name]) > self.kills * len(path):
+                yield Rule.REPEAT, part, f"{name} got {repeats[name]} again, with {self.kills} kills"
 
-    def _check_outcome(self, channel, row):
-        text = f"it is {row.outcome} in {channel.name}"
-        claims_delivery = row.outcome in ("delivered", "filtered")
-        paths = list(paths_from(channel, row.id))
-        for path in paths:
-            name = path[-1].name
-            if row.outcome in ("failed", "waiting") or self.peers[name].accepted(row.id):
-                continue
-            # Another message can stand for this one: the one that a filter took it to be a duplicate
-            # of, or a later run that has closed its failures.
-            is_dropped = self._is_dropped(channel, path, row.id)
-            is_closed = (name, row.id) in self.closed
-            is_shown = self._shows(self.channels, row.id, OPEN)
-            if is_dropped and (is_closed or is_shown):
-                continue
-            if claims_delivery:
-                yield Rule.DELIVERED, row.id, f"{text}, and {name} lacks it"
-                continue
-            is_unconfirmed = any(self._is_unconfirmed(each, row.id) for each in path)
-            if not (
-                is_closed
-                or (is_shown and self._is_routed_again(row.id))
-                or (is_unconfirmed and (row.outcome == "unconfirmed" or row.id in self.touched))
-            ):
-                yield Rule.VISIBLE, row.id, f"{text}, and {name} lacks it"
-        if row.id in self.touched:  # A deleted message leaves no trace of its filters or targets.
+            control_ids = {each.control_id for each in receiver.attempts_of(part)}
+            runs = self._runs(path[-1].channel.name, name, part)
+            if len(control_ids) > runs:
+                yield Rule.STORED, part, f"{name} got {len(control_ids)} control IDs from {runs} runs"
+
+        expected = set(map(end_of, self.paths))
+        for name, receiver in self.peers.items():
+            for each in receiver.attempts:
+                if (name, each.id) not in expected:
+                    yield Rule.FAULTLESS, each.id, f"{name} got it in spite of a filter"
+
+    def _check_outcome(self, node):
+        channel, row = node.channel, node.row
+        if row.outcome in ("failed", "waiting"):
             return
-        links = list(links_from(channel, row.id))
+        text = f"message {node.key} of {channel.name} is {row.outcome}"
+        claims_delivery = row.outcome in ("delivered", "filtered")
+        is_touched = overlaps(row.id, self.touched)
+
+        for path in paths_from(channel, row.id):
+            name, part = end_of(path)
+            if self.peers[name].accepted(part) or not all(
+                self._is_taken(hop, node) for hop in path
+            ):
+                continue
+            # The message that a filter took this to be a duplicate of stands for it, as does a
+            # successor. _check_owed() finds out whether that one is open.
+            if self._is_dropped(path):
+                continue
+            is_taken_over = any(
+                each.row.closed_failures and each.row.id == hop.id and node in each.ancestry()
+                for hop in path
+                for each in self.lineage.nodes(hop.channel)
+            )
+            is_unconfirmed = any(map(self._is_unconfirmed, path)) and (
+                row.outcome == "unconfirmed" or is_touched
+            )
+            if claims_delivery:
+                yield Rule.DELIVERED, part, f"{text}, and {name} lacks it"
+            elif not ((name, part) in self.closed or is_taken_over or is_unconfirmed):
+                yield Rule.VISIBLE, part, f"{text}, and {name} lacks it"
+
+        if is_touched:  # A deleted message leaves no trace of its filters or targets.
+            return
+        hops = list(self._hops_below(channel, row.id))
         if row.outcome == "unconfirmed":
-            if not any(self._is_unconfirmed(each, row.id) for each in links):
+            if not any(map(self._is_unconfirmed, hops)):
                 yield Rule.UNCONFIRMED, row.id, f"{text}, without a reason"
-        elif claims_delivery and not self._is_dropped(channel, links, row.id):
-            if blind := [each.name for each in links if is_blind(each, row.id)]:
+        elif claims_delivery and not self._is_dropped(hops):
+            taken = self._hops_below(channel, row.id, lambda hop: self._is_taken(hop, node))
+            if blind := [hop.link.name for hop in taken if is_blind(hop)]:
                 yield Rule.UNCONFIRMED, row.id, f"{text}, but nothing is stored behind {blind}"
             # A script that routes may do more than that.
             elif row.outcome == "delivered" and all(
-                each.transport is Transport.CHANNEL for each in links
+                hop.link.transport is Transport.CHANNEL for hop in hops
             ):
                 yield Rule.DELIVERED, row.id, f"{text}, but every path has filtered it"
 
@@ -283,41 +439,56 @@ class Oracle:
             for each in self.peers[link.name].attempts_of(message_id)
         )
 
+    def _cannot_be_repaired(self, node, number):
+        """Returns whether a failure may have arrived, or a duplicate filter drops its repair."""
+        channel, message_id = node.channel, node.row.id
+        if self._is_dropped(hops_from(channel, message_id)):
+            return True
+        return number > 0 and self._is_in_doubt(
+            channel, channel.destinations[number - 1], message_id
+        )
+
+    def needs_repair(self, node):
+        """Returns whether a message has a failure that a default repair must take and can cure."""
+        return not node.is_deleted and any(
+            self.lineage.held(node, number) is Held.NO
+            and not self._cannot_be_repaired(node, number)
+            for number in node.row.open_failures
+        )
+
+    def wrongly_suspected(self):
+        """Returns the newest Node of each part that is held back, although a receiver lacks it."""
+        nodes = []
+        for path in filter(self._is_owed, self.paths):
+            stops = self._stops(path)
+            if not any(self._cannot_be_repaired(*each) for each in stops):
+                nodes += [node for node, n in stops if self.lineage.held(node, n) > Held.NO][-1:]
+        return list(dict.fromkeys(nodes))
+
     def check_end(self):
         """Applies once all receivers are well, and repairs change nothing any more."""
-        for message_id in MESSAGE_IDS:
-            for path in paths_from(self.entry, message_id):
-                yield from self._check_arrival(path, message_id)
+        for path in self.paths:
+            yield from self._check_arrival(path)
         for channel in self.channels:
             for key in self._find(channel, hasFailure=True):
-                message_id = self.rows[channel.name][key].id
-                if not (
-                    message_id in self.corrected  # The receiver may have the earlier version.
-                    or len(self.rows_of(channel, message_id)) > 1  # A later try was delivered.
-                    or self._is_dropped(channel, channel.links, message_id)
-                    or self._is_dropped_above(channel, message_id)
-                    or any(self._is_in_doubt(channel, d, message_id) for d in channel.destinations)
-                ):
-                    yield Rule.ONCE, message_id, f"it counts as failed in {channel.name}, where nothing went wrong"
+                node = self.lineage.node(channel, key)
+                text = f"message {key} of {channel.name} counts as failed"
+                if not node.row.open_failures:
+                    yield Rule.ONCE, node.row.id, f"{text}, but nothing went wrong there"
+                elif self.needs_repair(node):
+                    yield Rule.REPAIR, node.row.id, f"{text}, and no repair takes it"
 
-    def _check_arrival(self, path, message_id):
-        name = path[-1].name
-        if (name, message_id) in self.closed or any(
-            self._is_unconfirmed(each, message_id) for each in path
-        ):
-            return
-        channels = [self.entry, *(each.target for each in path[:-1])]
-        is_failed = self._shows(channels, message_id, ["failed"])
-        is_dropped = self._is_dropped(self.entry, path, message_id)
-        if accepted := self.peers[name].accepted(message_id):
-            wanted = self.wanted.get((name, message_id), Version.SPOILED)
-            is_excused = is_failed or is_dropped or message_id in self.touched
-            if accepted[-1].version < wanted and not is_excused:
-                yield Rule.SUPERSEDED, message_id, f"{name} is left without the correction"
-        elif not is_failed or not (
-            is_dropped or self._is_in_doubt(channels[-1], path[-1], message_id)
-        ):
-            yield Rule.REPAIR, message_id, f"no repair has brought it to {name}"
+    def _check_arrival(self, path):
+        (name, part), stops = end_of(path), self._stops(path)
+        if self._is_owed(path) and not any(self._cannot_be_repaired(*each) for each in stops):
+            yield Rule.REPAIR, part, f"no repair has brought it to {name}"
+
+        accepted = self.peers[name].accepted(part)
+        if accepted and accepted[-1].version < self.wanted.get((name, part), Version.SPOILED):
+            is_users_choice = overlaps(part, self.touched) or self.included[name, part]
+            is_unconfirmed = any(map(self._is_unconfirmed, path))
+            if not (stops or is_users_choice or is_unconfirmed or self._is_dropped(path)):
+                yield Rule.SUPERSEDED, part, f"{name} is left without the correction"
 
     def _find(self, channel, **conditions):
         return sorted(each["messageId"] for each in self.workspace.summaries(channel, **conditions))
@@ -404,5 +575,7 @@ class Oracle:
             queues=queues.get("undelivered", {}).get("waiting"),
             metrics=metric("millrace_waiting_messages"),
         )
-        has_failed = any(self._shows(self.channels, each, ["failed"]) for each in MESSAGE_IDS)
+        has_failed = any(
+            row.outcome == "failed" for rows in self.rows.values() for row in rows.values()
+        )
         yield from compare("whether any message has failed", has_failed, counted=total_failed > 0)

@@ -17,7 +17,13 @@ ACCEPTING = (Behavior.ACCEPT, Behavior.LATE, Behavior.CLOSE, Behavior.BREAK)
 BREAKING_TEXT = "BREAK"
 # Of a message's content, which names it in NTE-3. Each supersedes those before it.
 Version = IntEnum("Version", "SPOILED PLAIN EDITED")
-Attempt = collections.namedtuple("Attempt", "id version control_id behavior")
+Attempt = collections.namedtuple("Attempt", "id version content control_id behavior")
+NO_TICKET = "none"
+
+
+def ticket_of(name, message_id):
+    """Returns what this receiver answers if it accepts the message, as a lookup would."""
+    return f"T-{name}-{message_id}"
 
 
 def version_in(content):
@@ -31,13 +37,14 @@ class Handler(socketserver.BaseRequestHandler):
         with contextlib.suppress(ConnectionError):
             if not (content := self.read(is_http)):
                 return
-            *_, control_id, behavior = receiver.receive(content)
+            message_id, *_, control_id, behavior = receiver.receive(content)
             if behavior is Behavior.LATE:
                 self.request.recv(1)  # until the sender gives up
             if behavior in (Behavior.LATE, Behavior.CLOSE, Behavior.DROP):
                 return
             refuses = behavior is Behavior.REFUSE
-            text = BREAKING_TEXT if behavior is Behavior.BREAK else ""
+            ticket = ticket_of(receiver.destination.name, message_id)
+            text = {Behavior.ACCEPT: ticket, Behavior.BREAK: BREAKING_TEXT}.get(behavior, NO_TICKET)
             ack = f"MSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|{'AE' if refuses else 'AA'}|{control_id}|{text}\r"
             status = 400 if refuses and not receiver.destination.ignores_nacks else 200
             head = f"HTTP/1.1 {status} X\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: {len(ack)}\r\n\r\n"
@@ -56,7 +63,7 @@ class Handler(socketserver.BaseRequestHandler):
             ):
                 return body
             if not is_http and data.endswith(b"\x1c\r"):
-                return data
+                return data[1:-2]
         return None
 
 
@@ -97,7 +104,10 @@ class Receiver:
         behavior = planned[earlier] if earlier < len(planned) else Behavior.ACCEPT
         if version is Version.SPOILED and self.destination.refuses_spoiled and not self.is_well:
             behavior = Behavior.REFUSE
-        attempt = Attempt(message_id, version, content.split(b"|")[9].decode(), behavior)
+        text, asked = content.decode(), self.destination.asks
+        if asked and ticket_of(asked, message_id) not in text and not self.is_well:
+            behavior = Behavior.REFUSE
+        attempt = Attempt(message_id, version, text, text.split("|")[9], behavior)
         self.attempts.append(attempt)
         self.before_answer()
         return attempt

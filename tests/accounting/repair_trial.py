@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plays a sender and an operator who repairs failures, and tells the Oracle what they have done."""
+import collections
 import dataclasses
 import json
 import random
@@ -13,8 +14,22 @@ from driver import until
 from .model import Rule
 from .repair_checks import Oracle, is_unstored
 from .repair_peers import Behavior, Version
-from .repair_scenario import FIRST_IDS, LATER_IDS, answers, paths_from, receivers_of
-from .scenario import Message, Queue
+from .repair_scenario import (
+    FIRST_IDS,
+    LATER_IDS,
+    REQUESTS,
+    THROWN,
+    answers,
+    body_of,
+    carries_version,
+    end_of,
+    number_of,
+    overlaps,
+    paths_from,
+    whole_of,
+)
+from .repair_stages import Stage
+from .scenario import Queue, id_in
 
 
 def answers_for(link):
@@ -32,7 +47,7 @@ class RepairTrial:
         self.oracle = Oracle(workspace)
         self.entry, self.channels = self.oracle.entry, self.oracle.channels
         self.spoiler = next((each for each in self.channels if each.spoils), None)
-        self.is_fixed = False
+        self.is_fixed = self.has_overwritten = False
         self.findings, self.history = [], []
 
     def run(self):
@@ -44,7 +59,7 @@ class RepairTrial:
 
     def _play(self):
         self.workspace.deploy()
-        steps = [self._repair] * 3 + [self._edit] + [self._fix] * bool(self.spoiler)
+        steps = [self._repair] * 3 + [self._edit, self._change] + [self._fix] * bool(self.spoiler)
         steps += self.chance.sample([self._resolve, self._delete, self._delete, self._edit], 2)
         steps += [lambda: self._send(LATER_IDS)]
         self.chance.shuffle(steps)
@@ -110,7 +125,9 @@ class RepairTrial:
         for message_id in ids:
             for _ in range(self.chance.choice([1, 2, 3])):
                 before = {name: len(each.final(message_id)) for name, each in peers.items()}
-                code = self.workspace.sender.offer([Message(message_id)])
+                self.workspace.sender.request = REQUESTS.get(message_id, "POST /")
+                code = self.workspace.sender.offer([body_of(self.entry, message_id)])
+                oracle.lineage.answers.append(code)
                 assert code == "AA" or code and self.entry.reports_destinations, (message_id, code)
                 oracle.copies[message_id] += 1
                 if code != "AE":
@@ -119,10 +136,10 @@ class RepairTrial:
                 continue
             self.history.append(f"{message_id} was sent {oracle.copies[message_id]} times")
             # The failures count as one, which is owed only if the last try has failed too.
-            for *links, last in paths_from(self.entry, message_id):
-                channels = [self.entry, *(each.target for each in links)]
-                if all(map(answers_for, [*links, last])) and not any(
-                    each.generates_control_id for each in channels[:-1]
+            for path in paths_from(self.entry, message_id):
+                last = path[-1].link
+                if all(answers_for(hop.link) for hop in path) and not any(
+                    hop.channel.generates_control_id for hop in path[:-1]
                 ):
                     count = len(peers[last.name].final(message_id))
                     oracle.limits[last.name, message_id] = count + (count == before[last.name])
@@ -133,7 +150,8 @@ class RepairTrial:
         options = chance.choice(
             [["--query", "outcome:failed"]] * 2 + [["--query", "has:failure"], ["--all"]]
         )
-        options = options + ["--overwrite"] * (chance.random() < 0.25)
+        options = options + ["--overwrite"] * (chance.random() < 0.3)
+        self.has_overwritten |= "--overwrite" in options
         interruption, at = chance.choice([None, "cancel", "kill"]), chance.randint(1, 2)
         resumes = chance.random() < 0.6
         if not self._run_repair(channel, options, interruption, at)[0]:
@@ -144,33 +162,34 @@ class RepairTrial:
         for job in self._idle_jobs():
             if job["state"] != "finished":
                 self.history.append(f"resume job {job['id']}")
-                errors = self._run_job(["--resume", str(job["id"])])[1]
-                if b"scripts run again" in errors:  # It has no plan, and warns of all messages.
-                    self._allow_one_run()
+                self._announce_resumption()
+                self._run_job(["--resume", str(job["id"])])
                 self._observe(after_repair=True)
 
-    def _allow_one_run(self):
-        self.oracle.announced.update(
-            (channel.name, row.id)
-            for channel in self.channels
-            for row in self.oracle.rows[channel.name].values()
-        )
+    def _announce_resumption(self):
+        """A resumed job prints no plan, so the oracle makes one."""
+        oracle = self.oracle
+        for channel in self.channels:
+            for key, row in oracle.rows[channel.name].items():
+                if row.open_failures:
+                    stage = Stage.SOURCE if self.has_overwritten else oracle.stage_of(channel, key)
+                    oracle.announced[channel.name, key].append(stage)
 
     def _run_repair(self, channel, options, interruption=None, at=0):
         """Returns whether the job was interrupted, and whether it says how to resume it."""
         self.history.append(f"repair {channel.name} {' '.join(options)}")
+        selected = [int(value) for name, value in zip(options, options[1:]) if name == "--id"]
+        selected = selected or list(self.oracle.rows[channel.name])
         options = ["--channel", channel.name, *options]
         plan = json.loads(self.workspace.run("reprocess", *options, "--dry-run"))
         plans = [plan | {"channelId": channel.name}, *plan.get("laterChannels", [])]
-        if not any(each["messages"] for each in plans):
-            return False, False
         for each in plans:
             [planned] = [other for other in self.channels if other.name == each["channelId"]]
-            for key in each.get("scriptsRunAgain", {}).get("messageIds", []):
-                row = self.oracle.rows[planned.name][key]
-                self.oracle.announced[planned.name, row.id] += 1
-                if "--overwrite" not in options and not (self.is_fixed and planned is self.spoiler):
-                    self._note(self.oracle.check_plan(planned, row))
+            keys = selected if planned is channel else []
+            self._note(self.oracle.check_plan(planned, each, options, keys))
+        if not any(each["messages"] for each in plans):
+            return False, False
+
         _, errors, was_interrupted = self._run_job(options, interruption, at)
         if was_interrupted:
             self.history.append(interruption)
@@ -215,17 +234,36 @@ class RepairTrial:
         assert process.returncode in (0, 1) or struck.is_set(), errors
         if struck.is_set() and interruption == "kill":
             self.oracle.kills += 1
-            self._allow_one_run()  # by recovery
+            self.oracle.lineage.note_kill()
             workspace.start()
         return output, errors, struck.is_set()
 
+    def _deploy(self, channel):
+        deployed = dataclasses.replace(channel, spoils=[]) if self.is_fixed else channel
+        self.workspace.save(self.workspace.channel_xml(deployed))
+        self.workspace.run("deploy", "--channel", channel.name)
+
+    def _change(self):
+        """Deploys a change to a source or a destination, or to something that is no input."""
+        rows = self.oracle.rows
+        failed = [c for c in self.channels if any(r.open_failures for r in rows[c.name].values())]
+        channel = self.chance.choice(failed or self.channels)
+        kind = self.chance.choice(["source", "destination", "destination", "description"])
+        changed = self.chance.choice(channel.destinations) if kind == "destination" else channel
+        self.history.append(f"change the {kind} {changed.name}")
+        if kind == "description":
+            channel.is_described = True
+        else:
+            changed.revision += 1
+        self._deploy(channel)
+
     def _fix(self):
         """Deploys a source that spoils nothing, and sends again what the old one has spoiled."""
-        channel, workspace, oracle = self.spoiler, self.workspace, self.oracle
+        channel, oracle = self.spoiler, self.oracle
         self.history.append(f"fix {channel.name}")
-        workspace.save(workspace.channel_xml(dataclasses.replace(channel, spoils=[])))
-        workspace.run("deploy", "--channel", channel.name)
         self.is_fixed = True
+        channel.revision += 1
+        self._deploy(channel)
         self._set_up(lambda: self.chance.random() < 0.7)
         for message_id in channel.spoils:
             options = self.chance.choice(
@@ -235,12 +273,13 @@ class RepairTrial:
                 continue
             oracle.corrected.add(message_id)
             oracle.copies[message_id] = max(oracle.copies[message_id], len(rows))
-            oracle.announced[channel.name, message_id] += len(rows)
             if channel.filters_duplicates and len(rows) > 1:
                 oracle.unordered.add(message_id)
-            for name in receivers_of(channel, message_id):
-                oracle.wanted[name, message_id] = Version.PLAIN
+            for path in filter(carries_version, paths_from(channel, message_id)):
+                oracle.wanted[end_of(path)] = Version.PLAIN
             for key in rows:
+                if "--overwrite" in options:
+                    oracle.announced[channel.name, key].append(Stage.SOURCE)
                 # What cannot be compared is sent with an ordinary resend.
                 for choice in options, ["--resend"]:
                     self.history.append(f"resend message {key} {' '.join(choice)}")
@@ -263,8 +302,8 @@ class RepairTrial:
             for channel in editable
             for key, row in oracle.rows[channel.name].items()
             if row.outcome == "failed"
-            and row.id not in excluded
-            and len(oracle.rows_of(channel, row.id)) == oracle.copies[row.id] == 1
+            and not overlaps(row.id, excluded)
+            and len(oracle.rows_of(channel, row.id)) == oracle.copies[whole_of(row.id)] == 1
         ]
         if not candidates:
             return
@@ -273,15 +312,15 @@ class RepairTrial:
             return  # It may have arrived.
         self._set_up(lambda: self.chance.random() < 0.7)
         self.history.append(f"edit {row.id} in {channel.name} for {destinations}")
-        if row.failures and row.id not in oracle.touched:
+        if row.failures and not overlaps(row.id, oracle.touched):
             self._note(oracle.check_edit(channel, row, destinations))
         oracle.corrected.add(row.id)
-        oracle.announced[channel.name, row.id] += 1
-        chosen = [channel.destinations[number - 1] for number in destinations]
-        for path in paths_from(channel, row.id):
-            if path[0] in chosen:
-                oracle.wanted[path[-1].name, row.id] = Version.EDITED
-        content = row.raw.replace(b"(plain)", b"(edited)")
+        for path in filter(carries_version, paths_from(channel, row.id)):
+            if number_of(path[0]) in destinations:
+                oracle.wanted[end_of(path)] = Version.EDITED
+        # The edit is sent without the variables that its ID may have come from.
+        content = row.raw.replace(id_in(row.raw).encode(), row.id.encode(), 1)
+        content = content.replace(b"(plain)", b"(edited)")
         self.workspace.send_edited(channel, key, content, destinations)
         self._observe()
 
@@ -302,7 +341,7 @@ class RepairTrial:
         channel, message_id, selection = self._choose_message()
         if message_id:
             self.history.append(f"resolve {message_id} in {channel.name}")
-            self.oracle.closed |= {(each, message_id) for each in receivers_of(channel, message_id)}
+            self.oracle.note_resolving(channel, message_id)
             self.workspace.run("resolve", *selection, "--note", "Sent by fax")
             self._observe()
 
@@ -318,14 +357,13 @@ class RepairTrial:
         oracle.deleted.add(message_id)
         # With several runs, the target's message may have come from another one.
         is_single = len(oracle.rows_of(channel, message_id)) == 1
-        is_single &= message_id not in oracle.corrected
+        is_single &= not overlaps(message_id, oracle.corrected)
         # A failure also stands for the destinations after it, which it has kept the message from.
-        for each in channel.destinations[destinations[0][0] - 1 :]:
-            if not each.target:
-                oracle.closed.add((each.name, message_id))
-            elif not (is_single and oracle.rows_of(each.target, message_id)):
-                names = receivers_of(each.target, message_id)
-                oracle.closed |= {(name, message_id) for name in names}
+        for path in paths_from(channel, message_id):
+            target = path[0].link.target
+            is_passed_on = target and is_single and oracle.rows_of(target, path[0].passed)
+            if number_of(path[0]) >= destinations[0][0] and not is_passed_on:
+                oracle.closed.add(end_of(path))
         self.workspace.run("delete-messages", *selection)
         self._observe()
 
@@ -348,14 +386,35 @@ class RepairTrial:
         def state():
             # Not the number of rows: a Channel Writer whose target filters all is tried each time.
             rows = [row for each in oracle.rows.values() for row in each.values()]
-            return sum(len(row.failures) for row in rows), sum(len(each.attempts) for each in peers)
+            failures = sum(len(row.failures) for row in rows)
+            thrown = sum(each.what == THROWN for each in oracle.effects)
+            return failures, thrown, sum(len(each.attempts) for each in peers)
 
-        states = []
+        states, last_tried = [], {}
         while state() not in states:
             states.append(state())
-            assert len(states) < 10, "the repairs do not end"
+            assert len(states) < 15, "the repairs do not end"
             for channel in filter(failed_in, starts):
+                if last_tried.get(channel.name) == state():
+                    continue
+                last_tried[channel.name] = state()
                 if self._run_repair(channel, ["--query", "outcome:failed"])[1]:
                     # It has paused, because filters have dropped its first messages.
-                    for key in failed_in(channel):
-                        self._run_repair(channel, ["--id", str(key)])
+                    self._repair_one_by_one(channel)
+            if state() in states:
+                self._include_what_is_missing()
+
+    def _repair_one_by_one(self, top):
+        for channel in top.tree():
+            for node in filter(self.oracle.needs_repair, self.oracle.lineage.nodes(channel)):
+                self._run_repair(channel, ["--id", str(node.key)])
+
+    def _include_what_is_missing(self):
+        """Asks the receivers about what is possibly replaced, and sends what they lack."""
+        selections = collections.defaultdict(list)
+        for node in self.oracle.wrongly_suspected():
+            self.oracle.included.update(map(end_of, paths_from(node.channel, node.row.id)))
+            selections[node.channel.name] += ["--id", str(node.key)]
+        for channel in self.channels:
+            if selection := selections[channel.name]:
+                self._run_repair(channel, [*selection, "--include", "possibly-replaced"])

@@ -11,6 +11,8 @@ Transport = Enum("Transport", "TCP HTTP FILE AS4 CHANNEL ROUTER JMS PUBLISHER")
 Queue = Enum("Queue", "NEVER ON_FAILURE ALWAYS")
 Template = Enum("Template", "PLAIN UNSET_VARIABLE REPEAT_OPTIONAL_SEGMENT")
 Script = Enum("Script", "SOURCE POSTPROCESSOR")
+# How a destination reads the response of an earlier one.
+Reading = Enum("Reading", "RESPONSE_MAP ANY_MAP COMPUTED_KEY CHANNEL_MAP TEMPLATE")
 FileStyle = Enum("FileStyle", "APPEND TEMPORARY EXCLUSIVE")
 Fault = Enum("Fault", "NONE KILL FULL_DISK DATABASE_OUTAGE BLOCKAGE STALL SAVE NEW_MODE REPAIR")
 Answer = Enum(
@@ -73,6 +75,15 @@ def id_in(content):
 
 
 @dataclass
+class Split:
+    """The parts that a script routes. Each is a digit, which its ID adds to that of the whole."""
+
+    always: str
+    once: str  # only for a message that the script has not seen since its deployment
+    by_variable: bool  # The ID is passed in the source map, so that the parts have equal Raw.
+
+
+@dataclass
 class Destination:
     name: str
     transport: Transport
@@ -95,6 +106,10 @@ class Destination:
     ignores_nacks: bool = False
     refuses_spoiled: bool = False
     generates_control_id: bool = False
+    split: Split | None = None
+    asks: str | None = None  # the earlier destination whose response it passes on
+    reading: Reading | None = None
+    revision: int = 1
 
     def answers_to(self, message_id):
         """Returns the peer's answer to each attempt. The last one repeats."""
@@ -119,6 +134,9 @@ class Channel:
     filters_duplicates: bool = False  # by control ID
     generates_control_id: bool = False
     spoils: list[str] = field(default_factory=list)  # message IDs, until its source is fixed
+    twins: list[str] = field(default_factory=list)  # IDs that differ only in their HTTP request
+    revision: int = 1  # of the source
+    is_described: bool = False  # Its description and retry intervals have changed.
 
     @property
     def links(self):
