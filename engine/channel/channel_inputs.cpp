@@ -164,7 +164,8 @@ QByteArray ChannelInputs::shared() const
     hash.add(m_sharedCode);
     hash.add(m_configuration->digest());
     hash.add(m_lookups ? m_lookups->digest() : QByteArray());
-    return hash.result();
+    // The first half tells a rotated key from a change.
+    return InputHash(m_key).result().append(hash.result());
 }
 
 QByteArray ChannelInputs::connector(MetaDataId id) const

@@ -904,6 +904,12 @@ void DestinationProcessor::storeStatus(WriteBatch &batch)
             || m_destination.responseTransformer().isActive();
         if (hasSendFailed && sendRunsScripts && !runOf(m_message).beforeSend)
             editRun(m_message).beforeSend = m_beforeSend;
+
+        const bool endsChain = std::ranges::any_of(m_compiled.chains, [this](const Chain &chain) {
+            return chain.destinations.back() == &m_destination;
+        });
+        if (m_message.status == MessageStatus::Queued && !endsChain && !runOf(m_message).handedOn)
+            editRun(m_message).handedOn = m_message.channelMap;
     }
     batch.updateStatus(m_message, m_stored);
 }

@@ -110,6 +110,7 @@ void prepareRepeatedSend(ConnectorMessage &row, const ConnectorMessage &failed)
     RunRecord &run = editRun(row);
     run.destinationInputs = failedRun.destinationInputs;
     run.inexactMaps = failedRun.inexactMaps;
+    run.inexactKeys = failedRun.inexactKeys;
     run.hasInexactMapsAtSend = failedRun.hasInexactMapsAtSend;
     run.addedAttachments = state.addedAttachments;
 }
@@ -240,7 +241,7 @@ Result<void> MessageProcessor::resume(const Message &unfinished)
     if (!m_source.damage.isEmpty() && m_source.status != MessageStatus::Error)
         failSource(m_source.damage);
 
-    const std::vector<MetaDataId> set = isRestart() ? runOf(m_source).restarted : destinationSet();
+    const std::vector<MetaDataId> set = destinationsOfRun();
     resumeChains(unfinished, set);
     failBehindDeletedRows(unfinished, set);
     RETURN_IF_ERROR(m_pending.waitForAll());
@@ -331,6 +332,7 @@ void MessageProcessor::finishRestart()
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Finish);
     if (m_source.damage.isEmpty())
         batch.storeMaps(m_source);
+    failBehindEndedChains(batch);
     batch.markProcessed(m_source.messageId);
     removeOnCompletion(m_compiled.config, m_source.messageId, batch);
     m_pending.submit(std::move(batch), m_processing.durability);
@@ -864,6 +866,26 @@ void MessageProcessor::keepFailuresOpen(const std::vector<MetaDataId> &running, 
     }
 }
 
+// Say that destinations 1 and 2 had both failed, and the repair ends their chain at 1. Then 2 needs
+// its own failure back, or a user who resolves that of 1 would unknowingly close both.
+void MessageProcessor::failBehindEndedChains(WriteBatch &batch)
+{
+    if (m_source.status != MessageStatus::Transformed)
+        return;
+
+    for (const MetaDataId id : runOf(m_source).takenOver) {
+        const bool hasBegun =
+            std::ranges::count(destinationMessages(), id, &ConnectorMessage::metaDataId) > 0
+            || std::ranges::count(m_deleted, id) > 0;
+        if (const Destination *destination = enabledDestination(id); destination && !hasBegun) {
+            failUnreached(
+                *destination,
+                u"The message was sent again, but an earlier destination has ended its chain."_s,
+                batch);
+        }
+    }
+}
+
 // A user can delete the connector message at which a halted chain was to go on. The destinations
 // after it may need its response, so they fail instead of running without it.
 void MessageProcessor::failBehindDeletedRows(const Message &stored,
@@ -873,6 +895,8 @@ void MessageProcessor::failBehindDeletedRows(const Message &stored,
     bool isBehindDeleted = false;
     for (const MetaDataId id : set) {
         const bool wasDeleted = wasDeletedAt(stored, id);
+        if (wasDeleted)
+            m_deleted.push_back(id);
         if (wasDeleted || connectorAt(stored, id)) {
             isBehindDeleted = wasDeleted;
         } else if (const Destination *destination = enabledDestination(id);
@@ -893,7 +917,8 @@ void MessageProcessor::failUnreached(const Destination &destination, const QStri
 {
     ConnectorMessage &row = m_ended.emplace_back(
         nextConnectorMessage(m_source, m_source, destination));
-    if (!isRestart()) // The source has not passed the message on, so a repair must run it.
+    // Without a record, a repair runs the source, which has yet to pass the message on to this one.
+    if (!isRestart() && std::ranges::count(destinationSet(), row.metaDataId) == 0)
         row.run.reset();
     batch.insertConnectorMessage(row);
 
@@ -914,6 +939,13 @@ void MessageProcessor::takeStored(const Message &stored)
             m_source = message;
         else
             m_ended.push_back(message);
+    }
+
+    // A row lacks its record if that was not worth storing, or was in the journal during an
+    // upgrade.
+    for (ConnectorMessage &row : m_ended) {
+        if (!row.run && m_source.run && row.status == MessageStatus::Received)
+            editRun(row) = recordForNext(*m_source.run);
     }
     m_processing.storage = storageToFinish(m_compiled, m_source);
     m_source.revision = m_compiled.config.revision; // For the destinations that are yet to come.
@@ -1050,6 +1082,7 @@ void MessageProcessor::finish()
     if (isIntact && !runPostprocessor(merged))
         return;
     merge(m_source.responseMap, merged.responseMap);
+    m_source.run = merged.run;
 
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Finish);
     storeNewWarnings(batch, std::exchange(m_source.warnings, merged.warnings));
@@ -1059,6 +1092,7 @@ void MessageProcessor::finish()
         batch.storeErrors(m_source, ErrorKind::Postprocessor);
     if (isIntact)
         batch.storeMaps(m_source);
+    failBehindEndedChains(batch);
     batch.markProcessed(m_source.messageId);
 
     // Disabled mode never writes a batch, but the position has to be stored in that mode too.
@@ -1191,6 +1225,14 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
         removeOnCompletion(m_compiled.config, m_source.messageId, batch);
     }
 
+    // A sender that was told of an error may try again, which a repair has to know.
+    const bool isUnstoredAnswer = delivery.attempted && m_response && m_finished && !m_reprocessing
+        && m_processing.storage.mode == StorageMode::Raw;
+    if (isUnstoredAnswer && isErrorAnswer(*m_response)) {
+        editRun(m_source).wasAnsweredWithError = true;
+        batch.storeRun(m_source);
+    }
+
     if (!delivery.error.isEmpty()) {
         m_source.setError(ErrorKind::Response, delivery.error);
         batch.storeErrors(m_source, ErrorKind::Response);
@@ -1261,6 +1303,9 @@ ConnectorMessage MessageProcessor::mergedMessage() const
             merge(merged.responseMap, skipped.responseMap);
     }
     for (const ConnectorMessage *message : destinationMessages()) {
+        // A script may have added an attachment again under the same ID.
+        for (const QString &id : runOf(*message).addedAttachments)
+            editRun(merged).replacedAttachments.removeAll(id);
         merge(merged.channelMap, message->channelMap);
         if (!m_finished) // By then the source has these entries, and the postprocessor's changes.
             merge(merged.responseMap, message->responseMap);
@@ -1287,6 +1332,11 @@ Message MessageProcessor::wholeMessage() const
 std::vector<MetaDataId> MessageProcessor::destinationSet() const
 {
     return destinationSetOf(m_source.sourceMap);
+}
+
+std::vector<MetaDataId> MessageProcessor::destinationsOfRun() const
+{
+    return isRestart() ? runOf(m_source).restarted : destinationSet();
 }
 
 Destination *MessageProcessor::enabledDestination(MetaDataId id) const

@@ -106,6 +106,7 @@ private:
     void storeSourceResult(const QStringList &knownWarnings);
     void beginChains(const std::vector<MetaDataId> &set, const ConnectorMessage &source);
     void failUnreached(const Destination &destination, const QString &reason, WriteBatch &batch);
+    void failBehindEndedChains(WriteBatch &batch);
     void keepFailuresOpen(const std::vector<MetaDataId> &running, WriteBatch &batch);
     void storeNewWarnings(WriteBatch &batch, const QStringList &known) const;
 
@@ -125,6 +126,7 @@ private:
     void storeUnsentResponse();
 
     Destination *enabledDestination(MetaDataId id) const; ///< May return null.
+    std::vector<MetaDataId> destinationsOfRun() const;
     bool overwrites() const;
     bool isRestart() const;
     bool areChainsComplete() const;
@@ -153,6 +155,7 @@ private:
     std::optional<std::vector<MetaDataId>> m_chosenDestinations;
     std::vector<ChainRun> m_runs;
     std::vector<ConnectorMessage> m_ended; ///< Destinations that have no part in `m_runs`.
+    std::vector<MetaDataId> m_deleted; ///< By a user, while the message was interrupted.
     std::optional<Response> m_response;
     bool m_finished = false; ///< Whether T4 has been submitted.
     QString m_abandonment; ///< See ScriptContext::abandonment.

@@ -108,7 +108,10 @@ SkippedDestination contributionOf(const Message &message, const ConnectorMessage
     const QString ownKey = responseMapKey(row.metaDataId);
     if (const SkippedDestination *known = knownContribution(run, row.metaDataId)) {
         SkippedDestination contribution = *known;
-        if (row.responseMap.contains(ownKey)) // It may have left its queue since.
+        // It may have left its queue since.
+        if (const std::optional<ValueMap> &handedOn = runOf(row).handedOn)
+            contribution.channelMap.insert(entriesChangedSince(*handedOn, row.channelMap));
+        if (row.responseMap.contains(ownKey))
             contribution.responseMap.insert(ownKey, row.responseMap.value(ownKey));
         return contribution;
     }
@@ -122,6 +125,7 @@ SkippedDestination contributionOf(const Message &message, const ConnectorMessage
         if (precedes && isNearer && !knownContribution(run, other.metaDataId))
             before = other;
     }
+    before.channelMap = runOf(before).handedOn.value_or(before.channelMap);
     ConnectorMessage start = row;
     inheritMaps(start, before, run.skipped);
 
@@ -130,15 +134,13 @@ SkippedDestination contributionOf(const Message &message, const ConnectorMessage
         .channelMap = entriesChangedSince(start.channelMap, row.channelMap),
         .responseMap = entriesChangedSince(start.responseMap, row.responseMap)};
 
-    // The queue of an earlier destination can change its maps after this one has copied them. Those
-    // differences are not this one's work.
+    // The queue of an earlier destination can change its response after this one has copied it.
     for (const ConnectorMessage &other : message.connectorMessages) {
         if (other.metaDataId != row.metaDataId)
             contribution.responseMap.remove(responseMapKey(other.metaDataId));
     }
-    const bool hasEndedLater = !before.isSource() && before.responseDate > row.receivedDate;
     for (const QString &key : start.channelMap.keys()) {
-        if (!hasEndedLater && row.responseMap.contains(ownKey) && !row.channelMap.contains(key))
+        if (row.responseMap.contains(ownKey) && !row.channelMap.contains(key))
             contribution.removedKeys += key;
     }
     return contribution;
@@ -148,9 +150,7 @@ SkippedDestination contributionOf(const Message &message, const ConnectorMessage
 // restores.
 bool hasLostMaps(const Message &message, const SkippedDestination &skipped)
 {
-    const ConnectorSet inexact = sourceRunOf(message).inexactMaps;
-    const bool hasAddedObjects = inexact.contains(skipped.metaDataId)
-        && !inexact.contains(sourceMetaDataId) && !skipped.channelMap.isEmpty();
+    const bool hasAddedObjects = sourceRunOf(message).inexactMaps.contains(skipped.metaDataId);
     return hasAddedObjects || !skipped.responseMap.contains(responseMapKey(skipped.metaDataId));
 }
 

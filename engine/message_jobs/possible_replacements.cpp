@@ -7,7 +7,6 @@
 #include "engine/store/message_relatives.h"
 
 #include <QCryptographicHash>
-#include <QRegularExpression>
 
 namespace millrace {
 
@@ -71,6 +70,11 @@ bool isCorrectionAt(const MessageSummary &other, const Message &message, MetaDat
     if (other.isEdited && other.messageId > message.messageId)
         return true;
 
+    const bool isUncorrected = runOf(message.connectorMessages.front()).isEdited
+        && other.originalId != message.messageId;
+    if (isUncorrected)
+        return false;
+
     const ConnectorMessage *own = connectorAt(message, connector);
     const Timestamp began = (own ? *own : message.connectorMessages.front()).receivedDate;
     const ConnectorSummary *row = summaryAt(other, connector);
@@ -81,12 +85,9 @@ bool isCorrectionAt(const MessageSummary &other, const Message &message, MetaDat
 Result<Timestamp> nextStartAfter(MessageReader &reader, const MessageOrigin &sender, Timestamp time,
                                  Timestamp last)
 {
-    ASSIGN_OR_RETURN(const auto loaded,
-                     reader.loadBatch(sender.channelId, std::array{sender.messageId},
-                                      contentTypesExcept({ContentType::RunRecord}),
-                                      bytesPerComparedBatch));
-    const ConnectorMessage *source = loaded.front() ? connectorAt(*loaded.front(), sourceMetaDataId)
-                                                    : nullptr;
+    ASSIGN_OR_RETURN(const Message message,
+                     Relatives::loadRunRecords(reader, sender.channelId, sender.messageId));
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
     if (!source)
         return last;
 
@@ -168,12 +169,8 @@ bool wasAnsweredWithError(const Message &message, const ChannelConfig &channel)
     if (source.sendAttempts == 0)
         return false;
 
-    if (source.response) {
-        // A response that a script has written has the status SENT whatever it says.
-        static const QRegularExpression nack(uR"([\r\n]MSA.[AC][ER]\b)"_s);
-        return source.response->status == MessageStatus::Error
-            || QString::fromLatin1(source.response->message).contains(nack);
-    }
+    if (source.response)
+        return isErrorAnswer(*source.response);
     const ResponseKind kind = responseKind(SourceSettings::from(channel.source.properties));
     return kind == ResponseKind::DeliveryStatus
         || (kind == ResponseKind::SourceStatus && source.status == MessageStatus::Error);

@@ -455,6 +455,14 @@ private:
         if (!turn)
             return Error{ErrorCode::Stopped, JobControl::reason()};
         ASSIGN_OR_RETURN(ReprocessStep planned, planner.plan(item.messageId, item.destinations));
+        // An earlier item has routed a successor, which has had its attempt and was not in the
+        // plan.
+        const bool hasNewSuccessor = planned.messageId != item.messageId
+            && planned.original != item.original;
+        if (hasNewSuccessor) {
+            ++m_outcome.skipped;
+            return {};
+        }
         // A channel that was removed and imported again uses the same IDs for other messages.
         if (m_job.run > 1 && planned.originalReceived > m_job.created)
             return Error{ErrorCode::NotFound, u"it has been deleted, and its ID was used again"_s};

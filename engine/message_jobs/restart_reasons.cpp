@@ -5,9 +5,16 @@ namespace millrace {
 
 namespace {
 
+// The shared digest begins with one of the key alone, which changes when that is rotated.
+bool haveSameKey(const QByteArray &recorded, const QByteArray &current)
+{
+    return recorded.startsWith(current.first(current.size() / 2));
+}
+
 std::optional<RestartReason> changeSince(const RunRecord &run, const InputDigests &now)
 {
-    if (run.sourceInputs.isEmpty())
+    // This includes a run without digests.
+    if (!haveSameKey(run.sharedInputs, now.shared))
         return RestartReason::NotStored;
     if (run.sourceInputs != now.connectors.at(sourceMetaDataId))
         return RestartReason::SourceChanged;

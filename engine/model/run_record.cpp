@@ -6,6 +6,7 @@
 #include <QCborArray>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace millrace {
 
@@ -36,7 +37,7 @@ auto storedMembers(RunRecord &run)
                     run.sharedInputs, run.sourceInputs, run.destinationInputs, run.sourceResponses,
                     run.skipped, run.stale, run.inexactMaps, run.hasInexactMapsAtSend,
                     run.sendsByScript, run.beforeSend, run.addedAttachments,
-                    run.replacedAttachments);
+                    run.replacedAttachments, run.inexactKeys, run.handedOn);
 }
 
 template<typename T>
@@ -117,7 +118,8 @@ bool valueSurvivesStorage(const Value &value)
 bool RunRecord::isAlwaysStored() const
 {
     return !replaces.empty() || !takenOver.empty() || isEdited || imitatesChannelWriter
-        || sendsByScript || !addedAttachments.isEmpty();
+        || sendsByScript || !addedAttachments.isEmpty() || !sourceResponses.isEmpty()
+        || wasAnsweredWithError;
 }
 
 bool RunRecord::skips(MetaDataId destination) const
@@ -162,6 +164,7 @@ RunRecord recordForNext(const RunRecord &before)
             .sourceInputs = before.sourceInputs,
             .sourceResponses = before.sourceResponses,
             .inexactMaps = before.inexactMaps,
+            .inexactKeys = before.inexactKeys,
             .replacedAttachments = before.replacedAttachments};
 }
 
@@ -172,8 +175,15 @@ bool survivesStorage(const ValueMap &map)
 
 void recordInexactMaps(ConnectorMessage &row)
 {
-    if (!survivesStorage(row.channelMap) || !survivesStorage(row.responseMap))
-        editRun(row).inexactMaps.insert(row.metaDataId);
+    for (const ValueMap *map : {&row.channelMap, &row.responseMap}) {
+        for (auto entry = map->begin(); entry != map->end(); ++entry) {
+            if (valueSurvivesStorage(entry.value()) || runOf(row).inexactKeys.contains(entry.key()))
+                continue;
+            RunRecord &run = editRun(row);
+            run.inexactKeys += entry.key();
+            run.inexactMaps.insert(row.metaDataId);
+        }
+    }
 }
 
 void inheritMaps(ConnectorMessage &next, const ConnectorMessage &before,
@@ -244,6 +254,14 @@ QString responseMapKey(MetaDataId destination)
     return QLatin1Char('d') + QString::number(destination);
 }
 
+bool isErrorAnswer(const Response &response)
+{
+    // A response that a script has written has the status SENT whatever it says.
+    static const QRegularExpression nack(uR"([\r\n]MSA.[AC][ER]\b)"_s);
+    return response.status == MessageStatus::Error
+        || QString::fromLatin1(response.message).contains(nack);
+}
+
 const ConnectorMessage *connectorAt(const Message &message, MetaDataId id)
 {
     const auto found = std::ranges::find(message.connectorMessages, id,
@@ -253,8 +271,9 @@ const ConnectorMessage *connectorAt(const Message &message, MetaDataId id)
 
 bool wasDeletedAt(const Message &message, MetaDataId destination)
 {
-    const auto isDeletedRow = [destination](const Continuation &next) {
-        return next.kind == Continuation::Kind::Removed && next.connector == destination;
+    const auto isDeletedRow = [&](const Continuation &next) {
+        return next.kind == Continuation::Kind::Removed && next.connector == destination
+            && next.place.channelId == message.channelId;
     };
     return !connectorAt(message, destination)
         && std::ranges::any_of(message.continuations, isDeletedRow);

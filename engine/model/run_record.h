@@ -60,7 +60,7 @@ struct RunRecord
     std::vector<MetaDataId> restarted = {};
     /// When the runs began that have been replaced in place. Only the source has these.
     std::vector<RunStart> earlierStarts = {};
-    /// Whether the first run answered its sender with an error. Set once that answer is replaced.
+    /// Whether the first run answered its sender with an error, if no stored response says that.
     std::optional<bool> wasAnsweredWithError = {};
     bool isEdited = false; ///< Whether it is an edited copy of Message::originalId.
     /// Set if a script has routed the message with the variables that a Channel Writer would pass.
@@ -83,12 +83,16 @@ struct RunRecord
     std::vector<SkippedDestination> skipped = {}; ///< In their order. Only the source has these.
     /// The skipped destinations whose content is older than the result of a connector before them.
     ConnectorSet stale = {};
-    /// The connectors that have passed on maps which the store cannot give back exactly.
+    /// The connectors that have put values into the maps which the store cannot give back exactly.
     ConnectorSet inexactMaps = {};
+    QStringList inexactKeys = {}; ///< Those of these values.
     bool hasInexactMapsAtSend = false; ///< Likewise, for the maps that this destination sent with.
     bool sendsByScript = false; ///< Whether a script has made what was sent.
     /// Set if a send has failed in which scripts have run.
     std::optional<StateBeforeSend> beforeSend = {};
+    /// The channel map with which the chain has gone on, if this destination has queued the
+    /// message.
+    std::optional<ValueMap> handedOn = {};
     QStringList addedAttachments = {}; ///< By the scripts of this connector.
     /// Those that the scripts had added which now run again. They are deleted, or hidden from
     /// scripts if a skipped destination refers to them.
@@ -155,6 +159,8 @@ QByteArray passedVariables(ValueMap sourceMap);
 /// Returns the key of a destination in the response map, such as "d1".
 QString responseMapKey(MetaDataId destination);
 
+/// Returns whether the response of a source tells its sender of an error, as a status or a NACK.
+bool isErrorAnswer(const Response &response);
 /// Returns the connector message `id`, or null.
 const ConnectorMessage *connectorAt(const Message &message, MetaDataId id);
 /// Returns whether a user has deleted the connector message of `destination`.

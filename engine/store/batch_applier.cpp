@@ -323,6 +323,12 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
     RETURN_IF_ERROR(remove(u"d_mcm"_s, isReplaced(u"metadata_id"_s)));
     RETURN_IF_ERROR(remove(u"d_mc"_s, isReplaced(u"metadata_id"_s) + isNoNote));
     RETURN_IF_ERROR(remove(u"d_mm"_s, isReplaced(u"id"_s)));
+    // These entries say that a row or its copy was deleted, which the new row makes obsolete.
+    RETURN_IF_ERROR(m_connection.query(
+        u"DELETE FROM path_entry WHERE channel_id = ? AND message_id = ? AND kind = ?"
+        " AND target_channel_id = channel_id"_s
+            + isReplaced(u"metadata_id"_s),
+        {m_tables->channelId, operation.messageId, int(Continuation::Kind::Removed)}));
 
     ASSIGN_OR_RETURN(
         const int reset,

@@ -94,6 +94,18 @@ Timestamp startOfRun(const MessageSummary &message, MetaDataId connector)
     return row == message.connectors.end() ? message.receivedDate : row->receivedDate;
 }
 
+// Returns whether what an earlier run of `sender` has routed still counts for its outcome. A
+// Channel Writer's new message ends the doubt about its old one. A script may not have routed that
+// part again.
+bool outlastsItsRun(const Continuation &routed, const MessageSummary &sender)
+{
+    if (routed.outcome != MessageOutcome::Unconfirmed)
+        return routed.outcome >= MessageOutcome::Waiting;
+    return std::ranges::none_of(sender.connectors, [&routed](const ConnectorSummary &row) {
+        return row.metaDataId == routed.connector && row.sendResult == SendResult::Routed;
+    });
+}
+
 bool hasCountedFailure(const MessageSummary &message)
 {
     return std::ranges::any_of(message.connectors, isOpenFailure<ConnectorSummary>)
@@ -537,7 +549,7 @@ bool MessagePaths::evaluate(Node &node, int pass)
                 continue;
             isExact = evaluate(target->second, pass) && isExact;
             next.outcome = target->second.outcome;
-            if (step.isOfEarlierRun && next.outcome < MessageOutcome::Waiting)
+            if (step.isOfEarlierRun && !outlastsItsRun(next, node.message))
                 continue;
             next.place = placeIn(step.target);
         }
@@ -545,8 +557,10 @@ bool MessagePaths::evaluate(Node &node, int pass)
         // A connector can route any number of messages, of which only the worst matters.
         const auto sibling = std::ranges::find_if(
             continuations, [&next](const Continuation &other) {
+                const bool areRemovedAlike = next.kind == StepKind::Removed
+                    && next.place.channelId == other.place.channelId;
                 return other.kind == next.kind && other.connector == next.connector
-                    && (next.kind == StepKind::Routed || next.kind == StepKind::Removed);
+                    && (next.kind == StepKind::Routed || areRemovedAlike);
             });
         if (sibling == continuations.end())
             continuations.push_back(std::move(next));

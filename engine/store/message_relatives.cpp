@@ -26,6 +26,15 @@ Result<std::optional<MessageSummary>> summaryOf(MessageReader &reader, const Cha
     return page.messages.empty() ? std::optional<MessageSummary>() : page.messages.front();
 }
 
+Result<Message> loadRunRecords(MessageReader &reader, const ChannelId &channel, MessageId id)
+{
+    std::vector<ContentType> omitted;
+    for (int type = int(ContentType::Raw); type < int(ContentType::RunRecord); ++type)
+        omitted.push_back(ContentType(type));
+    ASSIGN_OR_RETURN(const auto loaded, reader.loadBatch(channel, std::array{id}, omitted, 0));
+    return loaded.front() ? *loaded.front() : Message();
+}
+
 Result<std::vector<MessageSummary>> copiesOf(MessageReader &reader, const ChannelId &channel,
                                              MessageId id)
 {

@@ -16,6 +16,8 @@ inline constexpr size_t maxRouteLength = 20;
 /// Returns the message `id` without its content.
 Result<std::optional<MessageSummary>> summaryOf(MessageReader &reader, const ChannelId &channel,
                                                 MessageId id);
+/// Returns the message `id` with no other content than its RunRecords, or an empty one.
+Result<Message> loadRunRecords(MessageReader &reader, const ChannelId &channel, MessageId id);
 /// Returns the direct copies of the message `id`, including edited ones.
 Result<std::vector<MessageSummary>> copiesOf(MessageReader &reader, const ChannelId &channel,
                                              MessageId id);

@@ -104,6 +104,18 @@ def equal_bodies_for_other_resources_are_other_messages(box):
 
 
 @check
+def earlier_tries_are_known_without_a_stored_response(box):
+    sender = http_sender(Peer(box, Http, reply(500)))
+    box.serve(
+        box.channel(
+            "out", None, sender, settings={"messageStorageMode": "RAW", "responseVariable": "d1"}
+        )
+    )
+    box.send_all("out", "aa")
+    until(lambda: held_back(box) == [1], "the record of the answer")
+
+
+@check
 def one_part_closes_one_equal_part(box):
     peer = Peer(box, Http, reply(500))
     box.serve(box.channel("in", step=SPLIT), box.channel("out", destination=http_sender(peer)))
@@ -154,6 +166,28 @@ def a_later_destination_gets_the_new_response_of_an_earlier_one(box):
     reprocess(box)
     expect((last.received, middle.received), ([b"4711 x kept yes"] * 2, []))
     expect((outcomes(box), len(outcomes(box, "audit"))), (["delivered"] * 2, 2))
+
+
+@check
+def a_later_destination_gets_what_an_earlier_queue_has_found_out_since(box):
+    lookup, middle, last = (Peer(box, Http, reply(status, b"DOWN")) for status in (503, 200, 400))
+    queue = {"queueEnabled": True, "sendFirst": True, "retryIntervalMillis": 20}
+    first = destination(box, http_sender(lookup, **queue), response="$c('id', msg);")
+    box.serve(
+        chain(
+            box,
+            first,
+            destination(box, http_sender(middle)),
+            destination(box, http_sender(last, content="${id}")),
+        )
+    )
+    box.send_all("out", "a")
+    reprocess(box)
+
+    accept(lookup, last, body=b"42")
+    box.wait_for("out", queued=0)
+    reprocess(box)
+    expect(last.received, [b"42"])
 
 
 @check
@@ -293,8 +327,9 @@ def a_killed_repair_does_not_repeat_stored_content_or_forget_the_rest(box):
     accept(first, last)
     box.serve()
     expect((first.received, outcomes(box)), ([], ["failed"]))
-    reprocess(box, "--include", "may-have-arrived")
-    expect((first.received, last.received, outcomes(box)), ([b"a"], [b"a"], ["delivered"]))
+    box.run("resolve", "--channel", "out", "--connector", 1, "--note", "It has arrived")
+    reprocess(box)
+    expect((first.received, last.received, outcomes(box)), ([], [b"a"], ["resolved"]))
 
 
 @check

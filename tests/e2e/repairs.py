@@ -104,7 +104,7 @@ def a_response_transformer_that_fails_does_not_cause_a_repeat(box):
         "if (typeof responseStatus != 'undefined') responseStatus = ERROR;",
     ):
         serve_with_response_step(box, http_sender(peer), step)
-        box.send("out", b"a")
+        box.send("out", step.encode())
     expect((results(box), outcomes(box)), (["accepted", "may-have-arrived"], ["failed"] * 2))
     expect((repair(box)[0]["done"], len(peer.received)), (0, 2))
     plan = repair(box, "--include", "accepted", "--dry-run")[0]
@@ -177,7 +177,7 @@ def a_routed_failure_is_repaired_where_it_happened(box):
     result, warnings = repair(box, name="in")
     expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 3))
     assert '3 messages have failed in "out"' in warnings and "1 messages have ended in" in warnings
-    assert "the scripts run again for 3 messages" in warnings  # "out" has changed.
+    assert "a destination's scripts run again for 3 messages" in warnings  # "out" has changed.
     for name in "in", "out":
         repair(box, "--include", "may-have-arrived", name=name)
     expect(peer.received, [b"a", b"b", b"c", b"d"])

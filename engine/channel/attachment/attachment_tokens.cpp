@@ -8,6 +8,7 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_streaming.h"
+#include "engine/model/run_record.h"
 
 #include <algorithm>
 #include <set>
@@ -352,13 +353,28 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compil
 bool isAttachmentNeeded(const Message &message, const std::vector<MetaDataId> &replaced,
                         const QString &attachmentId)
 {
+    const auto mayRunAgain = [](const Continuation &next) {
+        return next.kind == Continuation::Kind::Routed && next.outcome >= MessageOutcome::Waiting;
+    };
+    const auto hasAddedIt = [&](const ConnectorMessage &row) {
+        return runOf(row).addedAttachments.contains(attachmentId)
+            || runOf(row).replacedAttachments.contains(attachmentId);
+    };
+    // A script that has yet to run can ask for all attachments, without naming one.
+    const bool isFromScript = std::ranges::any_of(message.connectorMessages, hasAddedIt);
+    if (isFromScript && std::ranges::any_of(message.continuations, mayRunAgain))
+        return true;
+
     const QByteArray id = attachmentId.toUtf8();
     return std::ranges::any_of(message.connectorMessages, [&](const ConnectorMessage &row) {
-        const bool stays = !row.isSource() && std::ranges::count(replaced, row.metaDataId) == 0;
-        return stays
-            && ((row.sent && row.sent->data.contains(id))
-                || (row.encoded && row.encoded->data.contains(id))
-                || mapToStored(row.channelMap).contains(id));
+        if (row.isSource() || std::ranges::count(replaced, row.metaDataId) > 0)
+            return false;
+        if (isFromScript && connectorOutcome(row, {}) == MessageOutcome::Waiting)
+            return true;
+        return (row.sent && row.sent->data.contains(id))
+            || (row.encoded && row.encoded->data.contains(id))
+            || mapToStored(row.channelMap).contains(id)
+            || mapToStored(row.responseMap).contains(id);
     });
 }
 
@@ -368,6 +384,10 @@ Result<void> keepAttachmentIds(const CompiledChannel &compiled, MessageId messag
 {
     const std::unique_ptr<MessageReader> reader = compiled.store->openReader();
     ASSIGN_OR_RETURN(const Message stored, reader->load(compiled.config.id, messageId));
+    std::vector<MetaDataId> all;
+    for (const ConnectorMessage &row : stored.connectorMessages)
+        all.push_back(row.metaDataId);
+
     // An ID that a script has chosen stays, because other scripts may ask for it.
     const auto hasNewId = [&stored](const Attachment &attachment) {
         const auto token = findAttachmentToken(localAttachmentToken(attachment.id));
@@ -385,7 +405,7 @@ Result<void> keepAttachmentIds(const CompiledChannel &compiled, MessageId messag
         if (same != attachments.end()) {
             raw.replace(localAttachmentToken(same->id), localAttachmentToken(old.id));
             same->id = old.id;
-        } else if (replaced && isAttachmentNeeded(stored, *replaced, old.id)) {
+        } else if (isAttachmentNeeded(stored, replaced.value_or(all), old.id)) {
             attachments.push_back(std::move(old));
         }
     }

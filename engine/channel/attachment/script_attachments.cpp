@@ -7,8 +7,34 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/store_outage.h"
 #include "engine/model/run_record.h"
+#include "engine/store/message_relatives.h"
 
 namespace millrace {
+
+namespace {
+
+// While a repair replaces attachments, others see the old ones until the source has made the new.
+Result<QStringList> readHiddenIds(MessageReader &reader, const ChannelId &channelId, MessageId id)
+{
+    ASSIGN_OR_RETURN(const Message message, Relatives::loadRunRecords(reader, channelId, id));
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    if (!source || runOf(*source).replacedAttachments.isEmpty())
+        return QStringList();
+
+    QStringList added;
+    for (const ConnectorMessage &row : message.connectorMessages)
+        added += runOf(row).addedAttachments;
+    const QStringList &replaced = runOf(*source).replacedAttachments;
+    const bool areNewOnesReady = source->status == MessageStatus::Transformed
+        || (source->status == MessageStatus::Received
+            && !runOf(*source).addedAttachments.isEmpty());
+    QStringList hidden = areNewOnesReady ? replaced : runOf(*source).addedAttachments;
+    hidden.removeIf(
+        [&](const QString &each) { return added.contains(each) && replaced.contains(each); });
+    return hidden;
+}
+
+} // namespace
 
 // In Disabled mode every message has ID 1, which may belong to an older, stored message.
 bool ChannelAttachments::keepsNothingOf(const ChannelId &channelId) const
@@ -61,11 +87,19 @@ Result<std::vector<AttachmentInfo>> ChannelAttachments::list(const ChannelId &ch
     auto listed = readStore([&] { return reader().attachments(channelId, messageId); });
     if (!listed && listed.error().code == ErrorCode::NotFound)
         return std::vector<AttachmentInfo>();
-    if (listed && isOwnMessage(channelId, messageId)) {
-        const QStringList &replaced = runOf(*m_message).replacedAttachments;
-        std::erase_if(*listed,
-                      [&](const AttachmentInfo &each) { return replaced.contains(each.id); });
+    if (!listed || listed->empty())
+        return listed;
+
+    // The record of a queued message may be older than the last repair.
+    QStringList hidden;
+    if (isOwnMessage(channelId, messageId) && m_message->status != MessageStatus::Queued) {
+        hidden = runOf(*m_message).replacedAttachments;
+    } else if (listed->size() > 1 && m_compiled.execution == Execution::Deployed) {
+        ASSIGN_OR_RETURN(hidden,
+                         readStore([&] { return readHiddenIds(reader(), channelId, messageId); }));
     }
+    std::erase_if(*listed,
+                  [&hidden](const AttachmentInfo &each) { return hidden.contains(each.id); });
     return listed;
 }
 
