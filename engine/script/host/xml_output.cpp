@@ -16,10 +16,10 @@ namespace {
 
 constexpr int indentWidth = 4;
 
-bool isBlank(const xmlNode *node)
+// libxslt marks the result of disable-output-escaping with this name.
+bool isUnescaped(const xmlNode *node)
 {
-    return (node->type == XML_TEXT_NODE || node->type == XML_CDATA_SECTION_NODE)
-        && libxml::view(node->content).trimmed().isEmpty();
+    return libxml::view(node->name) == "textnoenc";
 }
 
 bool isText(const xmlNode *node)
@@ -32,7 +32,7 @@ class TreeWriter
 {
 public:
     explicit TreeWriter(const XmlLayout &layout)
-        : m_indents(layout.indent),
+        : m_layout(layout), m_isUtf16(layout.encoding.toUpper().startsWith("UTF-16")),
           m_charset(Charset::find(QString::fromUtf8(layout.encoding)).value_or(Charset()))
     {}
 
@@ -41,12 +41,8 @@ public:
         Budget::charge(out.size() - std::exchange(m_charged, out.size()));
         switch (node->type) {
         case XML_ELEMENT_NODE: return element(node, depth);
-        case XML_TEXT_NODE: return text(libxml::view(node->content));
-        case XML_CDATA_SECTION_NODE:
-            out += "<![CDATA[";
-            encodable(libxml::view(node->content).toByteArray(), "]]>", "<![CDATA[");
-            out += "]]>";
-            return;
+        case XML_TEXT_NODE:
+        case XML_CDATA_SECTION_NODE: return text(node, libxml::view(node->content));
         case XML_COMMENT_NODE:
             out += "<!--";
             out += libxml::view(node->content);
@@ -55,7 +51,7 @@ public:
         case XML_PI_NODE:
             out += "<?";
             out += libxml::view(node->name);
-            if (node->content) {
+            if (!libxml::view(node->content).isEmpty()) {
                 out += ' ';
                 out += libxml::view(node->content);
             }
@@ -73,6 +69,8 @@ public:
     QByteArray out;
 
 private:
+    enum class Place { Text, Attribute, CData };
+
     void name(const xmlNs *space, const xmlChar *local)
     {
         if (space && space->prefix) {
@@ -106,7 +104,9 @@ private:
             out += '"';
         }
         if (!node->children) {
-            out += "/>";
+            const bool isXhtml = !m_layout.systemId.isEmpty()
+                && m_layout.publicId.startsWith("-//W3C//DTD XHTML");
+            out += isXhtml ? " />" : "/>";
             return;
         }
         out += '>';
@@ -122,21 +122,42 @@ private:
         bool hasOthers = false;
         for (const xmlNode *child = parent->children; child; child = child->next)
             hasOthers |= !isText(child);
-        if (!m_indents || !hasOthers) {
+        if (!hasOthers || !isIndented(parent)) {
             for (const xmlNode *child = parent->children; child; child = child->next)
                 node(child, depth + 1);
             return;
         }
+
         for (const xmlNode *child = parent->children; child; child = child->next) {
-            if (isBlank(child))
-                continue;
-            line(depth + 1);
-            if (child->type == XML_TEXT_NODE)
-                text(libxml::view(child->content).trimmed());
-            else
+            const bool continuesText = isText(child) && child->prev && isText(child->prev);
+            const bool startsLine = !continuesText && !isCData(child);
+            if (startsLine)
+                line(depth + 1);
+            if (!startsLine || child->type != XML_TEXT_NODE) {
                 node(child, depth + 1);
+                continue;
+            }
+            QByteArrayView content = libxml::view(child->content);
+            while (content.startsWith('\n'))
+                content = content.sliced(1);
+            text(child, content);
         }
-        line(depth);
+        if (!isCData(parent->last))
+            line(depth);
+    }
+
+    bool isIndented(const xmlNode *element) const
+    {
+        return m_layout.indent
+            && !(m_layout.obeysXmlSpace && xmlNodeGetSpacePreserve(element) == 1);
+    }
+
+    bool isCData(const xmlNode *node) const
+    {
+        if (node->type != XML_TEXT_NODE)
+            return node->type == XML_CDATA_SECTION_NODE;
+        return m_layout.hasCData && node->parent->type == XML_ELEMENT_NODE
+            && m_layout.hasCData(*node->parent);
     }
 
     void line(int depth)
@@ -145,37 +166,68 @@ private:
         out += QByteArray(qsizetype(depth) * indentWidth, ' ');
     }
 
-    void text(QByteArrayView content) { encodable(xmlTextEscaper.escaped(content)); }
-    void attributeText(QByteArrayView content) { encodable(xmlAttributeEscaper.escaped(content)); }
+    void text(const xmlNode *node, QByteArrayView content)
+    {
+        if (isCData(node))
+            encodable(xmlCDataSection(content), Place::CData);
+        else if (isUnescaped(node))
+            out += content;
+        else
+            encodable(xmlTextEscaper.escaped(content), Place::Text);
+    }
 
-    // Writes each character that the encoding lacks as a reference between `before` and `after`.
-    void encodable(const QByteArray &utf8, const char *before = "", const char *after = "")
+    void attributeText(QByteArrayView content)
+    {
+        encodable(xmlAttributeEscaper.escaped(content), Place::Attribute);
+    }
+
+    void encodable(const QByteArray &utf8, Place place)
     {
         for (qsizetype at = 0; at < utf8.size();) {
-            if (uchar(utf8[at]) < 0x80) {
+            if (uchar(utf8[at]) < 0x7f) {
                 out += utf8[at++];
                 continue;
             }
+
             const qsizetype start = at++;
             while (at < utf8.size() && (uchar(utf8[at]) & 0xc0) == 0x80)
                 ++at;
             const QByteArray character = utf8.sliced(start, at - start);
-            auto lacking = m_lacking.find(character);
-            if (lacking == m_lacking.end()) {
-                qsizetype count = 0;
-                m_charset.fromUtf8(character, &count);
-                lacking = m_lacking.insert(character, count > 0);
-            }
-            if (*lacking) {
-                const uint code = stringWithByteOrderMark(character).toUcs4().value(0);
-                out += before + ("&#" + QByteArray::number(code) + ';') + after;
-            } else {
+            if (!needsReference(character, place)) {
                 out += character;
+                continue;
             }
+
+            const uint code = stringWithByteOrderMark(character).toUcs4().value(0);
+            const QByteArray reference = "&#" + QByteArray::number(code) + ';';
+            if (place == Place::CData)
+                out += "]]>" + reference + "<![CDATA[";
+            else
+                out += reference;
         }
     }
 
-    const bool m_indents;
+    // `character` is the UTF-8 of U+007F or a higher one.
+    bool needsReference(const QByteArray &character, Place place)
+    {
+        const bool isControl = character < "\xc2\xa0";
+        const bool isSupplementary = character.size() == 4;
+        if (isControl && place == Place::Text)
+            return true;
+        if (isSupplementary && place != Place::CData && !m_isUtf16)
+            return true;
+
+        auto lacking = m_lacking.find(character);
+        if (lacking == m_lacking.end()) {
+            qsizetype count = 0;
+            m_charset.fromUtf8(character, &count);
+            lacking = m_lacking.insert(character, count > 0);
+        }
+        return *lacking;
+    }
+
+    const XmlLayout &m_layout;
+    const bool m_isUtf16;
     const Charset m_charset;
     QHash<QByteArray, bool> m_lacking; // Whether m_charset lacks a character.
     qsizetype m_charged = 0;
@@ -183,22 +235,41 @@ private:
 
 } // namespace
 
+QByteArray doctypeLine(const QByteArray &root, const XmlLayout &layout)
+{
+    QByteArray line = "<!DOCTYPE " + root;
+    if (layout.publicId.isEmpty())
+        line += " SYSTEM";
+    else
+        line += " PUBLIC \"" + layout.publicId + '"';
+    if (!layout.systemId.isEmpty())
+        line += " \"" + layout.systemId + '"';
+    return line + ">\n";
+}
+
 QByteArray writeXmlTree(const xmlDoc *document, const XmlLayout &layout)
 {
     TreeWriter writer(layout);
     if (layout.declaration) {
-        writer.out += "<?xml version=\"1.0\" encoding=\"" + layout.encoding + '"';
+        writer.out += "<?xml version=\"" + layout.version + "\" encoding=\"" + layout.encoding
+            + '"';
         if (!layout.standalone.isEmpty())
             writer.out += " standalone=\"" + layout.standalone + '"';
         writer.out += "?>";
-    }
-    for (const xmlNode *child = document->children; child; child = child->next) {
-        if (isBlank(child) || child->type == XML_DTD_NODE)
-            continue;
-        writer.node(child, 0);
-        if (layout.indent)
+        const bool isPlain = layout.standalone.isEmpty() && layout.publicId.isEmpty()
+            && layout.systemId.isEmpty();
+        if (layout.indent && !isPlain)
             writer.out += '\n';
     }
+
+    const xmlNode *root = xmlDocGetRootElement(document);
+    for (const xmlNode *child = document->children; child; child = child->next) {
+        if (child == root && !layout.systemId.isEmpty())
+            writer.out += doctypeLine(libxml::qualifiedName(root->ns, root->name), layout);
+        writer.node(child, 0);
+    }
+    if (layout.indent && document->last && !isText(document->last))
+        writer.out += '\n';
     return writer.out;
 }
 

@@ -12,6 +12,7 @@
 #include <QString>
 
 #include <libexslt/exslt.h>
+#include <libxslt/documents.h>
 #include <libxslt/imports.h>
 #include <libxslt/security.h>
 #include <libxslt/transform.h>
@@ -37,12 +38,33 @@ struct Free
 template<typename T>
 using Owned = std::unique_ptr<T, Free>;
 
+// Adapts each included or imported stylesheet. Also makes a document() that cannot be read an
+// error, where libxslt would go on with no nodes.
+void installDocumentLoader()
+{
+    static const xsltDocLoaderFunc load = xsltDocDefaultLoader;
+    xsltSetLoaderFunc(
+        [](const xmlChar *uri, xmlDict *names, int options, void *context, xsltLoadType type) {
+            xmlDoc *document = load(uri, names, options, context, type);
+            if (document && type == XSLT_LOAD_STYLESHEET)
+                adaptStylesheet(*document);
+
+            const bool isStylesheetItself = libxml::view(uri).isEmpty();
+            if (!document && type == XSLT_LOAD_DOCUMENT && !isStylesheetItself) {
+                xsltTransformError(static_cast<xsltTransformContext *>(context), nullptr, nullptr,
+                                   "document() cannot read %s\n", uri);
+            }
+            return document;
+        });
+}
+
 void initialize()
 {
     static std::once_flag once;
     std::call_once(once, [] {
         libxml::initialize();
         exsltRegisterAll();
+        installDocumentLoader();
         xsltSetGenericErrorFunc(nullptr, libxml::ErrorCapture::print);
     });
 }
@@ -103,26 +125,59 @@ QByteArray property(const XsltRequest &request, QByteArrayView name, const QByte
     return defaultValue;
 }
 
-XmlLayout layoutFor(const XsltRequest &request, const xsltStylesheet *stylesheet)
+// Returns an attribute of xsl:output from the first stylesheet that has it, by import precedence.
+QByteArray outputAttribute(xsltStylesheet *stylesheet, xmlChar *xsltStylesheet::*member)
 {
-    const auto word = [](int flag, const char *otherwise) {
-        return QByteArray(flag < 0 ? otherwise : flag ? "yes" : "no");
+    for (; stylesheet; stylesheet = xsltNextImport(stylesheet)) {
+        if (stylesheet->*member)
+            return libxml::view(stylesheet->*member).toByteArray();
+    }
+    return {};
+}
+
+QByteArray outputAttribute(xsltStylesheet *stylesheet, int xsltStylesheet::*member)
+{
+    for (; stylesheet; stylesheet = xsltNextImport(stylesheet)) {
+        if (stylesheet->*member >= 0)
+            return stylesheet->*member ? "yes" : "no";
+    }
+    return {};
+}
+
+// libxslt itself overlooks the cdata-section-elements of an imported stylesheet.
+bool isCDataElement(xsltStylesheet *stylesheet, const xmlNode &element)
+{
+    const xmlChar *space = element.ns ? element.ns->href : nullptr;
+    for (; stylesheet; stylesheet = xsltNextImport(stylesheet)) {
+        if (xmlHashLookup2(stylesheet->cdataSection, element.name, space))
+            return true;
+    }
+    return false;
+}
+
+// `stylesheet` may be null.
+XmlLayout layoutFor(const XsltRequest &request, xsltStylesheet *stylesheet)
+{
+    const auto setting = [&](QByteArrayView name, auto member) {
+        return property(request, name, outputAttribute(stylesheet, member));
     };
     XmlLayout layout;
-    layout.indent = property(request, "indent", word(stylesheet ? stylesheet->indent : -1, "no"))
-        == "yes";
-    layout.declaration = property(request, "omit-xml-declaration",
-                                  word(stylesheet ? stylesheet->omitXmlDeclaration : -1, "no"))
+    layout.indent = setting("indent", &xsltStylesheet::indent) == "yes";
+    layout.declaration = setting("omit-xml-declaration", &xsltStylesheet::omitXmlDeclaration)
         != "yes";
-    layout.standalone = property(request, "standalone",
-                                 stylesheet && stylesheet->standalone >= 0
-                                     ? word(stylesheet->standalone, "no")
-                                     : QByteArray());
-    layout.encoding = property(
-        request, "encoding",
-        stylesheet && stylesheet->encoding
-            ? QByteArray(reinterpret_cast<const char *>(stylesheet->encoding))
-            : "UTF-8");
+    layout.standalone = setting("standalone", &xsltStylesheet::standalone);
+    layout.publicId = setting("doctype-public", &xsltStylesheet::doctypePublic);
+    layout.systemId = setting("doctype-system", &xsltStylesheet::doctypeSystem);
+    layout.hasCData = std::bind_front(isCDataElement, stylesheet);
+
+    if (const QByteArray version = setting("version", &xsltStylesheet::version); !version.isEmpty())
+        layout.version = version;
+    const QByteArray encoding = setting("encoding", &xsltStylesheet::encoding);
+    if (!encoding.isEmpty() && Charset::find(QString::fromUtf8(encoding)))
+        layout.encoding = encoding;
+
+    // The JDK obeys an xml:space that is copied from the source, but not one in the stylesheet.
+    layout.obeysXmlSpace = request.source.contains("xml:space");
     return layout;
 }
 
@@ -148,29 +203,62 @@ QByteArray withHtmlEntities(const QByteArray &utf8)
     return out + QStringView(html).sliced(copied).toUtf8();
 }
 
-// Serializes the result with the stylesheet's output method.
-Result<QByteArray> written(const XsltRequest &request, xmlDoc *result, xsltStylesheet *stylesheet)
+Result<QByteArray> writtenByLibxslt(xmlDoc *result, xsltStylesheet *stylesheet)
 {
-    const xmlChar *own = nullptr;
-    XSLT_GET_IMPORT_PTR(own, stylesheet, method)
-    QByteArray method = property(
-        request, "method", own ? QByteArray(reinterpret_cast<const char *>(own)) : QByteArray());
-    if (method.isEmpty())
-        method = result->type == XML_HTML_DOCUMENT_NODE ? "html" : "xml";
-    if (method == "xml")
-        return writeXmlTree(result, layoutFor(request, stylesheet));
     xmlChar *text = nullptr;
     int length = 0;
     if (xsltSaveResultToString(&text, &length, result, stylesheet) < 0)
         return Error{ErrorCode::Invalid, u"The result cannot be written"_s};
-    QByteArray output(reinterpret_cast<const char *>(text), length);
+    const QByteArray output(reinterpret_cast<const char *>(text), length);
     xmlFree(text);
-    const xmlChar *encoding = nullptr;
-    XSLT_GET_IMPORT_PTR(encoding, stylesheet, encoding)
-    if (const auto charset = encoding ? Charset::find(QString::fromUtf8(libxml::view(encoding)))
-                                      : std::nullopt)
-        output = charset->toUtf8(output);
-    return method == "html" ? withHtmlEntities(output) : output;
+
+    const QByteArray encoding = outputAttribute(stylesheet, &xsltStylesheet::encoding);
+    const auto charset = encoding.isEmpty() ? std::nullopt
+                                            : Charset::find(QString::fromUtf8(encoding));
+    return charset ? charset->toUtf8(output) : output;
+}
+
+Result<QByteArray> writtenAsHtml(xmlDoc *result, xsltStylesheet *stylesheet,
+                                 const XmlLayout &layout)
+{
+    // libxslt derives a document type from the version, and the JDK does not.
+    if (xmlDtd *type = xmlGetIntSubset(result)) {
+        xmlUnlinkNode(reinterpret_cast<xmlNode *>(type));
+        xmlFreeDtd(type);
+    }
+    ASSIGN_OR_RETURN(QByteArray html, writtenByLibxslt(result, stylesheet));
+
+    if (const qsizetype at = html.indexOf("<meta http-equiv=\"Content-Type\""); at >= 0)
+        html.replace(at + 1, 4, "META");
+    if (outputAttribute(stylesheet, &xsltStylesheet::indent) == "no" && html.endsWith('\n'))
+        html.chop(1);
+    if (!layout.publicId.isEmpty() || !layout.systemId.isEmpty())
+        html.prepend(doctypeLine("html", layout));
+    return withHtmlEntities(html);
+}
+
+// Serializes the result with the stylesheet's output method.
+Result<QByteArray> written(const XsltRequest &request, xmlDoc *result, xsltStylesheet *stylesheet)
+{
+    const QByteArray method = outputAttribute(stylesheet, &xsltStylesheet::method);
+    if (method == "text")
+        return writtenByLibxslt(result, stylesheet);
+    if (result->type == XML_HTML_DOCUMENT_NODE)
+        return writtenAsHtml(result, stylesheet, layoutFor(request, stylesheet));
+    return writeXmlTree(result, layoutFor(request, stylesheet));
+}
+
+// Passes on the properties that libxslt's serializer needs.
+void overrideOutput(const XsltRequest &request, xsltStylesheet &stylesheet)
+{
+    for (const auto &[name, value] : request.outputProperties) {
+        if (name == "method")
+            xmlFree(std::exchange(stylesheet.method, xmlStrdup(libxml::chars(value))));
+        else if (name == "encoding")
+            xmlFree(std::exchange(stylesheet.encoding, xmlStrdup(libxml::chars(value))));
+        else if (name == "indent")
+            stylesheet.indent = value == "yes";
+    }
 }
 
 Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
@@ -181,6 +269,7 @@ Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
     if (!parsed)
         return parsed.error();
     const Owned<xsltStylesheet> stylesheet = std::move(parsed).value();
+    overrideOutput(request, *stylesheet);
     const Owned<xsltTransformContext> context(xsltNewTransformContext(stylesheet.get(), source));
     const Owned<xsltSecurityPrefs> security = preferences(request.files);
     if (!context || !security || xsltSetCtxtSecurityPrefs(security.get(), context.get()) != 0)
@@ -215,7 +304,13 @@ Result<QByteArray> transformXml(const XsltRequest &request)
         return invalid(u"The source is not valid XML"_s, errors);
     if (request.stylesheet)
         return applyStylesheet(request, source.get(), errors);
-    return writeXmlTree(source.get(), layoutFor(request, nullptr));
+    if (property(request, "method", "xml") == "xml")
+        return writeXmlTree(source.get(), layoutFor(request, nullptr));
+
+    XsltRequest copying = request;
+    copying.stylesheet = "<transform version='1.0' xmlns='http://www.w3.org/1999/XSL/Transform'>"
+                         "<template match='/'><copy-of select='.'/></template></transform>";
+    return applyStylesheet(copying, source.get(), errors);
 }
 
 Result<void> checkStylesheet(const QByteArray &stylesheet, XsltFiles files)

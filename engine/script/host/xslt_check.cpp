@@ -4,6 +4,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/script/host/xslt.h"
+#include "engine/script/host/xslt_values.h"
 #include "engine/xml/libxml.h"
 
 #include <QRegularExpression>
@@ -18,10 +19,6 @@ namespace {
 
 constexpr char xsltDeclarations[] = " attribute-set decimal-format import include key "
                                     "namespace-alias output preserve-space strip-space template ";
-constexpr char xsltInstructions[] =
-    " apply-imports apply-templates attribute call-template choose comment copy copy-of document "
-    "element fallback for-each if message number otherwise param processing-instruction sort "
-    "stylesheet text transform value-of variable when with-param ";
 // With the operators and node tests that a parenthesis can follow.
 constexpr char xsltFunctions[] =
     " and boolean ceiling comment concat contains count current div document element-available "
@@ -160,8 +157,7 @@ private:
             m_templates << name.trimmed();
         else if (role == "call-template")
             m_calls.emplace_back(name.trimmed(), &element);
-        if (role != "#element" && !isAmong(role, xsltDeclarations)
-            && !isAmong(role, xsltInstructions))
+        if (role != "#element" && !isXsltElementName(role) && !hasXsltFallback(element))
             note(Kind::Faulty, element, "XSLT 1.0 has no xsl:" + role);
         needJdkIf(role == "attribute" && context.hasContent, "follows the content of its element");
         needJdkIf(role == "variable" && context.variables.contains(name), "hides $" + name);

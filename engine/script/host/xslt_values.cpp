@@ -189,16 +189,46 @@ QByteArray adaptedValueTemplate(const QByteArray &text)
     return result;
 }
 
+bool isInXsltNamespace(const xmlNode &element)
+{
+    return element.ns && xmlStrEqual(element.ns->href, XSLT_NAMESPACE);
+}
+
+// As in the JDK, an unknown instruction is an error only if it is reached.
+void replaceWithFailure(xmlNode &instruction)
+{
+    const QByteArray reason = "XSLT 1.0 has no xsl:" + libxml::view(instruction.name).toByteArray();
+    xmlNodeSetName(&instruction, BAD_CAST "message");
+    xmlFreePropList(std::exchange(instruction.properties, nullptr));
+    xmlSetProp(&instruction, BAD_CAST "terminate", BAD_CAST "yes");
+    xmlNodeSetContent(&instruction, libxml::chars(reason));
+}
+
+// libxslt ignores a method that it does not know, unless that has a prefix.
+void adaptOutput(xmlNode &output)
+{
+    const QByteArray method = stylesheetAttribute(output, "method");
+    const bool isKnown = method.isEmpty() || method == "xml" || method == "html"
+        || method == "text";
+    if (!isKnown && !method.contains(':'))
+        xmlSetProp(&output, BAD_CAST "method", libxml::chars("xml:unknown-" + method));
+}
+
 enum class StylesheetPart { Declarations, Template };
 
 // The parser limits the depth of the document, and so the recursion.
 void adaptElement(xmlNode &element, StylesheetPart part)
 {
     const QByteArrayView name = libxml::view(element.name);
-    const bool isInstruction = element.ns && xmlStrEqual(element.ns->href, XSLT_NAMESPACE);
+    const bool isInstruction = isInXsltNamespace(element);
     if (!isInstruction && part == StylesheetPart::Declarations)
         return; // A table that the stylesheet reads as data.
-    if (!isInstruction) {
+    const bool isUnknown = isInstruction && !isXsltElementName(name);
+    if (isUnknown && part == StylesheetPart::Template && !hasXsltFallback(element))
+        return replaceWithFailure(element);
+
+    if (!isInstruction || name == "element" || name == "attribute"
+        || name == "processing-instruction") {
         for (xmlAttr *attribute = element.properties; attribute; attribute = attribute->next) {
             const libxml::Ptr<xmlChar> value(
                 xmlNodeGetContent(reinterpret_cast<xmlNode *>(attribute)));
@@ -213,7 +243,13 @@ void adaptElement(xmlNode &element, StylesheetPart part)
         wrapSelect(element, "millrace-copy(");
     } else if (name == "sort") {
         adaptSort(element);
+    } else if (name == "key") {
+        xmlSetProp(&element, BAD_CAST "use",
+                   libxml::chars("millrace-copy(" + stylesheetAttribute(element, "use") + ')'));
+    } else if (name == "output") {
+        adaptOutput(element);
     }
+
     const bool isRoot = isInstruction && (name == "stylesheet" || name == "transform");
     for (xmlNode *child = element.children; child; child = child->next) {
         if (child->type == XML_ELEMENT_NODE)
@@ -229,12 +265,35 @@ void adaptStylesheet(xmlDoc &stylesheet)
         adaptElement(*root, StylesheetPart::Template);
 }
 
+bool hasXsltFallback(xmlNode &element)
+{
+    if (stylesheetAttribute(*xmlDocGetRootElement(element.doc), "version") == "1.0")
+        return false;
+    for (xmlNode *child = xmlFirstElementChild(&element); child;
+         child = xmlNextElementSibling(child)) {
+        if (isInXsltNamespace(*child) && libxml::view(child->name) == "fallback")
+            return true;
+    }
+    return false;
+}
+
+bool isXsltElementName(QByteArrayView name)
+{
+    static constexpr char names[] =
+        " apply-imports apply-templates attribute attribute-set call-template choose comment copy "
+        "copy-of decimal-format element fallback for-each if import include key message "
+        "namespace-alias number otherwise output param preserve-space processing-instruction sort "
+        "strip-space stylesheet template text transform value-of variable when with-param ";
+    return QByteArrayView(names).contains(QByteArray(' ' + name.toByteArray() + ' '));
+}
+
 void registerValueFunctions(xmlXPathContext &context)
 {
     static constexpr std::pair<const char *, xmlXPathFunction> functions[] = {
         {"concat", withNumbersAsText<xpathConcat>},
         {"contains", withNumbersAsText<xmlXPathContainsFunction>},
         {"format-number", formatNumberHalfEven},
+        {"key", withNumbersAsText<xsltKeyFunction>},
         {"millrace-copy", withNumbersAsText<xpathIdentity>},
         {"millrace-sort-key", xpathSortKey},
         {"normalize-space", withNumbersAsText<xmlXPathNormalizeFunction>},

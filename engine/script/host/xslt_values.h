@@ -12,8 +12,15 @@
 
 namespace millrace {
 
-/// Changes the expressions of a stylesheet that has not been compiled yet.
+/// Changes the expressions of a stylesheet that has not been compiled yet. An instruction or
+/// output method that libxslt would skip is changed into one that fails.
 void adaptStylesheet(xmlDoc &stylesheet);
+
+/// Returns whether an element has an xsl:fallback, in a stylesheet of a later version than 1.0.
+bool hasXsltFallback(xmlNode &element);
+
+/// Returns whether XSLT 1.0 has an element with this local name.
+bool isXsltElementName(QByteArrayView name);
 
 /// Registers the functions that an adapted stylesheet needs with the context of a transformation.
 void registerValueFunctions(xmlXPathContext &context);
