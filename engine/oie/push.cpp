@@ -159,16 +159,20 @@ Result<void> Push::load()
     return m_client.checkWritable();
 }
 
-// The stage None removes the record.
+// The stage None removes the record, and puts back that of the push which still runs.
 Result<void> Push::store(PushStage stage)
 {
     MILLRACE_CHECK(stage == m_record.stage || mayFollow(m_record.stage, stage));
     m_record.stage = stage;
+    if (stage == PushStage::Deployed)
+        m_record.running.reset();
     return m_records.update(m_client.name(), [this](ServerRecord &record) {
-        if (m_record.stage == PushStage::None)
-            record.pushes.remove(m_id);
-        else
+        if (m_record.stage != PushStage::None)
             record.pushes.insert(m_id, m_record);
+        else if (m_record.running)
+            record.pushes.insert(m_id, *m_record.running);
+        else
+            record.pushes.remove(m_id);
     });
 }
 
@@ -450,21 +454,24 @@ Result<QString> Push::begin(const PushPlan &plan)
     if (!plan.review.refusals.isEmpty())
         return Error{ErrorCode::Invalid, plan.review.refusals.join(u' ')};
     const bool hasEarlier = load().ok();
-    const PushRecord earlier = std::exchange(m_record, plan.record);
+    PushRecord earlier = std::exchange(m_record, plan.record);
     m_record.stage = hasEarlier ? earlier.stage : PushStage::None;
     if (plan.changesNothing) {
         m_record.channel.after = m_record.channel.before;
         RETURN_IF_ERROR(hasEarlier ? Result<void>() : store(PushStage::Saved));
         return u"The server has this version already."_s;
     }
-    RETURN_IF_ERROR(store(PushStage::Saving));
-    const Result<QString> saved = save();
-    if (!saved && m_record.stage == PushStage::None && hasEarlier
-        && earlier.stage == PushStage::Deployed) {
-        m_record = earlier; // That is still what runs, so it can still be rolled back.
-        RETURN_IF_ERROR(store(earlier.stage));
+
+    if (hasEarlier) {
+        // Someone may also have deployed it in the Administrator.
+        const bool wasDeployed = earlier.stage == PushStage::Deployed
+            || earlier.deployedBefore != m_record.deployedBefore;
+        m_record.running = std::exchange(earlier.running, nullptr);
+        if (wasDeployed)
+            m_record.running = std::make_shared<PushRecord>(std::move(earlier));
     }
-    return saved;
+    RETURN_IF_ERROR(store(PushStage::Saving));
+    return save();
 }
 
 Result<QString> Push::save()
@@ -707,6 +714,7 @@ Result<QString> Push::restore()
         if (!written && redeploys && written.error().code == ErrorCode::Invalid) {
             // Trying again may never help, and an unfinished rollback would block a corrected push.
             RETURN_IF_ERROR(writeChannel(before));
+            m_record.running.reset();
             RETURN_IF_ERROR(store(PushStage::None));
             return Error{
                 ErrorCode::Invalid,

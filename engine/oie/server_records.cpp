@@ -73,6 +73,7 @@ QJsonObject pushToJson(const PushRecord &push)
             {u"unverifiedRevision"_s, push.unverifiedRevision},
             {u"stamp"_s, push.stamp},
             {u"libraries"_s, libraries},
+            {u"running"_s, push.running ? QJsonValue(pushToJson(*push.running)) : QJsonValue()},
             {u"ranOtherVersion"_s, push.ranOtherVersion}};
 }
 
@@ -92,6 +93,8 @@ PushRecord pushFromJson(const QJsonValue &json)
         push.libraries.push_back({library[u"id"].toString(), library[u"name"].toString(),
                                   library[u"created"].toBool(), library[u"enabled"].toBool(),
                                   library[u"templates"].toVariant().toStringList()});
+    if (json[u"running"].isObject())
+        push.running = std::make_shared<PushRecord>(pushFromJson(json[u"running"]));
     return push;
 }
 

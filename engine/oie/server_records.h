@@ -8,6 +8,7 @@
 #include <QUrl>
 
 #include <functional>
+#include <memory>
 #include <mutex>
 
 namespace millrace::oie {
@@ -57,6 +58,9 @@ struct PushRecord
     Timestamp stamp = 0; ///< The date that was written with that revision.
     bool ranOtherVersion = false; ///< Whether the server was not running `before`.
     std::vector<PushedLibrary> libraries = {};
+    /// The push whose version runs until this one is deployed. If this one is undone before that,
+    /// it is the last push again.
+    std::shared_ptr<const PushRecord> running = {};
 };
 
 /// Everything that the workspace keeps about one server.

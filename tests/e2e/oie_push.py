@@ -288,6 +288,26 @@ def a_deployment_that_does_not_start_is_rolled_back(box):
 
 
 @check
+def a_push_that_never_ran_leaves_the_earlier_rollback(box):
+    prepare(box)
+    original = essence(box)
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.do("deploy")
+    fixed = essence(box)
+    for action, code in ("deploy", 1), ("rollback", 0):
+        for script in "throw 'no';", "throw 'never';":
+            box.edit_here("deployScript", script)
+            box.do("push", "--yes")
+        box.do(action, code=code)
+        expect(essence(box), fixed)
+
+    box.do("rollback")
+    expect([essence(box), running(box)], [original, ("STARTED", True)])
+    assert "no push" in box.do("rollback", code=1)
+
+
+@check
 def deploying_keeps_the_state(box):
     prepare(box)
     for number, (action, state) in enumerate([("_stop", "STOPPED"), ("_pause", "PAUSED")]):
