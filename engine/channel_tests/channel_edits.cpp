@@ -44,6 +44,28 @@ bool hasSameTexts(const ScriptList &before, const ScriptList &after)
                               });
 }
 
+// Returns the number of characters that two texts share at their start and at their end.
+qsizetype likenessOf(const QString &a, const QString &b)
+{
+    const auto start = std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first;
+    const auto end = std::mismatch(a.rbegin(), a.rend(), b.rbegin(), b.rend()).first;
+    return (start - a.begin()) + (end - a.rbegin());
+}
+
+// Each added unit replaces the removed one that is most like it. Returns the others.
+std::vector<size_t> deletedUnits(const UnitSequence &was, std::vector<size_t> removed,
+                                 const QStringList &added)
+{
+    if (std::ssize(removed) <= added.size())
+        return {};
+    for (const QString &text : added) {
+        removed.erase(std::ranges::max_element(removed, {}, [&](size_t index) {
+            return likenessOf(was.texts[qsizetype(index)], text);
+        }));
+    }
+    return removed;
+}
+
 void addScriptEdits(const ScriptList &before, const ScriptList &after,
                     std::vector<ChannelEdit> &edits)
 {
@@ -53,9 +75,9 @@ void addScriptEdits(const ScriptList &before, const ScriptList &after,
     const UnitSequence is(after);
     if (was.texts.join(QString()) == is.texts.join(QString()))
         return;
-    // Of a run of changes, as many removed units as there are added ones count as replaced.
-    std::vector<size_t> removed;
-    size_t added = 0;
+
+    std::vector<size_t> removed; // In the current run of changes, like the next one.
+    QStringList added;
     size_t wasAt = 0;
     size_t isAt = 0;
     QStringList diff = diffLines(was.texts.join(u'\n'), is.texts.join(u'\n'));
@@ -65,12 +87,12 @@ void addScriptEdits(const ScriptList &before, const ScriptList &after,
             removed.push_back(wasAt++);
         } else if (line.startsWith(u'+')) {
             edits.push_back(is.editAt(isAt++, ChannelEdit::Kind::Line));
-            ++added;
+            added += is.texts[qsizetype(isAt) - 1];
         } else {
-            for (size_t at = added; at < removed.size(); ++at)
-                edits.push_back(was.editAt(removed[at], ChannelEdit::Kind::FormerLine));
+            for (const size_t index : deletedUnits(was, removed, added))
+                edits.push_back(was.editAt(index, ChannelEdit::Kind::FormerLine));
             removed.clear();
-            added = 0;
+            added.clear();
             ++wasAt;
             ++isAt;
         }
@@ -156,7 +178,7 @@ std::optional<UncheckedEdit::Reason> whyUnchecked(const ChannelEdit &edit,
         if (!wasLineReached(script->second, edit.line))
             return Reason::NotRun;
     }
-    if (!coverage.hasFoundDifference)
+    if (!coverage.hasFoundHarm)
         return Reason::NoEffect;
     return std::nullopt;
 }

@@ -39,10 +39,10 @@ struct EditCoverage
     ScriptCoverage after = {};
     std::set<MetaDataId> connectors = {}; ///< Those that have made content.
     bool hasComparedRuns = false; ///< Whether there was any such message.
-    bool hasFoundDifference = false;
+    bool hasFoundHarm = false; ///< Whether a message differs other than by being repaired.
 };
 
-/// Returns the edits that did not run. If no difference was found, it returns those that did run
+/// Returns the edits that did not run. If no harm was found, it returns those that did run
 /// too: `age > 65` and `age > 70` agree on most messages.
 std::vector<UncheckedEdit> findUncheckedEdits(const std::vector<ChannelEdit> &edits,
                                               const EditCoverage &coverage);

@@ -442,8 +442,11 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                        obstacle.unrecorded | check.unrecorded()};
     if (request.setup.recorded)
         report.recording = recording ? *recording : check.recording();
+    if (!edits.empty() && check.hasImportedMessages())
+        addIntroducedWarnings(report, baseline->code,
+                              {setup.channel, *setup.libraries, *setup.globalScripts});
     EditCoverage coverage = check.coverage();
-    coverage.hasFoundDifference = report.changed > 0;
+    coverage.hasFoundHarm = report.changed > report.repaired;
     if (!ids.empty())
         report.uncheckedEdits = findUncheckedEdits(edits, coverage);
     return report;

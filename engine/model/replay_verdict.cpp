@@ -24,6 +24,12 @@ QString uncheckedMessagesText(const UncheckedMessages &unchecked)
     return unchecked.detail.isEmpty() ? text : QString(text + u' ' + unchecked.detail);
 }
 
+// One of the edits that ran has repaired the messages, and a replay cannot tell which.
+bool mayBeTheFix(const UncheckedEdit &edit, const HistoryCheckReport &report)
+{
+    return report.repaired > 0 && edit.reason == UncheckedEdit::Reason::NoEffect;
+}
+
 // Returns what keeps a replay without harm from being Equal or Repaired.
 QStringList limitsOfReplay(const HistoryCheckReport &report)
 {
@@ -32,8 +38,10 @@ QStringList limitsOfReplay(const HistoryCheckReport &report)
         if (count > 0)
             limits += text.arg(count);
     };
-    for (const UncheckedEdit &edit : report.uncheckedEdits)
-        limits += uncheckedEditText(edit);
+    for (const UncheckedEdit &edit : report.uncheckedEdits) {
+        if (!mayBeTheFix(edit, report))
+            limits += uncheckedEditText(edit);
+    }
     for (const UncheckedMessages &unchecked : report.unchecked)
         limits += uncheckedMessagesText(unchecked);
     add(report.statusesOnly,
@@ -57,9 +65,15 @@ QStringList limitsOfReplay(const HistoryCheckReport &report)
 QStringList observationsOfReplay(const HistoryCheckReport &report, const ChannelConfig &channel)
 {
     QStringList notes;
-    if (report.repaired > 0)
+    for (const UncheckedEdit &edit : report.uncheckedEdits) {
+        if (mayBeTheFix(edit, report))
+            notes += u"Edited: %1."_s.arg(edit.place);
+    }
+    if (!notes.isEmpty())
         notes +=
-            u"What the repaired messages now send has nothing to be compared with, and the global maps were not compared. An edit that changed no result here may do so for other messages."_s;
+            u"Check that each of these edits is meant. Their effects on global maps, alerts, connections and other messages were not compared."_s;
+    if (report.repaired > 0)
+        notes += u"What the repaired messages now send has nothing to be compared with."_s;
     else if (report.checked > 0 && report.succeeded == 0)
         notes += u"No message that had succeeded was checked."_s;
     if (report.uncomparedWrites > 0)
@@ -189,7 +203,7 @@ QString uncheckedEditText(const UncheckedEdit &edit)
         switch (edit.reason) {
         case NotRun: return u"No message has got through it."_s;
         case NoEffect:
-            return u"It ran without changing a compared result, which it may do for other messages."_s;
+            return u"It ran without harming a compared result, which it may do for other messages."_s;
         case NotReplayed: return u"A replay does not show all that it does."_s;
         case NotCompared: return u"The version before the edit was not run beside it."_s;
         }

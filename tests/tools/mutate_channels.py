@@ -7,6 +7,9 @@ verdict of `oie prove`. The generator knows what each line does and whether a me
   hidden    it changes behavior that no message shows        must be Different or named as not checked
   harmless  a comment, white space or a description          must have the unedited verdict
 
+Each edit is then combined with the right fix of a line that fails one message. It must still be
+Different or named by its place. With a harmless edit, the fix is pushed without a question.
+
 See support/oie_sandbox.py for a real server. The fake one runs no scripts, so there the unedited
 channels only write and route, and pass their messages on as they are.
 """
@@ -24,9 +27,13 @@ from xml.sax.saxutils import escape
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "support"))
 from harness import DESTINATION, SOURCE, check, expect, main, use_connector
-from oie_sandbox import REAL_URL, OieSandbox, library_xml, template_xml
+from oie_sandbox import REAL_URL
+from oie_sandbox import STEP as FAULT
+from oie_sandbox import OieSandbox, library_xml, template_xml
 
 DIFFERS, HIDDEN, HARMLESS = "differs", "hidden", "harmless"
+FIX = "if (msg == 'bad') msg = 'mended';"
+FAULTY_SCRIPT = SOURCE + "transformer//script"
 WRITER = "destinationConnectors/connector[2]/"
 STEP = "com.mirth.connect.plugins.javascriptstep.JavaScriptStep"
 RULE = "com.mirth.connect.plugins.javascriptrule.JavaScriptRule"
@@ -40,6 +47,7 @@ TARGET, OTHER_TARGET = (f"00000000-0000-4000-8000-00000000000{digit}" for digit 
 
 class Script(NamedTuple):
     path: str
+    place: str  # A pattern for its name in a verdict.
     first: str = ""  # The generated lines are between these two.
     last: str = ""
     runs: bool = True
@@ -47,27 +55,35 @@ class Script(NamedTuple):
 
 
 SCRIPTS = [
-    Script("deployScript", last="return;", has_message=False),
-    Script("undeployScript", last="return;", runs=False, has_message=False),
+    Script("deployScript", "Deploy script", last="return;", has_message=False),
+    Script("undeployScript", "Undeploy script", last="return;", runs=False, has_message=False),
     Script(
         "preprocessingScript",
+        "Preprocessor",
         first=f"router.routeMessageByChannelId('{TARGET}', 'u');",
         last="return message;",
     ),
-    Script("postprocessingScript", last="return;", has_message=False),
-    Script(SOURCE + "filter//script", last="return true;"),
-    Script(SOURCE + "transformer//script", last="shared();"),
-    Script(TEMPLATE, first="function shared() {", last="}"),
-    Script(DESTINATION + "filter//script", last="return true;"),
-    Script(DESTINATION + "transformer//script"),
-    Script(DESTINATION + "responseTransformer//script"),
+    Script("postprocessingScript", "Postprocessor", last="return;", has_message=False),
+    Script(SOURCE + "filter//script", "Source, rule 1", last="return true;"),
+    Script(FAULTY_SCRIPT, "Source, step 1", first=FAULT, last="shared();"),
+    Script(TEMPLATE, "Code template", first="function shared() {", last="}"),
+    Script(DESTINATION + "filter//script", "none, rule 1", last="return true;"),
+    Script(DESTINATION + "transformer//script", "(?<!of )none, step 1"),
+    Script(DESTINATION + "responseTransformer//script", "Response of none, step 1"),
 ]
 if REAL_URL:
     SCRIPTS += [
-        Script(WRITER + "properties/script"),
+        Script(WRITER + "properties/script", "JavaScript"),
         # A stored message is past these two.
-        Script(ATTACHMENTS + "/string[2]", "", "return message;", runs=False, has_message=False),
-        Script(SOURCE + "/batchScript", "", "return reader.readLine();", False, False),
+        Script(
+            ATTACHMENTS + "/string[2]",
+            "Attachment",
+            "",
+            "return message;",
+            runs=False,
+            has_message=False,
+        ),
+        Script(SOURCE + "/batchScript", "[Bb]atch", "", "return reader.readLine();", False, False),
     ]
 
 SETTINGS = [
@@ -98,6 +114,7 @@ class Edit(NamedTuple):
     path: str
     text: str
     description: str
+    place: str = ""  # A pattern for the script and line. Empty for a setting.
 
 
 class Channel:
@@ -151,7 +168,8 @@ class Channel:
             + [
                 Line(f"if (globalMap.get('never')) {statement}", False),
                 Line(f"globalMap.put('g', {n});", False),
-                Line(f"if (String(globalMap.get('g')).length > {n}) throw 'long';", False),
+                Line(f"alerts.sendAlert('a' + {n});", False),
+                Line(f"if (String(globalMap.get('g')).length > {n}) throw Error();", False),
             ]
         )
 
@@ -176,10 +194,11 @@ class Channel:
         script = self.chance.choice(SCRIPTS)
         lines = [line.text for line in self.lines[script]]
         at = self.chance.randrange(len(lines))
+        place = rf"{script.place}.* lines? (\d+, )*{at + 1 + bool(script.first)}\b"
         if self.chance.random() < 0.1:
             lines.insert(at, "undefinedFunction();")
             expected = DIFFERS if script.runs else HIDDEN
-            return Edit(expected, script.path, self.text(script, lines), "throws")
+            return Edit(expected, script.path, self.text(script, lines), "throws", place)
         line, kind = self.lines[script][at], self.chance.choice(["change", "delete", "add"])
         if kind == "change":
             lines[at] = re.sub(r"(?<= )\d{4}\b", str(next(self.numbers)), line.text)
@@ -189,7 +208,7 @@ class Channel:
             line = self.new_line(script, True)
             lines.insert(at, line.text)
         expected = DIFFERS if line.is_seen else HIDDEN
-        return Edit(expected, script.path, self.text(script, lines), f"{kind} {line.text}")
+        return Edit(expected, script.path, self.text(script, lines), f"{kind} {line.text}", place)
 
     def harmless_edit(self):
         if self.chance.random() < 0.15:
@@ -232,7 +251,7 @@ def run_with_traffic(box, channels):
         box.callback(box.oie.remove, name)
         box.oie.save(ET.tostring(tree))
         box.oie.deploy(name)
-    for channel, message in itertools.product(channels, ["one", "two", "three"]):
+    for channel, message in itertools.product(channels, ["one", "two", "bad"]):
         box.oie.send(channel.name, message, [1, 2] if REAL_URL else [1])
 
 
@@ -242,10 +261,12 @@ def prove(box, name):
     return said.partition(" " + name)[0], said
 
 
-def import_edited(box, xml, edit):
+def import_edited(box, xml, edit, faulty_line=FAULT):
     tree = ET.fromstring(xml)
     assert tree.find(edit.path).text != edit.text, edit
     tree.find(edit.path).text = edit.text
+    script = tree.find(FAULTY_SCRIPT)
+    script.text = script.text.replace(FAULT, faulty_line)
     box.run("import", "--replace", "--accept", "all", "-", stdin=ET.tostring(tree))
 
 
@@ -256,12 +277,19 @@ def is_right(edit, verdict, said, unedited):
     return verdict == "DIFFERENT" or (edit.expected == HIDDEN and is_named)
 
 
+def is_right_with_fix(edit, verdict, said):
+    if edit.expected == HARMLESS:
+        return verdict == "REPAIRED"
+    pattern = f"(Not checked|Edited): .*{edit.place}" if edit.place else "Not checked: "
+    return verdict == "DIFFERENT" or (edit.expected == HIDDEN and bool(re.search(pattern, said)))
+
+
 @check
 def no_edit_of_behavior_is_equal(box):
     options, chance = box.options, random.Random(box.options.seed)
     channels = [Channel(box, f"{box.name}-{n}", chance) for n in range(options.channels)]
     run_with_traffic(box, channels)
-    box.add_server()
+    box.add_server("--access", "read-write")
     chosen = [word for each in channels for word in ("--channel", each.name)]
     box.run("oie", "pull", "prod", *chosen, "--rate", 1000, "--accept", "all", timeout=600)
     originals = {each.name: box.output("export", "--channel", each.name) for each in channels}
@@ -277,9 +305,20 @@ def no_edit_of_behavior_is_equal(box):
         counts[edit.expected, verdict] += 1
         if not is_right(edit, verdict, said, unedited[channel.name][0]):
             wrong.append(f"{edit.expected}: {edit.path}: {edit.description}\n{said}")
+
+        import_edited(box, originals[channel.name], edit, FIX)
+        verdict, said = prove(box, channel.name)
+        counts[edit.expected + " + fix", verdict] += 1
+        if not is_right_with_fix(edit, verdict, said):
+            wrong.append(f"{edit.expected} + fix: {edit.path}: {edit.description}\n{said}")
+
+    for channel in channels:
+        import_edited(box, originals[channel.name], channel.harmless_edit(), FIX)
+        box.run("oie", "push", "prod", "--channel", channel.name, "--yes")
+        assert FIX in box.oie.tree("/channels/" + channel.name).findtext(FAULTY_SCRIPT)
     print(*wrong, sep="\n")
     for (expected, verdict), count in sorted(counts.items()):
-        print(f"{count:4} {expected:9} {verdict}")
+        print(f"{count:4} {expected:14} {verdict}")
     expect(len(wrong), 0)
 
 

@@ -208,7 +208,9 @@ private Q_SLOTS:
         QCOMPARE(verdict(QByteArray(start).replace("'rare', 1", "'rare', 2")).kind,
                  Kind::PartlyChecked);
         QCOMPARE(uncheckedEdits(),
-                 u"Not checked: Source, step 1, line 3. No message has got through it."_s);
+                 u"Not checked: Source, step 1, line 3. No message has got through it.\n"
+                 "Not checked: Source, step 1, deleted line 5. It ran without harming a "
+                 "compared result, which it may do for other messages."_s);
         QCOMPARE(verdict("\n" + QByteArray(failing).replace("N9", "N8")).kind, Kind::PartlyChecked);
         QVERIFY2(uncheckedEdits().contains(u"line 3. It ran without"),
                  qPrintable(uncheckedEdits()));
