@@ -5,6 +5,7 @@
 #include "engine/base/side_thread.h"
 #include "engine/channel/attachment/token_text.h"
 #include "engine/channel_tests/channel_edits.h"
+#include "engine/channel_tests/oie_syntax.h"
 #include "engine/channel_tests/stored_input.h"
 #include "engine/model/imported_message.h"
 #include "engine/preview/channel_preview.h"
@@ -214,6 +215,7 @@ public:
     /// Returns what the scripts of the messages were refused.
     SideEffects blocked() const { return m_blocked; }
     SideEffects unrecorded() const { return m_unrecorded; }
+    bool hasImportedMessages() const { return m_hasImportedMessages; }
     /// These require that run() has succeeded.
     QByteArray recording() const { return m_after.preview().calls().recording().text(); }
     EditCoverage coverage() const
@@ -364,6 +366,7 @@ private:
         for (Rerun &rerun : batch.reruns) {
             const MessageId id = rerun.stored.message.messageId;
             const VersionRun &run = rerun.after;
+            m_hasImportedMessages |= rerun.stored.message.importId.has_value();
             m_blocked |= run.notes.obstacle.blocked;
             m_unrecorded |= run.notes.obstacle.unrecorded;
             if (run.isBlocked())
@@ -392,6 +395,7 @@ private:
     std::set<int> m_reachedBefore;
     std::set<int> m_reachedAfter;
     qint64 m_done = 0;
+    bool m_hasImportedMessages = false;
     VersionReplay m_after; // Runs on m_thread, like the next one.
     std::optional<VersionReplay> m_before;
     std::deque<Batch> m_running;

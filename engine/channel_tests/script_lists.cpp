@@ -10,8 +10,8 @@
 namespace millrace {
 namespace {
 
-ScriptList listOfElements(const QString &owner, SourceLocation::Kind kind,
-                          const std::vector<ScriptElement> &elements)
+ScriptList listOfElements(const QString &owner, MetaDataId connector, CodeContext context,
+                          SourceLocation::Kind kind, const std::vector<ScriptElement> &elements)
 {
     const bool isRule = kind == SourceLocation::Kind::Rule;
     ScriptList list{isRule ? ScriptList::Kind::Separate : ScriptList::Kind::Steps};
@@ -19,8 +19,9 @@ ScriptList listOfElements(const QString &owner, SourceLocation::Kind kind,
         const ScriptElement &element = elements[at];
         if (!element.enabled)
             continue;
-        const SourceLocation location{{}, kind, int(at), element.name};
+        const SourceLocation location{context, kind, int(at), element.name};
         ListedScript script{u"%1, %2"_s.arg(owner, location.label()), {}};
+        script.position = {connector, location};
         script.hasOwnLines = element.properties.child("script") != nullptr;
         if (isRule)
             script.traits = QByteArray::number(int(element.ruleOperator));
@@ -44,12 +45,17 @@ void addElementLists(const ConnectorConfig &connector, ChannelParts &parts)
     using Kind = SourceLocation::Kind;
     const QString key = u"%1/"_s.arg(connector.metaDataId);
     const QString name = connector.isSource() ? u"Source"_s : connector.name;
-    parts.scripts[key + u"filter"_s] = listOfElements(name, Kind::Rule, connector.filter.rules);
-    parts.scripts[key + u"transformer"_s] = listOfElements(name, Kind::Step,
+    const MetaDataId id = connector.metaDataId;
+    const CodeContext context = connector.isSource() ? CodeContext::SourceFilterTransformer
+                                                     : CodeContext::DestinationFilterTransformer;
+    parts.scripts[key + u"filter"_s] = listOfElements(name, id, context, Kind::Rule,
+                                                      connector.filter.rules);
+    parts.scripts[key + u"transformer"_s] = listOfElements(name, id, context, Kind::Step,
                                                            connector.transformer.steps);
     if (connector.responseTransformer) {
         parts.scripts[key + u"transformer/response"_s] = listOfElements(
-            u"Response of %1"_s.arg(name), Kind::Step, connector.responseTransformer->steps);
+            u"Response of %1"_s.arg(name), id, CodeContext::ResponseTransformer, Kind::Step,
+            connector.responseTransformer->steps);
     }
 }
 
@@ -62,18 +68,27 @@ void addSharedLists(const ChannelCode &code, ChannelParts &parts)
         QByteArray contexts;
         for (const CodeContext context : each.contexts)
             contexts += codeContextName(context) + ' ';
+        const SourceLocation location{.kind = SourceLocation::Kind::CodeTemplate,
+                                      .name = each.name};
         if (!contexts.isEmpty())
-            templates.scripts.push_back(
-                {u"Code template '%1'"_s.arg(each.name), each.code, contexts});
+            templates.scripts.push_back({u"Code template '%1'"_s.arg(each.name),
+                                         each.code,
+                                         contexts,
+                                         true,
+                                         {.location = location}});
     }
-    const auto addGlobal = [&parts](const QString &name, const QString &text) {
+    const auto addGlobal = [&parts](const QString &name, CodeContext context, const QString &text) {
         if (!isEmptyScript(text))
-            parts.scripts[name].scripts.push_back({name, text.toUtf8()});
+            parts.scripts[name].scripts.push_back(
+                {.place = name, .text = text.toUtf8(), .position = {.location = {context}}});
     };
-    addGlobal(u"Global deploy script"_s, code.globalScripts.deploy);
-    addGlobal(u"Global undeploy script"_s, code.globalScripts.undeploy);
-    addGlobal(u"Global preprocessor"_s, code.globalScripts.preprocessing);
-    addGlobal(u"Global postprocessor"_s, code.globalScripts.postprocessing);
+    addGlobal(u"Global deploy script"_s, CodeContext::GlobalDeploy, code.globalScripts.deploy);
+    addGlobal(u"Global undeploy script"_s, CodeContext::GlobalUndeploy,
+              code.globalScripts.undeploy);
+    addGlobal(u"Global preprocessor"_s, CodeContext::GlobalPreprocessor,
+              code.globalScripts.preprocessing);
+    addGlobal(u"Global postprocessor"_s, CodeContext::GlobalPostprocessor,
+              code.globalScripts.postprocessing);
 }
 
 // The inbound template is only a sample for the editor.
@@ -120,6 +135,26 @@ bool isScriptInUse(const authoring::DocumentField &field, const ChannelConfig &c
         && splitsBatchesByScript(*connector);
 }
 
+ScriptPosition positionOfField(const authoring::DocumentField &field, const QByteArray &element)
+{
+    static constexpr std::pair<const char *, CodeContext> contexts[] = {
+        {"deployScript", CodeContext::Deploy},
+        {"undeployScript", CodeContext::Undeploy},
+        {"preprocessingScript", CodeContext::Preprocessor},
+        {"postprocessingScript", CodeContext::Postprocessor},
+        {"batchScript", CodeContext::Batch},
+    };
+    for (const auto &[name, context] : contexts) {
+        if (element == name)
+            return {sourceMetaDataId, {context}};
+    }
+    if (!field.location.connector)
+        return {sourceMetaDataId, {CodeContext::Attachment}};
+    if (*field.location.connector == sourceMetaDataId)
+        return {sourceMetaDataId, {CodeContext::SourceReceiver}};
+    return {*field.location.connector, {CodeContext::DestinationDispatcher}};
+}
+
 } // namespace
 
 ChannelParts channelPartsOf(const ChannelCode &code)
@@ -144,7 +179,10 @@ ChannelParts channelPartsOf(const ChannelCode &code)
         if (!parent || !isScriptElement(*parent, *leaf))
             parts.settings.push_back(std::move(field));
         else if (isScriptInUse(field, code.channel))
-            parts.scripts[field.key].scripts.push_back({field.title, leaf->text});
+            parts.scripts[field.key].scripts.push_back(
+                {.place = field.title,
+                 .text = leaf->text,
+                 .position = positionOfField(field, leaf->name)});
     }
     return parts;
 }

@@ -7,6 +7,7 @@
 
 #include "engine/authoring/document_fields.h"
 #include "engine/model/channel_code.h"
+#include "engine/model/preview.h"
 
 namespace millrace {
 
@@ -17,6 +18,7 @@ struct ListedScript
     QByteArray text; ///< As it is compiled. Empty for an External Script or an invalid step.
     QByteArray traits = {}; ///< What else decides its effect, such as the operator of a rule.
     bool hasOwnLines = true; ///< False if the text is generated.
+    ScriptPosition position = {}; ///< Without a line.
 };
 
 /// Scripts that run in this order: a filter, a transformer, the code templates, or a single script.

@@ -2,6 +2,7 @@
 #include "engine/oie/proof.h"
 
 #include "engine/channel_tests/history_check.h"
+#include "engine/channel_tests/oie_syntax.h"
 #include "engine/oie/packed_code.h"
 #include "engine/oie/proof_report.h"
 #include "engine/oie/server_state.h"
@@ -143,6 +144,8 @@ Result<Proof> prove(const ProofRequest &request, const ServerRecord &record,
                                  [&](qint64 more) { control.report(done + more, total); },
                                  basis.baseline ? &*basis.baseline : nullptr));
         }
+        if (basis.baseline && report.checked == 0) // These need no message.
+            addIntroducedWarnings(report, basis.baseline->code, code);
         done += std::ssize(messages);
         useServerIds(report, subject.messages);
         if (request.patientData == ProofRequest::PatientData::LeaveOut)

@@ -136,6 +136,35 @@ def only_harm_needs_consent(box):
 
 
 @check
+def an_introduced_portability_warning_needs_consent(box):
+    old = "var n = 7, label = `${n}`;\n"
+    box.run_on_server("good", "bad", xml=box.channel_xml(old + STEP))
+    box.add_server("--access", "read-write")
+    box.do("pull", "--rate", 1000)
+    box.run("settings", "--set", "portabilityWarnings=false")
+    for fix in "if (msg == 'bad') msg = `ID-${n}`;", "for (var i = 0; i < 2; i++) { const c = i; }":
+        box.edit_here(SCRIPT, old + fix)
+        said = box.do("prove", code=1)
+        assert re.search("Differs on OIE: Source.*line 2", said) and "line 1" not in said, said
+        assert "--accept-differences" in box.do("push", "--yes", code=1)
+    expect(box.changes_sent(), [])
+
+    box.edit_here(SCRIPT, "// The old warning moves.\n" + old + FIX)
+    assert "REPAIRED" in box.do("push", "--yes")
+
+
+@check
+def a_portability_warning_needs_no_message(box):
+    box.save_template(WARD)
+    prepare(box)
+    box.edit_template_here("return 1;", "return `${1}`;")
+    box.edit_here("preprocessingScript", "message.trim();")
+    said = box.do("push", "--yes", code=1)
+    for place in "code template 'wards / t1', line 1", "preprocessor":
+        assert re.search("Differs on OIE: .*" + place, said), said
+
+
+@check
 def a_new_configuration_key_is_named(box):
     prepare(box, "good", "bad")
     box.edit_here(SCRIPT, "if (msg == 'bad') msg += $cfg('ward');")
@@ -260,6 +289,26 @@ def a_failing_deploy_script_brings_the_old_version_back(box):
 
 
 @check
+def a_push_that_never_ran_leaves_the_earlier_rollback(box):
+    prepare(box)
+    original = essence(box)
+    box.edit_here(SCRIPT, FIX)
+    box.do("push", "--yes")
+    box.do("deploy")
+    fixed = essence(box)
+    for action, code in ("deploy", 1), ("rollback", 0):
+        for script in "throw 'no';", "throw 'never';":
+            box.edit_here("deployScript", script)
+            box.do("push", "--yes")
+        box.do(action, code=code)
+        expect(essence(box), fixed)
+
+    box.do("rollback")
+    expect([essence(box), running(box)], [original, ("STARTED", True)])
+    assert "no push" in box.do("rollback", code=1)
+
+
+@check
 def a_deployment_that_does_not_start_is_rolled_back(box):
     prepare(box)
     original = essence(box)
@@ -285,26 +334,6 @@ def a_deployment_that_does_not_start_is_rolled_back(box):
     box.do("push", "--yes")
     when(box, "POST", "_deploy", lambda _: (204, ""))
     assert "does not run the version" in box.do("deploy", code=1)
-
-
-@check
-def a_push_that_never_ran_leaves_the_earlier_rollback(box):
-    prepare(box)
-    original = essence(box)
-    box.edit_here(SCRIPT, FIX)
-    box.do("push", "--yes")
-    box.do("deploy")
-    fixed = essence(box)
-    for action, code in ("deploy", 1), ("rollback", 0):
-        for script in "throw 'no';", "throw 'never';":
-            box.edit_here("deployScript", script)
-            box.do("push", "--yes")
-        box.do(action, code=code)
-        expect(essence(box), fixed)
-
-    box.do("rollback")
-    expect([essence(box), running(box)], [original, ("STARTED", True)])
-    assert "no push" in box.do("rollback", code=1)
 
 
 @check

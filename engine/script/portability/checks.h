@@ -15,7 +15,7 @@ class Report
 public:
     explicit Report(const ScriptTokens &script) : m_script(script) {}
 
-    /// Adds a finding at a token, or for the whole script if `token` is 0. Ignores a repeated text.
+    /// Adds a finding at a token, or for the whole script if `token` is 0. Merges a repeated text.
     void add(size_t token, const QString &text, const QByteArray &missingName = {});
     /// Like add(), for what OIE cannot compile.
     void reject(size_t token, const QString &text);
@@ -26,7 +26,7 @@ public:
 
 private:
     const ScriptTokens &m_script;
-    QSet<QString> m_texts;
+    QHash<QString, size_t> m_indexes; ///< Of the findings, by their text.
     ScriptFindings m_result;
 };
 

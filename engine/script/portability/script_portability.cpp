@@ -10,10 +10,18 @@ namespace millrace::portability {
 
 void Report::add(size_t token, const QString &text, const QByteArray &missingName)
 {
-    if (m_texts.contains(text))
+    constexpr size_t maxOtherLines = 100; // Finding a line reads the script up to there.
+    const auto known = m_indexes.constFind(text);
+    Finding *same = known == m_indexes.cend() ? nullptr : &m_result.findings[*known];
+    if (same && same->otherLines.size() >= maxOtherLines)
         return;
-    m_texts.insert(text);
+
     const int line = token == 0 ? 0 : e4x::lineOf(m_script.source(), m_script[token].start);
+    if (same) {
+        same->otherLines.push_back(line);
+        return;
+    }
+    m_indexes.insert(text, m_result.findings.size());
     m_result.findings.push_back({line, text, missingName});
 }
 

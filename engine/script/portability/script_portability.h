@@ -30,6 +30,7 @@ struct Finding
     /// If set, the finding does not apply if any script has this in ScriptFindings::provided.
     QByteArray missingName = {};
     bool isRejected = false; ///< Whether OIE cannot compile the script because of it.
+    std::vector<int> otherLines = {}; ///< Those of further uses with the same text.
 };
 
 /// The result of checkScript().
