@@ -52,6 +52,7 @@ add_script_test(mutate_channels e2e tools/mutate_channels.py --channels 2 --edit
 add_script_test(kill_under_load e2e tools/kill_under_load.py --runs 1 --nightly-runs 2)
 
 add_e2e_test(archives)
+add_e2e_test(built_in_changes)
 add_e2e_test(as4_command)
 add_e2e_test(attach NEEDS millrace)
 add_e2e_test(bad_input)

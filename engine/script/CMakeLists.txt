@@ -148,6 +148,7 @@ set(runtime_parts
     rhino=host/rhino.js
     rhinoBuiltIns=host/rhino_built_ins.js
     realmReuse=host/realm_reuse.js
+    builtInChanges=host/built_in_changes.js
     apiClasses=host/api_classes.js
     messageApi=host/message_api.js
     scriptApi=host/script_api.js

@@ -120,6 +120,10 @@ Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
         if (i > 0)
             names[i].inherit(names.front());
     }
+    // A step can pass a built-in to the function of a code template.
+    const bool aliasesBuiltIn = std::ranges::any_of(names, &e4x::TopLevelNames::aliasesBuiltIn);
+    for (e4x::TopLevelNames &each : names)
+        each.aliasesBuiltIn = aliasesBuiltIn;
 
     for (const auto &[fragment, shared] : fragments) {
         e4x::RewrittenScript rewritten = e4x::rewriteScript(

@@ -23,12 +23,12 @@ JSValue compile(JSContext *ctx, std::string_view source)
 // Implements `for each`: yields an object's property values, or the items of a non-array iterator.
 // A property is read when its turn comes, so the loop sees its own changes.
 constexpr std::string_view valuesSource = R"(
-(function* (o) {
-    if (typeof o === 'object' && o !== null && !Array.isArray(o) && typeof o[Symbol.iterator] === 'function' && !(o instanceof String))
-        return yield* Array.from(o);
+(({isArray, from}, {iterator}, String) => function* (o) {
+    if (typeof o === 'object' && o !== null && !isArray(o) && typeof o[iterator] === 'function' && !(o instanceof String))
+        return yield* from(o);
     for (const key in o)
         yield o[key];
-}))";
+})(Array, Symbol, String))";
 
 } // namespace
 
@@ -47,7 +47,9 @@ E4xState::E4xState(JSContext *ctx, E4xLimits &limits)
     plus = compile(ctx, "(a, b) => a + b");
     // The placeholder for an unknown Java class is callable, so that a call can report its name,
     // but its type is not "function".
-    typeOf = compile(ctx, "(a) => typeof a === 'function' && a[Symbol.for('typeof')] || typeof a");
+    typeOf = compile(ctx,
+                     "((key) => (a) => typeof a === 'function' && a[key] || typeof a)"
+                     "(Symbol.for('typeof'))");
     values = compile(ctx, valuesSource);
     functionToString = compile(ctx, "Function.prototype.toString");
 }

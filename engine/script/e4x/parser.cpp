@@ -60,6 +60,26 @@ bool isUseStrict(const Token &token)
     return token.text == "'use strict'" || token.text == "\"use strict\"";
 }
 
+bool isBuiltInName(QByteArrayView name)
+{
+    static constexpr QByteArrayView names[] = {
+        "Array", "ArrayBuffer", "BigInt", "Boolean", "Date",   "Error", "Function", "JSON",  "Map",
+        "Math",  "Number",      "Object", "Reflect", "RegExp", "Set",   "String",   "Symbol"};
+    return std::ranges::find(names, name) != std::end(names);
+}
+
+bool isComparison(const Token &token)
+{
+    return token.is("instanceof") || token.is("in") || token.is("==") || token.is("===")
+        || token.is("!=") || token.is("!==");
+}
+
+bool mayLeadToBuiltIn(QByteArrayView member)
+{
+    return member == "prototype" || member == "__proto__" || member == "constructor"
+        || isBuiltInName(member);
+}
+
 } // namespace
 
 void ScriptParser::parse()
@@ -397,6 +417,10 @@ void ScriptParser::withStatement()
     expect("(");
     const Expression object = expression();
     expect(")");
+    if (object.mayBeBuiltIn) { // The body may assign to its members.
+        m_edits.open(object.start, "__rhino.changing(");
+        m_edits.close(object.end, ")");
+    }
     const bool outer = std::exchange(m_usesScope, false);
     const bool inPredicate = std::exchange(m_inPredicate, false);
     ++m_predicates;
@@ -898,11 +922,28 @@ ScriptParser::Expression ScriptParser::assignment(In in)
 void ScriptParser::assignTo(const Expression &target, size_t names)
 {
     m_scopes.assign(names);
+    redirectChange(target);
     // Rhino refuses `f() = 1` only when it gets there, and does not make the call.
     if (target.callEnd == target.end) {
         m_edits.open(target.start, "__rhino.assignToCall(0 && ");
         m_edits.close(target.end, ").value");
     }
+}
+
+// Lets host/built_in_changes.js see a change to a member of what may be a built-in. That takes a
+// call, so other objects get it only in scripts that pass built-ins around.
+void ScriptParser::redirectChange(const Expression &target)
+{
+    if (target.form != Form::Member || target.isReplaced || target.objectEnd <= target.start)
+        return;
+    if (!target.objectMayBeBuiltIn && !m_changes.aliasesBuiltIn)
+        return;
+    const QByteArrayView object = m_source.sliced(target.start, target.objectEnd - target.start);
+    if (object == "super" || object.contains("?.")) // Neither can become an argument.
+        return;
+
+    m_edits.open(target.start, "__rhino.changing(");
+    m_edits.close(target.objectEnd, ")");
 }
 
 ScriptParser::Expression ScriptParser::arrowBody(qsizetype start, size_t parameters)
@@ -947,7 +988,10 @@ ScriptParser::Expression ScriptParser::binary(int minimum, In in)
         if (precedence < minimum || precedence == 0 || (op.is("in") && in == In::Forbidden))
             return left;
         advance();
+        const bool hadAlias = m_aliasesBuiltIn;
         const Expression right = binary(op.is("**") ? precedence : precedence + 1, in);
+        if (right.mayBeBuiltIn && isComparison(op)) // `x instanceof Array` passes nothing on.
+            m_aliasesBuiltIn = hadAlias;
         if (op.is("==") || op.is("!="))
             rewriteEquality(left, op, right);
         else if (op.is("+"))
@@ -978,6 +1022,8 @@ ScriptParser::Expression ScriptParser::unary()
         result.end = operand.end;
         if (isUpdate)
             assignTo(operand, targets);
+        if (op.is("delete"))
+            redirectChange(operand);
         if (op.is("await"))
             result.mayBeXml = true;
         if (op.is("delete") && operand.form == Form::Descendants) {
@@ -1015,7 +1061,9 @@ ScriptParser::Expression ScriptParser::postfix()
     const size_t targets = m_scopes.mark();
     Expression left = at("new") ? newExpression() : primary();
     const qsizetype primaryEnd = m_lastEnd;
+    left.mayBeBuiltIn = isBuiltInName(left.name);
     suffixes(left);
+    m_aliasesBuiltIn |= left.mayBeBuiltIn && !at("=") && !isComparison(m_token);
     // `a.b = c` does not assign to `a`, but `async (a) =>` declares it.
     if (m_lastEnd != primaryEnd && !at("=>"))
         m_scopes.forget(targets);
@@ -1052,6 +1100,7 @@ void ScriptParser::suffixes(Expression &left)
             left.form = Form::Other;
             left.name = {};
             left.mayBeXml = !noXml;
+            left.mayBeBuiltIn = callee == "getPrototypeOf";
             if (at("=>")) // async (a) => …
                 return;
         } else if (at("`")) {
@@ -1072,6 +1121,7 @@ void ScriptParser::member(Expression &left)
     const QByteArrayView name = m_token.text;
     const QByteArrayView object = left.form == Form::Member ? left.memberName : left.name;
     m_usesLegacyRegExp |= object == "RegExp" && isLegacyRegExp(name);
+    left.objectMayBeBuiltIn = std::exchange(left.mayBeBuiltIn, mayLeadToBuiltIn(name));
     left.objectEnd = left.end;
     left.form = m_token.kind == TokenKind::Name ? Form::Member : Form::Other;
     left.key = "\"" + name.toByteArray() + "\"";
@@ -1081,6 +1131,11 @@ void ScriptParser::member(Expression &left)
     left.name = {};
     left.mayBeXml = true;
     left.end = m_token.end;
+    if (name == "__proto__" && m_source[m_lastEnd - 1] == '.') { // See host/realm_reuse.js.
+        const bool isOptional = m_source[m_lastEnd - 2] == '?';
+        m_edits.replace(isOptional ? m_lastEnd : m_lastEnd - 1, left.end, "[__rhino.proto]");
+        left.form = Form::Other;
+    }
     advance();
 }
 
@@ -1093,6 +1148,9 @@ void ScriptParser::computedMember(Expression &left)
     left.keyStart = m_token.start;
     m_subscript = m_token.start;
     const Expression key = expression();
+    const bool leadsToBuiltIn = key.isTextLiteral
+        && mayLeadToBuiltIn(m_source.sliced(key.start + 1, key.end - key.start - 2));
+    left.objectMayBeBuiltIn = std::exchange(left.mayBeBuiltIn, leadsToBuiltIn);
     left.keyEnd = key.end;
     left.end = m_token.end;
     expect("]");

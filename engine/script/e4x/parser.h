@@ -58,6 +58,8 @@ public:
     }
     bool usesE4x() const { return m_usesE4x; }
     bool usesLegacyRegExp() const { return m_usesLegacyRegExp; }
+    /// See TopLevelNames::aliasesBuiltIn.
+    bool aliasesBuiltIn() const { return m_aliasesBuiltIn; }
     const FunctionSources &functions() const { return m_functions; }
     ScriptProbes probes() const;
 
@@ -73,6 +75,8 @@ private:
         qsizetype end = 0;
         Form form = Form::Other;
         bool mayBeXml = true;
+        bool mayBeBuiltIn = false; ///< It names one, as `Math` and `x.prototype` do.
+        bool objectMayBeBuiltIn = false; ///< For Form::Member: the same of its object.
         bool isTextLiteral = false; ///< A non-empty string literal.
         QByteArrayView name; ///< For Form::Name, even in parentheses.
         /// For Form::Member: the end of the object expression. `key` is the name as a call
@@ -143,6 +147,7 @@ private:
     Expression expression(In in = In::Allowed);
     Expression assignment(In in = In::Allowed);
     void assignTo(const Expression &target, size_t names);
+    void redirectChange(const Expression &target);
     Expression conditional(In in);
     Expression binary(int minimum, In in);
     Expression unary();
@@ -228,6 +233,7 @@ private:
     static constexpr qsizetype maxFunctionBytes = 1 << 20;
     bool m_usesE4x = false;
     bool m_usesLegacyRegExp = false;
+    bool m_aliasesBuiltIn = false;
     int m_predicates = 0; ///< The number of enclosing predicates and with statements.
     bool m_inPredicate = false; ///< Whether the innermost of them is a predicate.
     bool m_hasYield = false; ///< Whether the current function has a yield expression.

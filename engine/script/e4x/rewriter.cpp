@@ -46,6 +46,7 @@ void TopLevelNames::add(const TopLevelNames &other)
         declarations[name.key()] += name.value();
     constants += other.constants;
     free += other.free;
+    aliasesBuiltIn |= other.aliasesBuiltIn;
 }
 
 void TopLevelNames::inherit(const TopLevelNames &outer)
@@ -64,7 +65,9 @@ TopLevelNames topLevelNamesIn(const QByteArray &source)
     } catch (const ScriptSyntaxError &) {
         return {};
     }
-    return parser.scopes().topLevelNames();
+    TopLevelNames names = parser.scopes().topLevelNames();
+    names.aliasesBuiltIn = parser.aliasesBuiltIn();
+    return names;
 }
 
 RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
@@ -86,7 +89,8 @@ RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
         // pass.
         const Scopes &scopes = parser->scopes();
         ScopeChanges changes = scopes.changes(shared ? *shared : scopes.topLevelNames());
-        if (changes.usesIterator || !changes.tokens.isEmpty())
+        changes.aliasesBuiltIn = parser->aliasesBuiltIn() || (shared && shared->aliasesBuiltIn);
+        if (changes.usesIterator || changes.aliasesBuiltIn || !changes.tokens.isEmpty())
             parser.emplace(source, values, std::move(changes), probes).parse();
         result.source = parser->rewritten(result.map);
         result.functions = parser->functions();

@@ -5,8 +5,8 @@
 /// Translates channel scripts from Rhino's JavaScript to code that QuickJS accepts. E4X syntax
 /// becomes calls of `__e4x`. Rhino extensions (for each, conditional catch, format characters)
 /// and its rules for `let` and `const` become standard code, `throw` records its location, and
-/// `catch` completes the error's message. All other text and all line numbers are preserved. The
-/// functions are thread-safe.
+/// `catch` completes the error's message. Changes to built-ins go through `__rhino.changing()`.
+/// All other text and all line numbers are preserved. The functions are thread-safe.
 
 #include "engine/script/e4x/probes.h"
 #include "engine/script/e4x/source_map.h"
@@ -40,6 +40,8 @@ struct TopLevelNames
     QHash<QByteArray, int> declarations; ///< How often each is declared, including in blocks.
     QSet<QByteArray> constants; ///< Those outside blocks.
     QSet<QByteArray> free; ///< Used by a script that does not declare them.
+    /// Whether a variable may hold a built-in, as after `extend(String.prototype, helpers)`.
+    bool aliasesBuiltIn = false;
 };
 /// Returns the names of one script, or none if it has a syntax error.
 TopLevelNames topLevelNamesIn(const QByteArray &source);

@@ -11,6 +11,7 @@ struct ScopeChanges
 {
     QHash<qsizetype, QByteArray> tokens; ///< The new text of tokens, by their position.
     bool usesIterator = false; ///< Whether a for…in loop may meet the result of Iterator().
+    bool aliasesBuiltIn = false; ///< See TopLevelNames::aliasesBuiltIn.
 };
 
 /// Records where a script declares and uses names, and finds where `let` and `const` differ in

@@ -184,7 +184,7 @@ const addProperties = (holder) => {
     for (const getter of Object.getOwnPropertyNames(holder)) {
         const [, initial, rest] = /^(?:get|is)([A-Z])(.*)$/.exec(getter) ?? [];
         const name = initial && initial.toLowerCase() + rest;
-        if (!name || name in holder)
+        if (!name || kit.hasMember(holder, name))
             continue;
         const set = holder['set' + initial + rest];
         Object.defineProperty(holder, name, {configurable: true, get: holder[getter], set});

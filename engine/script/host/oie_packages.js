@@ -26,7 +26,8 @@ const partial = (className, methods, target = {}) => {
     const isMethodName = (key) => typeof key === 'string' && /^[a-z]+[A-Z]/.test(key)
         && !['toJSON', 'entrySet'].includes(key);
     return new Proxy(Object.freeze(target), {
-        get: (object, key) => (key in object || !isMethodName(key)
+        __proto__: null,
+        get: (object, key) => (kit.hasMember(object, key) || !isMethodName(key)
                                    ? object[key]
                                    : (...args) => api.unsupported(className + '.' + key, args)),
     });
@@ -132,7 +133,7 @@ const getLogger = (owner) => {
         const method = name.toLowerCase(), query = `is${api.titleCase(name)}Enabled`;
         const passes = () => rank >= levelNames.indexOf(String(level));
         logger[method] = (...args) => (passes() ? kit.logger[method](...args) : undefined);
-        if (query in logger)
+        if (kit.hasMember(logger, query))
             logger[query] = () => passes() && kit.logger[query]();
     }
     return Object.freeze(logger);

@@ -7,7 +7,7 @@
 
 const {native, base} = kit;
 const {Object, Reflect, Set, Symbol} = kit.builtIns;
-const {getOwnPropertyDescriptor, getPrototypeOf, defineProperties} = Object;
+const {getOwnPropertyDescriptor, getPrototypeOf} = Object;
 const {apply, ownKeys} = Reflect;
 
 const builtIns = new Set([native.mapPrototype, ...Object.values(native.javaPrototypes)]);
@@ -23,6 +23,8 @@ for (const example of [[], '', new Set(), new kit.builtIns.Map()]) {
     const prototype = getPrototypeOf(example[Symbol.iterator]());
     builtIns.add(prototype).add(getPrototypeOf(prototype));
 }
+const TypedArray = getPrototypeOf(base.Int8Array);
+builtIns.add(TypedArray).add(TypedArray.prototype).add(unnamed[0].prototype.prototype);
 kit.addBuiltIn = Set.prototype.add.bind(builtIns);
 const isBuiltIn = kit.isBuiltIn = Set.prototype.has.bind(builtIns);
 // Whether `value` is a constructor that turns text into code.
@@ -35,16 +37,22 @@ const redefinable = (object, key, descriptor) => {
         ? descriptor
         : {__proto__: descriptor, configurable: true};
 };
-Object.defineProperties = {
-    defineProperties(object, descriptors) {
-        if (!isBuiltIn(object))
-            return defineProperties(object, descriptors);
-        const all = {__proto__: null, ...descriptors};
+// By function. Each changes the arguments of a call on a built-in.
+kit.redefinableArguments = {
+    defineProperty(args) { args[2] = redefinable(args[0], args[1], args[2]); },
+    defineProperties(args) {
+        const all = args[1] = {__proto__: null, ...args[1]};
         for (const key of ownKeys(all))
-            all[key] = redefinable(object, key, all[key]);
-        return defineProperties(object, all);
-    }
-}.defineProperties;
+            all[key] = redefinable(args[0], key, all[key]);
+    },
+};
+
+// A script that merges {"constructor": {"prototype": …}} into its own data reaches these. A realm
+// in which one of them has got a value other than a function is not used again.
+kit.inheritedByData = [
+    Object, Object.prototype,
+    ...['Array', 'String', 'Number', 'Boolean', 'Function'].map((name) => base[name].prototype)
+];
 
 // Changes to the prototype of the global object would outlast the run.
 const revealing = (prototype) => {
@@ -52,17 +60,16 @@ const revealing = (prototype) => {
         native.invalidateRealm();
     return prototype;
 };
-const readProto = getOwnPropertyDescriptor(Object.prototype, '__proto__').get;
-Object.defineProperty(Object.prototype, '__proto__',
-                      {get() { return revealing(apply(readProto, this, [])); }});
+// As in Rhino, only the literal x.__proto__ is special, and the rewriter turns it into this symbol.
+// A key "__proto__" from a message is an ordinary one.
+const {get: readProto, set: writeProto} = getOwnPropertyDescriptor(Object.prototype, '__proto__');
+delete Object.prototype.__proto__;
+Object.defineProperty(Object.prototype, base.__rhino.proto,
+                      {get() { return revealing(apply(readProto, this, [])); }, set: writeProto});
 
 for (const holder of [Object, Reflect]) {
-    const {defineProperty, getPrototypeOf} = holder;
-    Object.assign(holder, {
-        defineProperty: (object, key, descriptor) => defineProperty(
-            object, key, isBuiltIn(object) ? redefinable(object, key, descriptor) : descriptor),
-        getPrototypeOf: (object) => revealing(getPrototypeOf(object)),
-    });
+    const {getPrototypeOf} = holder;
+    Object.assign(holder, {getPrototypeOf: (object) => revealing(getPrototypeOf(object))});
     // These cannot be undone, so the next run could not add its helpers.
     for (const name of ['freeze', 'seal', 'preventExtensions'].filter((each) => each in holder)) {
         const lock = holder[name];

@@ -62,7 +62,7 @@ function* properties(object, keysOnly) {
     }
     for (const name in object) {
         const key = String(name >>> 0) === name ? Number(name) : name;
-        yield keysOnly ? key : [key, object[name]];
+        yield keysOnly ? key : [key, kit.readForScript(object, name)];
     }
 }
 function Iterator(object, keysOnly) {
@@ -182,13 +182,18 @@ function* keysOf(object) {
 // For an array of SQL parameters, the indexes of the numbers that the script has written out.
 kit.literalIndexes = new kit.builtIns.WeakMap();
 const __rhino = {
-    addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value)),
+    addTo(object, key, value) { // object[key] += value
+        const old = kit.hasSplitProperties ? kit.readForScript(object, key) : object[key];
+        return object[key] = __e4x.add(old, value);
+    },
     assignToCall() { // __rhino.assignToCall(0 && f()).value = 1
         throw new ReferenceError('a function call cannot be assigned to');
     },
+    changing: (object) => kit.changing(object), // __rhino.changing(String.prototype).pad = …
     explain: native.explainError, // catch (e) {__rhino.explain(e); …
     keys: (object) => (object instanceof ItemIterator ? object : keysOf(object)), // for…in
     noteThrow: native.noteThrow, // throw __rhino.noteThrow((value))
+    proto: Symbol.for('__proto__'), // x[__rhino.proto] for x.__proto__
     withLiterals(array, ...indexes) { // executeUpdate(sql, __rhino.withLiterals([x, 100],1))
         kit.literalIndexes.set(array, indexes);
         return array;

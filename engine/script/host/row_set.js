@@ -576,7 +576,7 @@ const addMethods = (type, className, list, methods) => {
     for (const [getter, method] of Object.entries(methods)) {
         const [, initial, rest] = /^(?:get|is)([A-Z])(.*)$/.exec(getter) ?? [];
         const name = initial && initial.toLowerCase() + rest;
-        if (name && method.length <= 1 && !(name in checked))
+        if (name && method.length <= 1 && !kit.hasMember(checked, name))
             Object.defineProperty(type.prototype, name,
                                   {get: checked[getter], set: checked['set' + initial + rest]});
     }

@@ -80,6 +80,9 @@ const kit = {
     base,
     builtIns,
     userPatterns: null,
+    // See built_in_changes.js, which replaces these.
+    hasSplitProperties: false,
+    hasMember: (object, key) => key in object,
     // Only a preview has these; see trace/differences.js.
     noteDifference: null, // Takes what OIE would do instead, without any value of the script.
     jsonObserver: null,
@@ -108,6 +111,7 @@ parts.apiClasses(kit);
 parts.messageApi(kit);
 parts.scriptApi(kit);
 parts.realmReuse(kit, standardNames);
+parts.builtInChanges(kit);
 const {
     define,
     isXml,
@@ -295,6 +299,7 @@ const outgoing = (value) => {
 };
 
 return {
+    inheritedByData: kit.inheritedByData,
     destinationSet,
     legacyRegExp,
     sharing: kit.sharing,

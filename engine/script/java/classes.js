@@ -169,7 +169,7 @@ const addBeanProperties = (prototype) => {
             continue;
         const property = getter[1].toLowerCase() + getter[2];
         const setter = 'set' + getter[1] + getter[2];
-        if (property in prototype || (originalLength.get(prototype[name]) || 0) > 0)
+        if (kit.hasMember(prototype, property) || (originalLength.get(prototype[name]) || 0) > 0)
             continue;
         Object.defineProperty(prototype, property, {
             configurable: true,
@@ -252,11 +252,11 @@ const defineClasses = (table) => {
         define(
             prototype,
             {[javaTag]: name, class: javaClassOf(name), getClass() { return javaClassOf(name); }});
-        if (!('equals' in prototype))
+        if (!kit.hasMember(prototype, 'equals'))
             define(prototype, {equals(other) { return this === other; }});
-        if (!('hashCode' in prototype))
+        if (!kit.hasMember(prototype, 'hashCode'))
             define(prototype, {hashCode() { return identityHash(this); }});
-        if (!('toJSON' in prototype) && prototype.toString !== Object.prototype.toString)
+        if (!kit.hasMember(prototype, 'toJSON') && prototype.toString !== Object.prototype.toString)
             define(prototype, {toJSON() { return Array.isArray(this) ? this : String(this); }});
         const construct = Object.hasOwn(type, 'construct')
             ? type.construct
@@ -461,6 +461,7 @@ const packageOf = (name) => {
     };
     const isPackage = name === '' || packageNames.has(name) || !/(^|\.)[A-Z]/.test(name);
     const lookUp = new Proxy(isPackage ? {} : function() {}, {
+        __proto__: null,
         get: (target, key) => {
             if (key === Symbol.toPrimitive || key === 'toString')
                 return () => '[JavaPackage ' + name + ']';

@@ -618,6 +618,7 @@ const objectArray = (name, length) => {
     const inRange = (array, key) => typeof key === 'string' && /^\d+$/.test(key);
     return new Proxy(
         define(new JavaArray(new Array(int(length)).fill(null)), {elementClass_: name}), {
+            __proto__: null,
             set(array, key, value) {
                 if (inRange(array, key) && Number(key) >= array.length)
                     fail('java.lang.ArrayIndexOutOfBoundsException',

@@ -198,25 +198,32 @@ class HashMap {
     clone() { return new this.constructor(this); }
     flat() { return this.entries().flat(); }
 }
+kit.hideAdditions(HashMap.prototype);
 const mapHandler = {
+    __proto__: null,
     get: (map, name, self) =>
-        (name === unproxied                            ? map
-             : typeof name === 'symbol' || name in map ? Reflect.get(map, name, self)
-             : map.containsKey(name)                   ? map.get(name)
-             : kit.native.isCalledByUser()             ? kit.calls.missingMember(self, name)
-                                                       : undefined),
-    set: (map, name, value, self) =>
-        (name in map ? Reflect.set(map, name, value, map) : (self.put(name, value), true)),
-    has: (map, name) => name in map || map.containsKey(name),
+        (name === unproxied                                         ? map
+             : typeof name === 'symbol' || kit.hasMember(map, name) ? Reflect.get(map, name, self)
+             : map.containsKey(name)                                ? map.get(name)
+             : kit.native.isCalledByUser() ? kit.calls.missingMember(self, name)
+                                           : undefined),
+    set: (map, name, value, self) => (kit.hasMember(map, name) ? Reflect.set(map, name, value, map)
+                                                               : (self.put(name, value), true)),
+    has: (map, name) => kit.hasMember(map, name) || map.containsKey(name),
     deleteProperty: (map, name) => {
         map.remove(name);
         return true;
     },
     ownKeys: (map) => map.entries().map(([key]) => String(key)),
     getOwnPropertyDescriptor: (map, name) =>
-        (typeof name === 'string' && map.containsKey(name)
-             ? {value: map.get(name), writable: true, enumerable: true, configurable: true}
-             : undefined),
+        (typeof name === 'string' && map.containsKey(name) ? {
+            __proto__: null,
+            value: map.get(name),
+            writable: true,
+            enumerable: true,
+            configurable: true
+        }
+                                                           : undefined),
 };
 const members = mapMembers((map) => map[unproxied].entries(), (map) => {
     const target = map[unproxied];
@@ -556,6 +563,7 @@ const mutators = [
 ].join(' ').split(' ');
 const immutable = () => fail('java.lang.UnsupportedOperationException', null);
 const restricted = (target, deny) => new Proxy(target, {
+    __proto__: null,
     get: (object, name, self) => {
         const value = Reflect.get(object, name, object);
         if (value === undefined && typeof name === 'string' && kit.native.isCalledByUser())

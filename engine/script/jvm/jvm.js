@@ -263,6 +263,7 @@ const objectMethods = ['clone', 'equals', 'getClass', 'class', 'hashCode', 'toSt
 
 // Handles the proxy of one Java object. Its target is an empty stand-in.
 class JavaObject {
+    static { Object.setPrototypeOf(this.prototype, null); }
     constructor(handle, shape, type) {
         this.handle = handle;
         this.shape = shape;
@@ -305,9 +306,13 @@ class JavaObject {
     has(target, key) { return typeof key === 'string' && perform('has', this.self, key); }
     ownKeys() { return Array.from(new base.Set(perform('keys', this.self).map(String))); }
     getOwnPropertyDescriptor(target, key) {
-        return this.has(target, key)
-            ? {enumerable: true, configurable: true, get: () => this.get(target, key)}
-            : undefined;
+        return this.has(target, key) ? {
+            __proto__: null,
+            enumerable: true,
+            configurable: true,
+            get: () => this.get(target, key)
+        }
+                                     : undefined;
     }
     getPrototypeOf() { return this.shape === arrayShape ? JavaArray.prototype : null; }
     defineProperty() { return false; }

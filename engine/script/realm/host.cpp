@@ -58,6 +58,30 @@ bool mapExists(const ScriptMaps &maps, MapKind kind)
     return false;
 }
 
+// Returns whether something other than a function has been assigned to a property of `builtIn`.
+bool holdsData(JSContext *context, JSValueConst builtIn, int nameFlags)
+{
+    JSPropertyEnum *names = nullptr;
+    uint32_t count = 0;
+    if (JS_GetOwnPropertyNames(context, &names, &count, builtIn, JS_GPN_STRING_MASK | nameFlags)
+        < 0)
+        return true;
+
+    bool found = false;
+    for (uint32_t i = 0; i < count; ++i) {
+        const js::OwnedAtom name(context, names[i].atom);
+        JSPropertyDescriptor property;
+        if (JS_GetOwnProperty(context, &property, builtIn, name) != 1)
+            continue;
+        const js::Owned value(context, property.value);
+        const js::Owned getter(context, property.getter), setter(context, property.setter);
+        found |= (property.flags & JS_PROP_WRITABLE)
+            && (!JS_IsFunction(context, value) || e4x::isXmlValue(value));
+    }
+    js_free(context, names);
+    return found;
+}
+
 bool seesStatusConstants(ScriptStage stage)
 {
     return stage == ScriptStage::Writer || stage == ScriptStage::ResponseTransformer
@@ -105,6 +129,8 @@ Host::~Host()
     for (const JSValue value : m_statuses)
         JS_FreeValue(m_context, value);
     for (const JSValue value : m_helpers)
+        JS_FreeValue(m_context, value);
+    for (const JSValue value : m_inheritedByData)
         JS_FreeValue(m_context, value);
     JS_FreeValue(m_context, m_destinationSet);
     JS_FreeValue(m_context, m_base);
@@ -215,6 +241,14 @@ bool Host::runRuntime(JSValueConst native)
     for (int i = 0; i < hostHelperCount; ++i)
         m_helpers[size_t(i)] = JS_GetPropertyStr(m_context, helpers, helperNames[size_t(i)]);
     m_destinationSet = JS_GetPropertyStr(m_context, helpers, "destinationSet");
+
+    const js::Owned inherited(m_context, JS_GetPropertyStr(m_context, helpers, "inheritedByData"));
+    for (uint32_t i = 0;; ++i) {
+        const JSValue holder = JS_GetPropertyUint32(m_context, inherited, i);
+        if (!JS_IsObject(holder))
+            break;
+        m_inheritedByData.push_back(holder);
+    }
     return true;
 }
 
@@ -387,6 +421,13 @@ bool Host::sweep()
         JS_FreeAtom(m_context, names[i].atom);
     }
     js_free(m_context, names);
+
+    // The first two are Object and its prototype. The others have too many methods to read each.
+    for (size_t i = 0; i < m_inheritedByData.size(); ++i) {
+        if (holdsData(m_context, m_inheritedByData[i], i < 2 ? 0 : JS_GPN_ENUM_ONLY))
+            return false;
+    }
+
     const js::Owned prototype(m_context, JS_GetPrototype(m_context, m_global));
     return left == m_permanentGlobals && JS_IsExtensible(m_context, m_global) == 1
         && JS_VALUE_GET_PTR(prototype.get()) == JS_VALUE_GET_PTR(m_base);

@@ -622,7 +622,7 @@ constexpr NativeFunction mapMethods[] = {
 constexpr const char *otherMethods[] = {
     "keySet",      "values",         "entrySet",    "toString",     "valueOf",
     "toJSON",      "putAll",         "putIfAbsent", "getOrDefault", "containsValue",
-    "constructor", "hasOwnProperty", "putAllSync",  "forEach",      "__proto__",
+    "constructor", "hasOwnProperty", "putAllSync",  "forEach",
 };
 
 // The short forms: with one argument they read, with two they write.

@@ -66,7 +66,16 @@ class JavaMethod {
     // Unlike instanceof, this does not ask a proxy for its prototype.
     static is(value) { return typeof value === 'object' && value !== null && #method in value; }
 }
+// A member that the owner's scripts may have changed in a built-in; see built_in_changes.js.
+class SplitMember {
+    #versions;
+    constructor(...versions) { this.#versions = versions; }
+    get standard() { return this.#versions[0]; }
+    get scripts() { return this.#versions[1]; }
+    static is(value) { return typeof value === 'object' && value !== null && #versions in value; }
+}
 const builders = {
+    splitMember: (standard, scripts) => new SplitMember(standard, scripts),
     javaMethod: (method) => new JavaMethod(method),
     named: (name) => named.get(name),
     symbol: (key, description) => (key === undefined ? Symbol(description) : Symbol.for(key)),
@@ -140,17 +149,21 @@ const prepare = (prototype) => {
         return;
     prepare(Object.getPrototypeOf(prototype));
     for (const key of Reflect.ownKeys(prototype).filter((name) => name !== 'constructor')) {
-        const property = Object.getOwnPropertyDescriptor(prototype, key);
         const isSetter = String(key).startsWith('set');
-        for (const part of ['value', 'get', 'set'].filter((p) => typeof property[p] === 'function'))
-            property[part] = following(property[part], isSetter || part === 'set');
-        Object.defineProperty(prototype, key, property);
+        for (const holder of kit.holdersOf(prototype, key)) {
+            const property = Object.getOwnPropertyDescriptor(holder, key);
+            for (const part of ['value', 'get', 'set'].filter((p) => typeof property[p]
+                                                                  === 'function'))
+                property[part] = following(property[part], isSetter || part === 'set');
+            Object.defineProperty(holder, key, property);
+        }
     }
     prepared.add(prototype);
     if (prototype !== Date.prototype)
         return;
     // new Date(date) calls no method of its argument.
     base.Date = prototype.constructor = new Proxy(base.Date, {
+        __proto__: null,
         construct(type, args, target) {
             if (args[0] instanceof Date)
                 Attached.handleOf(args[0])?.refresh(args[0]);
@@ -221,6 +234,10 @@ const thrownRecipe = (error) => {
 const operations = {
     get(object, key) {
         const value = object[key];
+        const mayDiffer =
+            kit.splitKeys[key] && (value === undefined || typeof value === 'function');
+        if (mayDiffer && !Object.hasOwn(value ?? {}, 'takes_'))
+            return new Recipe(['splitMember', value, kit.readForScript(object, key)]);
         const isMethod = typeof value === 'function' && !proxies.has(value)
             && Object.hasOwn(value, 'takes_') && typeof object[javaTag] === 'string'
             && !Object.hasOwn(object, key);
@@ -283,6 +300,10 @@ class Forwarder {
     get(target, key, receiver) {
         const value =
             key === handleKey ? this.handle : this.#methods?.[key] ?? this.#ask('get', key);
+        if (typeof value === 'function')
+            return value;
+        if (SplitMember.is(value))
+            return kit.native.isCalledByUser() ? value.scripts : value.standard;
         if (JavaMethod.is(value))
             return (this.#methods ??= {__proto__: null})[key] = value.method;
         const isMissing = value === undefined && typeof key === 'string'
@@ -300,8 +321,8 @@ class Forwarder {
     getOwnPropertyDescriptor(target, key) {
         const found = this.#ask('getOwnPropertyDescriptor', key);
         if (this.shape === arrayShape && key === 'length')
-            return {...found, writable: true};
-        return found && {...found, configurable: true};
+            return {__proto__: null, ...found, writable: true};
+        return found && {__proto__: null, ...found, configurable: true};
     }
     defineProperty(target, key, property) {
         this.#methods = null;
@@ -317,6 +338,7 @@ class Forwarder {
         return this.handle.forward(this.shape === userFunctionShape, 'construct', ...args);
     }
 }
+Object.setPrototypeOf(Forwarder.prototype, null);
 // The handle refers to its proxy weakly, so that both are freed without the cycle collector.
 const proxyOf = (handle, shape) => {
     let proxy = handle.proxy?.deref();
@@ -359,7 +381,7 @@ const callMethod = ([object, name, ...args]) => {
         return String(object.getClass().getName());
     // A template tries get("x") for any property x.
     if (name === 'get' && kit.native.kindOfJava(args[0]) === 'String'
-        && !('containsKey' in object || 'has' in object))
+        && !(kit.hasMember(object, 'containsKey') || kit.hasMember(object, 'has')))
         return undefined;
     const result =
         object[name](...args.map((each) => (kit.native.isJava(each) ? each.valueOf() : each)));

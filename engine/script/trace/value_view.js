@@ -20,7 +20,7 @@ const quoted = (text) => JSON.stringify(text.slice(0, maxTextLength));
 const getter = Object.freeze({});
 const ownEntries = (object) => Object.keys(object).map((key) => {
     const property = Object.getOwnPropertyDescriptor(object, key);
-    return [key, 'value' in property ? property.value : getter];
+    return [key, kit.hasMember(property, 'value') ? property.value : getter];
 });
 
 const xmlText = (xml) => {
