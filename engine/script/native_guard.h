@@ -18,16 +18,31 @@
 
 namespace millrace::js {
 
+/// Throws an InternalError that no script can catch, and returns JS_EXCEPTION.
+///
+/// QuickJS 2025-04-26 marks the error object, and later releases the pending exception. Its header
+/// has no version, so this is a template, which can ask whether a function exists.
+template<typename Context>
+JSValue throwUncatchable(Context *context, const char *message)
+{
+    JS_ThrowInternalError(context, "%s", message);
+    if constexpr (requires { JS_SetUncatchableException(context, true); }) {
+        JS_SetUncatchableException(context, true);
+        return JS_EXCEPTION;
+    } else {
+        const JSValue error = JS_GetException(context);
+        JS_SetUncatchableError(context, error, true);
+        return JS_Throw(context, error);
+    }
+}
+
 /// Ends the script with an error that it cannot catch, and returns JS_EXCEPTION. The run reports
 /// Budget::error() as the reason.
 inline JSValue throwExhausted(JSContext *context)
 {
     if (Budget *budget = Budget::current())
         budget->failAllocation();
-    JS_ThrowInternalError(context, "out of memory");
-    const JSValue error = JS_GetException(context);
-    JS_SetUncatchableError(context, error, true);
-    return JS_Throw(context, error);
+    return throwUncatchable(context, "out of memory");
 }
 
 /// Provides `guarded`.

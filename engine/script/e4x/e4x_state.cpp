@@ -2,6 +2,7 @@
 #include "engine/script/e4x/e4x_state.h"
 
 #include "engine/script/e4x/xml_methods.h"
+#include "engine/script/native_guard.h"
 
 namespace millrace::e4x {
 
@@ -204,11 +205,8 @@ JSValue throwError(JSContext *ctx, const Error &error)
 
 JSValue throwLimit(JSContext *ctx, const XmlPool &pool)
 {
-    JS_ThrowInternalError(
+    return js::throwUncatchable(
         ctx, pool.state() == XmlPool::State::Stopped ? "interrupted" : "out of memory");
-    const JSValue error = JS_GetException(ctx);
-    JS_SetUncatchableError(ctx, error, true);
-    return JS_Throw(ctx, error);
 }
 
 void reportDifferences(JSContext *ctx)

@@ -74,6 +74,25 @@ const builtIns = Object.freeze({
 for (const name of ['resize', 'transfer', 'transferToFixedLength'])
     delete ArrayBuffer.prototype[name];
 
+// QuickJS 2025-04-26 has memory errors in these three; see docs/security.md.
+delete base.FinalizationRegistry;
+Object.getPrototypeOf(Int8Array.prototype).lastIndexOf = Array.prototype.lastIndexOf;
+const standardBigIntText = base.Function.prototype.call.bind(BigInt.prototype.toString);
+BigInt.prototype.toString = function toString(radix = 10) {
+    const wholeRadix = +radix | 0;
+    if (wholeRadix !== 8 && wholeRadix !== 32)
+        return standardBigIntText(this, wholeRadix);
+
+    // The first digit of these would be read from beyond the number.
+    const width = wholeRadix === 8 ? 3 : 5;
+    const binary = standardBigIntText(this, 2), bits = binary.replace('-', '');
+    let digits = '';
+    for (let end = bits.length; end > 0; end -= width)
+        digits =
+            Number('0b' + bits.slice(Math.max(0, end - width), end)).toString(wholeRadix) + digits;
+    return binary[0] === '-' ? '-' + digits : digits;
+};
+
 // Shared by all runtime files. Each adds its exports for the files loaded after it.
 const kit = {
     native,

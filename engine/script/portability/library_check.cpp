@@ -24,7 +24,7 @@ constexpr MissingGlobal missingGlobals[] = {
     {nullptr, "Proxy Reflect", "Use the functions of Object"},
     {nullptr, "AggregateError", "Use Error"},
     {nullptr, "Atomics SharedArrayBuffer", "Use java.util.concurrent.atomic"},
-    {nullptr, "FinalizationRegistry WeakRef", "Use an ordinary reference"},
+    {nullptr, "WeakRef", "Use an ordinary reference"},
     {nullptr, "publisher", "Send the message with a JMS Sender"},
     {nullptr, "LookupHelper", lookupAdvice},
     {"Object", "entries values", "Use Object.keys() with map()"},

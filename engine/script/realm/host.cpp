@@ -3,6 +3,7 @@
 
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/js/java_box.h"
+#include "engine/script/native_guard.h"
 #include "engine/script/realm/java_errors.h"
 #include "engine/script/realm/map_object.h"
 #include "engine/script/realm/message_object.h"
@@ -102,10 +103,7 @@ JSValue throwJava(JSContext *context, const char *className, const QString &mess
 
 JSValue throwInterrupted(JSContext *context)
 {
-    JS_ThrowInternalError(context, "interrupted");
-    const JSValue error = JS_GetException(context);
-    JS_SetUncatchableError(context, error, true);
-    return JS_Throw(context, error);
+    return js::throwUncatchable(context, "interrupted");
 }
 
 Host::Host(JSContext *context, RuntimeCode &code)

@@ -148,7 +148,6 @@ void TestE4xRuntime::aStopEndsParsing()
     large += "</a>";
     QVERIFY(JS_IsException(e4x::xmlFromText(runtime.context(), large)));
     JS_FreeValue(runtime.context(), JS_GetException(runtime.context()));
-    JS_ResetUncatchableError(runtime.context());
     QCOMPARE(runtime.limits.bytes, size_t(0));
 }
 
