@@ -300,7 +300,13 @@ Result<QByteArray> condition(const ScriptElement &element, const QByteArray &fie
 Result<QByteArray> ruleBuilder(const ScriptElement &rule, const ScriptAccess &)
 {
     const QByteArray field = expression(rule.properties.value("field"));
-    Result<QByteArray> test = condition(rule, field, field + ".length");
+    // Parentheses would change the meaning of a field such as `a || b`.
+    const bool hasOperator = std::ranges::any_of(
+        field, [](char c) { return QByteArrayView("|&?=<>^").contains(c); });
+    QByteArray length = field + ".length";
+    if (!hasOperator)
+        length = "__steps.checkedLength((" + length + "))";
+    Result<QByteArray> test = condition(rule, field, length);
     return test ? Result<QByteArray>("return " + test.value() + " ? true : false;") : test;
 }
 

@@ -119,7 +119,22 @@ function transformOnJvm(source, stylesheet, factory) {
         .transform(input, new stream.StreamResult(output));
     return output.toString();
 }
+const reportedRules = new kit.builtIns.Set();
 const __steps = Object.freeze({
+    // Returns the `length` that a Rule Builder compares with 0. As in OIE, that of a Java string is
+    // a method, and that of XML is a list of children.
+    checkedLength(length) {
+        if (typeof length === 'number')
+            return length;
+        const rule = base.globalThis.connector + new kit.builtIns.Error().stack;
+        if (!reportedRules.has(rule)) {
+            reportedRules.add(rule);
+            logger.warn(
+                'Exists and Not Exist cannot test this value, because it is not JavaScript text. ' +
+                'Write String(…) around the field of the rule.');
+        }
+        return length;
+    },
     next: native.nextStep,
     warn: native.warn, // For the functions of a mapping table.
     // Creates the missing parents on the path `keys`: elements in XML, otherwise arrays and
