@@ -4,6 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace millrace {
@@ -40,6 +42,13 @@ bool isSegmentLine(QByteArrayView line, char separator)
     return line.size() >= 3 && line[0] >= 'A'
         && std::ranges::all_of(line.first(3), isSegmentNameCharacter)
         && (line.size() == 3 || line[3] == separator);
+}
+
+// Finds the end of an element of our own tree, such as </PID.3.1> or <PID.3.1/>.
+bool hasTagOfField(QByteArrayView line)
+{
+    static const QRegularExpression tag(uR"(</([A-Z][A-Z\d]{1,2}(?:\.\d+)+)>|<(?1)/>)"_s);
+    return line.contains('<') && QString::fromLatin1(line).contains(tag);
 }
 
 // Senders use the names of HL7's table 0211, and also the usual ones.
@@ -82,6 +91,10 @@ QString brokenSegmentWarning(QByteArrayView message, QByteArrayView segmentDelim
                    && !std::ranges::all_of(line, isBlankOrControl)) {
             return u"Line %1 of the HL7 message is not a segment. A value may contain a line "
                    "break."_s.arg(number);
+        }
+        if (hasTagOfField(line)) {
+            return u"Line %1 of the HL7 message contains the XML tags of a field. If a field or segment repeats, choose one with [0], and read a single component."_s
+                .arg(number);
         }
         rest = rest.sliced(end);
         const qsizetype skipped = rest.startsWith("\r\n") && endsAtLineBreaks ? 2

@@ -11,8 +11,8 @@
 namespace millrace {
 
 /// Returns a warning about the first line of `message` that does not start with a segment's name
-/// and the field separator, or an empty string. Blank lines pass. CR and LF end a line, unless
-/// the message uses a `segmentDelimiter` that has neither.
+/// and the field separator, or that contains a tag such as `</PID.3.1>`, or an empty string. Blank
+/// lines pass. CR and LF end a line, unless the message uses a `segmentDelimiter` that has neither.
 QString brokenSegmentWarning(QByteArrayView message, QByteArrayView segmentDelimiter = "\r");
 
 /// Returns a warning if MSH-18 of the UTF-8 text `message` names a known character set in which it
