@@ -46,6 +46,11 @@ Result<PropertyTree> resolvedProperties(const ConnectorType &type, const QByteAr
     for (const PropertySpec &spec : type.properties) {
         if (!keys.contains(spec.key))
             continue;
+        // A connector may parse a setting that has no effect, and that its form hides.
+        if (!isListKind(spec.kind) && !isShown(spec, type.properties, written)) {
+            resolved.set(spec.key, spec.defaultValue);
+            continue;
+        }
         const Result<void> done = resolveSetting(spec, resolved, context, maps);
         if (!done && isInUse(spec, type, written))
             return done.error();

@@ -54,7 +54,7 @@ QByteArrayList startVariableKeys(const ConnectorTypeInfo &type, const PropertyTr
     for (const PropertySpec &spec : type.properties) {
         const PropertyTree *element = properties.find(spec.key);
         if (element && resolvesAtStart(spec) && containsVariable(*element)
-            && isShown(spec, type.properties, properties))
+            && (!isListKind(spec.kind) || isShown(spec, type.properties, properties)))
             keys.append(spec.key);
     }
     return keys;
