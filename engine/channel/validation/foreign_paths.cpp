@@ -66,6 +66,14 @@ Result<QString> mapStringLiteral(QByteArrayView literal, const PathMap &paths)
                                     : text;
 }
 
+// One mapping serves all paths of a drive or share. An error about an unmapped path starts with it.
+QString causeOfPathError(const Error &error)
+{
+    static const QRegularExpression root(u"^(?:/?[a-z]:|//+[^/]+/[^/ ]+)"_s);
+    const QString start = root.match(error.message.toLower().replace(u'\\', u'/')).captured();
+    return start.isEmpty() ? error.message : u"paths of %1"_s.arg(start);
+}
+
 } // namespace
 
 std::vector<ChannelProblem> checkConnectorPaths(const ChannelConfig &config,
@@ -85,7 +93,7 @@ std::vector<ChannelProblem> checkConnectorPaths(const ChannelConfig &config,
             report
                 .error(ProblemKind::Folder, setting.location(), setting.where(),
                        local.error().message + u'.')
-                .cause = local.error().message;
+                .cause = causeOfPathError(local.error());
         }
     }
     return report.take();
@@ -113,7 +121,8 @@ std::vector<ChannelProblem> checkScriptPaths(const ChannelConfig &config,
                 location.line = 1 + int(text.first(tokens[i].start).count('\n'));
         }
         if (!local)
-            report.warning(ProblemKind::File, location, script.where, local.error().message + u'.');
+            report.warning(ProblemKind::File, location, script.where, local.error().message + u'.')
+                .cause = causeOfPathError(local.error());
     }
     return report.take();
 }

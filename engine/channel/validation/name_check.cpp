@@ -485,11 +485,14 @@ private:
             return false;
         using Subject = ProblemSubject::Kind;
         switch (use.in) {
-        case In::Functions:
-            warn(ProblemKind::Function, site,
-                 u"there is no function %1() in this channel or its code "
-                 "templates. Define it, or import its library."_s.arg(use.name));
+        case In::Functions: {
+            ChannelProblem &warning = warn(
+                ProblemKind::Function, site,
+                u"there is no function %1() in this channel or its code "
+                "templates. Define it, or import its library."_s.arg(use.name));
+            warning.cause = warning.text; // One library has it for all channels.
             break;
+        }
         case In::Destinations:
             warn(ProblemKind::Destination, site,
                  u"no destination is named \"%1\". Names must match exactly."_s.arg(use.name));

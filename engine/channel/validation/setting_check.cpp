@@ -163,6 +163,9 @@ public:
                 location.field = problem.path;
             m_problems.push_back({problem.severity, ProblemKind::Setting, location,
                                   u"%1, %2"_s.arg(where, path), problem.text});
+            // A fork of OIE writes its own settings into each connector.
+            if (problem.text.endsWith(u"is unknown and has no effect."))
+                m_problems.back().cause = u"setting "_s + path;
         }
     }
 
