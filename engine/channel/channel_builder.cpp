@@ -96,8 +96,10 @@ public:
         m_compiled.waits = services.waits;
         m_compiled.attempts = services.attempts;
         m_compiled.scriptServices = services.scriptServices;
-        for (const ConnectorConfig &destination : config.destinations)
-            m_compiled.destinationNames.push_back({destination.metaDataId, destination.name});
+        for (const ConnectorConfig &destination : config.destinations) {
+            if (destination.enabled)
+                m_compiled.destinationNames.push_back({destination.metaDataId, destination.name});
+        }
     }
 
     ChannelBuild build()

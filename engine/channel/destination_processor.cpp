@@ -633,8 +633,7 @@ DestinationProcessor::Processed DestinationProcessor::queueUnsent()
     m_message.status = MessageStatus::Queued;
     m_message.responseMap.insert(
         responseMapKey(m_message.metaDataId),
-        Response{
-            MessageStatus::Queued, {}, u"Message queued successfully"_s, {}, ResponseCheck::None});
+        Response{MessageStatus::Queued, {}, u"Message queued successfully"_s, u""_s});
 
     WriteBatch batch = newBatch();
     storeBuilt(batch);
@@ -653,7 +652,7 @@ DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
         ? u"Message has been filtered"_s
         : u"Error converting message or evaluating filter/transformer"_s;
     m_message.responseMap.insert(responseMapKey(m_message.metaDataId),
-                                 Response{m_message.status, {}, reason, {}, ResponseCheck::None});
+                                 Response{m_message.status, {}, reason, u""_s});
 
     if (rejected && runOf(m_message).takenOver.contains(m_message.metaDataId)) {
         m_message.status = MessageStatus::Error;

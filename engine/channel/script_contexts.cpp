@@ -70,11 +70,11 @@ std::optional<Response> route(ConnectorHost &host, const Sender &sender, const Q
                               bool byId, RawMessage message)
 {
     const ChannelId id = byId ? target : host.channelIdByName(target);
-    if (id.isEmpty()) {
+    if (id.isEmpty() && !byId) {
         Response response = routingFailed(
             sender, target,
             {ErrorCode::NotFound, u"There is no channel named \"%1\""_s.arg(target)});
-        response.statusMessage.clear(); // As in OIE, this failure is explained in the message.
+        response.statusMessage = u""_s; // As in OIE, this failure is explained in the message.
         response.message = "Could not find channel to route to for channel name: "
             + target.toUtf8();
         return response;

@@ -45,6 +45,8 @@ Result<Response> Response::fromStored(const QByteArray &stored)
     Response response;
     response.status = *status;
     response.statusMessage = object.value(QLatin1String("statusMessage")).toString();
+    if (response.statusMessage.isEmpty()) // Scripts get null, as from a connector.
+        response.statusMessage.clear();
     response.error = object.value(QLatin1String("error")).toString();
     if (const QJsonValue base64 = object.value(QLatin1String("messageBase64")); base64.isString())
         response.message = QByteArray::fromBase64(base64.toString().toLatin1());

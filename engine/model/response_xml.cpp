@@ -13,9 +13,9 @@ QByteArray responseXml(const Response &response)
     };
     QByteArray xml = "<response>\n" + element("status", statusName(response.status).toLatin1());
     xml += element("message", response.message);
-    if (!response.error.isEmpty())
+    if (!response.error.isNull())
         xml += element("error", response.error.toUtf8());
-    if (!response.statusMessage.isEmpty())
+    if (!response.statusMessage.isNull())
         xml += element("statusMessage", response.statusMessage.toUtf8());
     return xml + "</response>";
 }

@@ -169,6 +169,7 @@ set(java_parts
     jdbc=jvm/jdbc.js
     probes=trace/probes.js
     differences=trace/differences.js
+    apiDifferences=trace/api_differences.js
     valueView=trace/value_view.js
     javaClasses=java/classes.js
     oiePackages=host/oie_packages.js

@@ -148,11 +148,23 @@ QString abandonmentText(ScriptThread::Overrun overrun)
     return reason + u". It could not be interrupted, and was abandoned."_s;
 }
 
-// Converts a script's result to text: XML as markup, null as "null".
+// In a preview, passes `value` to a function of trace/api_differences.js, which may leave a note.
+void checkAgainstOie(ScriptRealm &realm, const char *check, JSValueConst value)
+{
+    if (!traceOf(realm.host()))
+        return;
+    JSContext *context = realm.context();
+    const js::Owned probe(context, realm.host().global("__probe"));
+    const js::Owned checks(context, JS_GetPropertyStr(context, probe, "checks"));
+    const js::Owned result(context,
+                           JS_Invoke(context, checks, js::OwnedAtom(context, check), 1, &value));
+    if (result.isException()) // A note must not change the run. A halt is noticed again.
+        JS_FreeValue(context, JS_GetException(context));
+}
+
+// Converts a script's result as String() does, so an element without children gives its text.
 std::optional<QByteArray> resultText(JSContext *context, JSValueConst value)
 {
-    if (e4x::isXmlValue(value))
-        return e4x::xmlToText(context, value);
     QByteArray text;
     return js::toUtf8(context, value, text) ? std::optional(text) : std::nullopt;
 }
@@ -162,6 +174,30 @@ std::optional<QByteArray> outgoingResult(ScriptRealm &realm, JSValueConst value)
 {
     const auto convert = [&] { return outgoingText(realm.host(), value); };
     return e4x::isXmlValue(value) ? convert() : Tether::abandonable(convert);
+}
+
+// Like resultText(), but writes an object as JSON and an empty element as markup, where OIE would
+// lose their content.
+std::optional<QByteArray> returnedText(ScriptRealm &realm, JSValueConst value)
+{
+    checkAgainstOie(realm, "returnedText", value);
+    if (e4x::isXmlValue(value)) {
+        std::optional<QByteArray> text = resultText(realm.context(), value);
+        if (!text || !text->isEmpty())
+            return text;
+    }
+    return outgoingResult(realm, value);
+}
+
+// OIE calls Java's toString() on the result of a postprocessor, so 1 becomes "1.0".
+std::optional<QByteArray> postprocessorText(ScriptRealm &realm, JSValueConst result)
+{
+    if (JS_IsNumber(result)) {
+        const std::optional<Value> number = valueFromScript(realm.host(), result);
+        return number ? std::optional(number->toText().toUtf8()) : std::nullopt;
+    }
+    return e4x::isXmlValue(result) ? resultText(realm.context(), result)
+                                   : returnedText(realm, result);
 }
 
 // The serialized message as `msg`.
@@ -278,10 +314,14 @@ std::optional<std::optional<QByteArray>> optionalText(ScriptRealm &realm, JSValu
         e4x::noteDifference(realm.context(),
                             "OIE replaces the message with \"undefined\" if a preprocessor returns "
                             "nothing. Write return message.");
+    } else if (JS_IsUndefined(result)) {
+        e4x::noteDifference(realm.context(),
+                            "OIE makes the message \"undefined\" if this script returns nothing. "
+                            "Write return null.");
     }
     if (isAbsent(result))
         return std::optional<QByteArray>();
-    const std::optional<QByteArray> text = outgoingResult(realm, result);
+    const std::optional<QByteArray> text = returnedText(realm, result);
     return text ? std::optional(text) : std::nullopt;
 }
 
@@ -501,13 +541,15 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
             return std::nullopt;
         output.accepted = *accepted;
     }
-    host.setPhase("transformer");
+    if (!input.response)
+        host.setPhase("transformer");
     if (output.accepted && script && script->stepCount > 0
         && !runSteps(realm, functions, *script, output))
         return std::nullopt;
     const js::Owned outgoing(context, host.global(input.outboundTemplate ? "tmp" : "msg"));
     if (outgoing.isException())
         return std::nullopt;
+    checkAgainstOie(realm, "message", outgoing);
     if (input.outboundTemplate ? input.templateView : input.messageView)
         output.lazyMessage = e4x::xmlToLazyXml(outgoing);
     std::optional<QByteArray> text = output.lazyMessage ? QByteArray()
@@ -524,11 +566,16 @@ void setResponseVariables(ScriptRealm &realm, const Response &response)
 {
     JSContext *context = realm.context();
     Host &host = realm.host();
-    host.setGlobal("response", newResponseObject(context, response));
+    const auto textOrNull = [context](const QString &text) {
+        return text.isNull() ? JS_NULL : js::newString(context, text);
+    };
+    const JSValue object = newResponseObject(context, response);
+    if (!JS_IsException(object))
+        checkAgainstOie(realm, "response", object);
+    host.setGlobal("response", object);
     host.setGlobal("responseStatus", JS_DupValue(context, host.status(response.status)));
-    host.setGlobal("responseStatusMessage", js::newString(context, response.statusMessage));
-    host.setGlobal("responseErrorMessage",
-                   response.error.isEmpty() ? JS_NULL : js::newString(context, response.error));
+    host.setGlobal("responseStatusMessage", textOrNull(response.statusMessage));
+    host.setGlobal("responseErrorMessage", textOrNull(response.error));
 }
 
 std::optional<QString> responseText(ScriptRealm &realm, const char *name)
@@ -550,6 +597,7 @@ bool readResponseVariables(ScriptRealm &realm, Response &response, QString *stat
         return false;
     response.statusMessage = *statusMessage;
     response.error = *error;
+    checkAgainstOie(realm, "responseStatus", status);
     QString name = u"null"_s;
     if (const auto known = statusOf(status))
         name = statusName(*known);
@@ -558,7 +606,7 @@ bool readResponseVariables(ScriptRealm &realm, Response &response, QString *stat
     if (const auto known = statusFromName(name))
         response.status = *known;
     else if (statusText)
-        *statusText = name;
+        *statusText = name.isEmpty() ? u"empty text"_s : name;
     return true;
 }
 
@@ -604,6 +652,8 @@ ScriptOutcome<std::optional<Response>> QuickJsPool::runPostprocessor(ScriptId id
         id, context, ScriptStage::Postprocessor, "postprocessor",
         [](ScriptRealm &realm, const CompiledScript *,
            JSValueConst functions) -> std::optional<Output> {
+            checkAgainstOie(realm, "postprocessorChannelName",
+                            js::Owned(realm.context(), realm.host().global("channelName")));
             const js::Owned result(realm.context(), callFunction(realm, functions, 0));
             if (result.isException())
                 return std::nullopt;
@@ -611,12 +661,10 @@ ScriptOutcome<std::optional<Response>> QuickJsPool::runPostprocessor(ScriptId id
                 return Output();
             if (const Response *response = currentResponseOf(realm.context(), result))
                 return Output(*response);
-            const std::optional<Value> value = valueFromScript(realm.host(), result);
-            if (!value)
+            const std::optional<QByteArray> text = postprocessorText(realm, result);
+            if (!text)
                 return std::nullopt;
-            Response response;
-            response.message = value->toText().toUtf8();
-            return Output(response);
+            return Output(Response{MessageStatus::Sent, *text, u""_s, u""_s});
         });
 }
 
@@ -624,8 +672,15 @@ ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptC
                                                             const QByteArray &message,
                                                             ContentForm form)
 {
+    // OIE adds the destination set after this script.
+    ValueMap sourceMap = context.maps.source ? *context.maps.source : ValueMap();
+    sourceMap.remove(MapKey::destinationSet);
+    ScriptContext scope = context;
+    if (scope.maps.source)
+        scope.maps.source = &sourceMap;
+
     return run<QByteArray>(
-        id, context, ScriptStage::AttachmentHandler, "attachment",
+        id, scope, ScriptStage::AttachmentHandler, "attachment",
         [&](ScriptRealm &realm, const CompiledScript *,
             JSValueConst functions) -> std::optional<QByteArray> {
             realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
@@ -635,12 +690,12 @@ ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptC
             if (list.isException())
                 return std::nullopt;
             realm.host().setGlobal("mirth_attachments", JS_DupValue(realm.context(), list));
-            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-            if (result.isException()
+            const auto result = optionalText(realm, functions);
+            if (!result
                 || (context.extracted
                     && !readAttachmentList(realm.context(), list, *context.extracted)))
                 return std::nullopt;
-            return outgoingResult(realm, result);
+            return result->value_or(message);
         });
 }
 

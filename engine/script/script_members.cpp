@@ -132,6 +132,13 @@ const std::vector<Type> &types()
              {"getError", "()", "The error."},
              {"setError", "(text)", "Sets the error."},
          }},
+        {"ImmutableResponse",
+         {
+             {"getNewMessageStatus", "()", "Its status."},
+             {"getMessage", "()", "Its text."},
+             {"getStatusMessage", "()", "The status message."},
+             {"getError", "()", "The error."},
+         }},
         {"Reader",
          {
              {"readLine", "()", "The next line; null at the end."},

@@ -42,6 +42,7 @@ const Contexts inChannels{GlobalPreprocessor,
                           ResponseTransformer};
 const Contexts transformers{SourceFilterTransformer, DestinationFilterTransformer,
                             ResponseTransformer};
+const Contexts withFilter{SourceFilterTransformer, DestinationFilterTransformer};
 const Contexts withConnectorMessage{GlobalPreprocessor,      Preprocessor,
                                     SourceFilterTransformer, DestinationFilterTransformer,
                                     DestinationDispatcher,   ResponseTransformer};
@@ -103,7 +104,7 @@ const std::vector<Group> &groups()
              {"channelId", "", inChannels, "The channel's id."},
              {"channelName", "", inChannels, "The channel's name."},
              {"template", "", transformers, "The serialized outbound template, or null."},
-             {"phase", "", transformers, "phase[0] is filter or transformer."},
+             {"phase", "", withFilter, "phase[0] is filter or transformer."},
          }},
         {"Responses",
          {
@@ -488,7 +489,7 @@ QString typeOf(const Row &row)
     if (name == "message")
         return &row.contexts == &postprocessors ? u"Message"_s : u"String"_s;
     if (name == "response")
-        return u"Response"_s;
+        return &row.contexts == &onlyResponse ? u"ImmutableResponse"_s : u"Response"_s;
     if (name == "reader")
         return u"Reader"_s;
     return {};

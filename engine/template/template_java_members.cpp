@@ -26,8 +26,6 @@ QByteArrayView incompleteMethodsOf(const QByteArray &name)
 {
     if (name.endsWith(".DateTool"))
         return " get getDateFormat getValue toCalendar toLocalizedPattern ";
-    if (name.endsWith(".ImmutableConnectorMessage"))
-        return " getDestinationIdMap getDestinationNameMap ";
     if (name.endsWith(".ImmutableMessageContent"))
         return " isEncrypted ";
     if (name.endsWith(".Response"))

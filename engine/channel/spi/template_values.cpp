@@ -325,7 +325,7 @@ protected:
     std::optional<TemplateValue> property(const QByteArray &name) const override
     {
         const ConnectorMessage &m = m_message;
-        if (name == "MessageId" || name == "Id")
+        if (name == "MessageId")
             return TemplateValue(m.messageId);
         if (name == "MetaDataId")
             return TemplateValue(qint32(m.metaDataId));
@@ -366,9 +366,9 @@ protected:
             return TemplateValue(qint32(m.sendAttempts));
         if (name == "Status")
             return statusValue(status());
-        if (std::optional<TemplateValue> value = ofContent(name))
-            return value;
-        return ofMetaData(name);
+        if (name == "DestinationIdMap" || name == "DestinationNameMap")
+            return TemplateValue(); // OIE gives these only to scripts.
+        return ofContent(name);
     }
 
 private:
@@ -414,16 +414,6 @@ private:
         return std::nullopt;
     }
 
-    // Returns metadata extracted by the data type; missing values are empty.
-    std::optional<TemplateValue> ofMetaData(const QByteArray &name) const
-    {
-        if (name != "Source" && name != "Type" && name != "Version")
-            return std::nullopt;
-        const Value value = m_message.connectorMap.value(u"mirth_"_s
-                                                         + QString::fromLatin1(name.toLower()));
-        return TemplateValue(value.isNull() ? QString() : value.toText());
-    }
-
     const ConnectorMessage &m_message;
     const QString m_serverId;
 };
@@ -451,13 +441,18 @@ protected:
         if (name == "Status")
             return statusValue(m_response->status);
         if (name == "StatusMessage")
-            return TemplateValue(m_response->statusMessage);
+            return nullable(m_response->statusMessage);
         if (name == "Error")
-            return TemplateValue(m_response->error);
+            return nullable(m_response->error);
         return std::nullopt;
     }
 
 private:
+    static TemplateValue nullable(const QString &text)
+    {
+        return text.isNull() ? TemplateValue() : TemplateValue(text);
+    }
+
     std::shared_ptr<const Response> m_response;
 };
 

@@ -68,6 +68,7 @@ Response DatabaseWriter::send(const OutgoingMessage &message, std::stop_token st
                            count.error().message);
     }
     Response response;
+    response.error = u""_s; // Unlike after other sends, scripts do not get null in OIE.
     response.statusMessage = u"Database write success"_s;
     if (*count >= 0)
         response.statusMessage += u", %1 rows updated"_s.arg(*count);

@@ -205,13 +205,13 @@ private:
     {
         if (!m_tokens.is(next, ".") || !m_tokens.is(next + 2, "("))
             return;
-        const size_t end = m_tokens.closing(next + 2);
-        for (size_t i = next + 3; i < end; ++i) {
+        // Only the argument or an item of its array is a name, unlike the literal in msg['MSH'].
+        const bool isArray = m_tokens.is(next + 3, "[")
+            && m_tokens.skip(next + 3) == m_tokens.closing(next + 2);
+        const size_t open = isArray ? next + 3 : next + 2;
+        for (const size_t i : m_tokens.items(open)) {
             const auto destination = m_tokens.text(i);
-            const bool isAlone = (m_tokens.is(i - 1, "(") || m_tokens.is(i - 1, "[")
-                                  || m_tokens.is(i - 1, ","))
-                && (m_tokens.is(i + 1, ")") || m_tokens.is(i + 1, "]") || m_tokens.is(i + 1, ","));
-            if (destination && isAlone)
+            if (destination && (i + 1 == m_tokens.closing(open) || m_tokens.is(i + 1, ",")))
                 use(In::Destinations, *destination);
         }
     }

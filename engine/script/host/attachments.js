@@ -12,7 +12,22 @@ const {textArgument, flagArgument} = kit.api;
 const text = (value) => (value === null || value === undefined ? null : javaString(String(value)));
 const isText = (value) =>
     typeof value === 'string' || kindOfJava(value) === 'String' || value instanceof String;
+// Takes an argument that OIE needs as text, such as an ID or a type.
+const noteIfMissing = (value) => {
+    if (value === null || value === undefined)
+        kit.noteDifference?.('An argument of this attachment function is missing. OIE keeps or ' +
+                             'refuses null, and takes undefined as "undefined".');
+};
+const noteIfNoId = (id) => {
+    noteIfMissing(id);
+    if (typeof id === 'number')
+        kit.noteDifference?.('In OIE, the ID of an attachment must be text.');
+};
 const bytesOf = (content, charset) => {
+    noteIfMissing(content);
+    if (content instanceof String)
+        kit.noteDifference?.('OIE refuses a String object, such as a raw msg, as the content of ' +
+                             'an attachment. Convert it with String().');
     if (native.isBytes(content))
         return content;
     if (isText(content))
@@ -76,11 +91,17 @@ const current = () => {
 const isMessage = (value) =>
     typeof value === 'object' && value !== null && typeof value.getMessageId === 'function';
 // Most functions take a connector message, or a channel's id and a message's number.
-const addressed = (call) => (first, ...rest) =>
-    (isMessage(first) ? call(String(first.getChannelId()), Number(first.getMessageId()), ...rest)
-                      : call(String(first), Number(rest[0]), ...rest.slice(1)));
+const addressed = (call) => (first, ...rest) => {
+    if (isMessage(first))
+        return call(String(first.getChannelId()), Number(first.getMessageId()), ...rest);
+    noteIfMissing(first);
+    if (!kit.calls.isNumber(rest[0]) && !/^\d+$/.test(rest[0]))
+        kit.noteDifference?.('In OIE, the ID of a message must be a number.');
+    return call(String(first), Number(rest[0]), ...rest.slice(1));
+};
 
 const read = (channel, message, id, decode) => {
+    noteIfNoId(id);
     const found = native.readAttachment(channel, message, String(id));
     if (found === null)
         return null;
@@ -91,6 +112,7 @@ const read = (channel, message, id, decode) => {
 const store = (channel, message, attachment) => {
     const type = attachment.getType();
     const content = attachment.getContent();
+    noteIfMissing(type);
     native.storeAttachment(channel, message, String(attachment.getId()),
                            type === null ? '' : String(type),
                            content === null ? native.bytes('') : content);
@@ -132,6 +154,7 @@ const AttachmentUtil = Object.freeze({
     // (…, attachment, encode) or (…, id, content, type, encode)
     updateAttachment: addressed((channel, message, first, ...rest) => {
         const isWhole = first instanceof Attachment;
+        noteIfNoId(first);
         const [content, type, encode] =
             isWhole ? [first.getContent(), first.getType(), rest[0]] : rest;
         return store(
@@ -167,8 +190,8 @@ const names = {
     // These functions accept any value as a flag.
     getAttachments: (decode) => AttachmentUtil.getMessageAttachments(current(), !!decode),
     getAttachmentIds: (...args) =>
-        (args.length > 0 ? AttachmentUtil.getMessageAttachmentIds(...args)
-                         : AttachmentUtil.getMessageAttachmentIds(current())),
+        (args.length === 2 ? AttachmentUtil.getMessageAttachmentIds(...args)
+                           : AttachmentUtil.getMessageAttachmentIds(current())),
     // (id, decode) or (channelId, messageId, id, decode)
     getAttachment: (...args) =>
         (args.length > 2 ? AttachmentUtil.getMessageAttachment(...withFlagAt(3, args))

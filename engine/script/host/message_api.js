@@ -49,6 +49,16 @@ const destinationMaps = (pairsOf) => {
     };
 };
 
+const connectorsOf = (message) => Array.from(message.getConnectorMessages().values(),
+                                             (each) => [each.connectorName, each.metaDataId]);
+// A postprocessor gets the connectors that its message has passed, including the source.
+const currentConnectors = () => {
+    const {message} = kit.base.globalThis;
+    return messagePrototype.isPrototypeOf(message)
+        ? connectorsOf(message)
+        : kit.pairs(native.destinations()).map(({key, value}) => [key, value]);
+};
+
 const contentProperties = {
     RAW: 'raw',
     PROCESSED_RAW: 'processedRaw',
@@ -67,7 +77,7 @@ function getMessageContent(type) {
 }
 define(connectorMessagePrototype, {
     getServerId,
-    ...destinationMaps(() => kit.pairs(native.destinations()).map(({key, value}) => [key, value])),
+    ...destinationMaps(currentConnectors),
 });
 api.addProperties(connectorMessagePrototype);
 define(connectorMessagePrototype, {getMessageContent, getContent: getMessageContent});
@@ -79,12 +89,12 @@ define(messagePrototype, {
     getImportChannelId: () => null,
     getAttachments: () => listOf([]),
     toString() { return 'message ' + this.getMessageId(); },
-    ...destinationMaps((message) => Array.from(message.getConnectorMessages().values(),
-                                               (each) => [each.connectorName, each.metaDataId])),
+    ...destinationMaps(connectorsOf),
 });
 api.nameClass('ImmutableMessage', api.addProperties(messagePrototype));
 
 // The `response` of a response transformer is an ImmutableResponse in OIE and a Response here.
+// trace/api_differences.js notes the members that only one of them has.
 define(Response.prototype, {
     getNewMessageStatus() { return this.getStatus(); },
     equals(other) {
@@ -95,9 +105,10 @@ define(Response.prototype, {
 });
 api.checkMethods('Response', api.addProperties(Response.prototype));
 const statusPrototype = api.nameClass('Status', Object.getPrototypeOf(native.Status.SENT));
-for (const [prototype, names] of [
-         [statusPrototype, ['name', 'toString']], [Response.prototype, ['toString']],
-         [connectorMessagePrototype, ['toString']], [messagePrototype, ['toString']]]) {
+for (const [prototype,
+            names] of [[statusPrototype, ['name', 'toString']], [Response.prototype, ['toString']],
+                       [connectorMessagePrototype, ['toString']], [messagePrototype, ['toString']],
+                       [native.mapPrototype, ['toString']]]) {
     const plainText = prototype.toString;
     define(prototype, {[Symbol.toPrimitive]: plainText});
     for (const name of names)
@@ -118,6 +129,8 @@ define(native.mapPrototype, {
         return typeof other?.entrySet === 'function' && asHashMap(this).equals(asHashMap(other));
     },
     hashCode() { return asHashMap(this).hashCode(); },
+    clone() { return asHashMap(this); },
+    getInstance() { return this; },
 });
 
 const inheritsFrom = (prototype) => ({isInstance: (value) => prototype.isPrototypeOf(value)});

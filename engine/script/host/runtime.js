@@ -312,7 +312,8 @@ const kindOf = (value) => {
 
 // Serializes `msg` or `tmp` after a transformer.
 const outgoing = (value) => {
-    if (typeof value === 'object' && value !== null && !isJava(value) && kindOf(value) === '')
+    if (typeof value === 'object' && value !== null && !isJava(value) && kindOf(value) === ''
+        && !(value instanceof native.Response))
         return JSON.stringify(value, kit.jsonObserver);
     return String(value);
 };
@@ -355,7 +356,7 @@ return {
                         .filter((item) => item !== null && item !== undefined)
                         .map((item) =>
                                  (item instanceof RawMessage || item instanceof JavaBytes ? item
-                                      : isXml(item) ? item.toXMLString()
+                                      : isXml(item) ? String(item) || item.toXMLString()
                                                     : outgoing(item)))
                         .filter((item) => item !== '')
                         .map((item) =>

@@ -179,19 +179,21 @@ const __steps = Object.freeze({
 });
 
 const responseOf = (status) => (message) => new native.Response(status, message);
-const asId = (value) => {
-    if (typeof value === 'number' || ['Integer', 'Long', 'Double'].includes(kindOfJava(value)))
-        return Number(value);
-    return native.destinationId(String(value));
-};
+const unknownId = -1;
+const asId = (value) =>
+    (kit.calls.isNumber(value) ? Math.trunc(Number(value)) : native.destinationId(String(value)));
+const isObject = (value) => typeof value === 'object' && value !== null && !isJava(value)
+    && !(value instanceof String) && !(value instanceof Number);
+const isList = (value) => isObject(value) && typeof value[Symbol.iterator] === 'function';
+// Takes a metadata ID or a name, or a list of them.
 const asIds = (values) => {
-    if (values === null || values === undefined)
-        return [];
-    const list = typeof values !== 'string' && typeof values === 'object' && !isJava(values)
-            && typeof values[Symbol.iterator] === 'function'
-        ? Array.from(values)
-        : [values];
-    return list.map(asId);
+    const isCollection =
+        isList(values) && (Array.isArray(values) || typeof values.iterator === 'function');
+    if (values === null || (isObject(values) && !isCollection))
+        kit.noteDifference?.('In OIE, destinationSet takes only a name, an ID, a JavaScript array '
+                             +
+                             'or a Java collection.');
+    return isList(values) ? Array.from(values, asId) : [asId(values)];
 };
 const keepDestinations = (keep) => {
     const now = native.destinationSet();
@@ -207,6 +209,15 @@ const destinationSet = Object.freeze(checkMethods('DestinationSet', {
     },
     removeAllExcept(values) {
         const ids = asIds(values);
+        const hasUnknownName =
+            (isList(values) || !kit.calls.isNumber(values)) && ids.includes(unknownId);
+        if (hasUnknownName) { // The name may come from the message, so it is not quoted.
+            native.warn(
+                'destinationSet.removeAllExcept() got a name that no enabled destination has.');
+            if (!isList(values))
+                kit.noteDifference?.('Given an unknown name, removeAllExcept() keeps every ' +
+                                     'destination in OIE, and none here. Pass an array.');
+        }
         return keepDestinations((id) => ids.includes(id));
     },
     removeAll() { return keepDestinations(() => false); },
@@ -256,9 +267,15 @@ class RawMessage {
 }
 Object.freeze(addProperties(checkMethods('RawMessage', RawMessage.prototype)));
 
-const route = (byId) => (channel, content, sourceMap) => native.route(
-    byId, String(channel),
-    partsOf(content instanceof RawMessage ? content : new RawMessage(content, null, sourceMap)));
+const route = (byId) => (channel, content, sourceMap) => {
+    if (sourceMap !== undefined)
+        kit.noteDifference?.('In OIE, router takes a source map only within a RawMessage.');
+    if ((channel === null && !byId) || content === null || content === undefined)
+        kit.noteDifference?.('In OIE, router fails on null, and sends undefined as "undefined".');
+    const message =
+        content instanceof RawMessage ? content : new RawMessage(content, null, sourceMap);
+    return native.route(byId, String(channel), partsOf(message));
+};
 const router = Object.freeze(
     checkMethods('VMRouter', {routeMessage: route(false), routeMessageByChannelId: route(true)}));
 const alerts = Object.freeze(

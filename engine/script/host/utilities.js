@@ -329,12 +329,12 @@ const NCPDPUtil = Object.freeze({
     },
 });
 
-const contextFactory = Object.freeze(api.checkMethods('ContextFactory', {
+const contextFactory = Object.freeze(api.addProperties(api.checkMethods('ContextFactory', {
     getResourceIds: () => javaClass('java.util.HashSet')(),
     getClassLoader: () => (native.usesJvm() ? kit.jvm().classLoader()
                                             : api.unsupported('ContextFactory.getClassLoader', [],
                                                               'it needs the JVM')),
-}));
+})));
 
 return {
     contextFactory,

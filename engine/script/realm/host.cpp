@@ -372,8 +372,7 @@ void Host::defineGlobals(const HostRun &run)
 
 void Host::setPhase(const char *phase)
 {
-    if (run()->stage != ScriptStage::ResponseTransformer)
-        run()->loggerName = phase;
+    run()->loggerName = phase;
     const JSValue array = JS_NewArray(m_context);
     JS_DefinePropertyValueUint32(m_context, array, 0, JS_NewString(m_context, phase),
                                  JS_PROP_C_W_E);

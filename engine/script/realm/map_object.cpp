@@ -346,12 +346,19 @@ bool isTextKey(JSValueConst key)
     return JS_IsString(key) || (javaBox(key, kind, primitive) && kind == JavaKind::String);
 }
 
+// OIE's global maps take a String, to which Rhino converts anything but null, such as a field.
+bool isKeyOf(MapKind kind, JSValueConst key)
+{
+    const bool isGlobal = kind == MapKind::Global || kind == MapKind::GlobalChannel;
+    return isTextKey(key) || (isGlobal && !JS_IsNull(key));
+}
+
 JSValue mapGet(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
 {
     MapObject *object = mapObject(context, self);
     if (!object)
         return JS_EXCEPTION;
-    if (argc < 1 || !isTextKey(argv[0]))
+    if (argc < 1 || !isKeyOf(object->kind, argv[0]))
         return JS_NULL;
     QString key;
     if (!js::toQString(context, argv[0], key))
@@ -359,14 +366,14 @@ JSValue mapGet(JSContext *context, JSValueConst self, int argc, JSValueConst *ar
     return MapAccess(context, *object).lookUp(key);
 }
 
-// Numeric keys are converted to strings. Other non-string keys are rejected.
-bool writableKey(JSContext *context, JSValueConst value, QString &key)
+// Numeric keys are converted to strings. Others that the map does not take are rejected.
+bool writableKey(JSContext *context, MapKind map, JSValueConst value, QString &key)
 {
     JavaKind kind;
     JSValueConst primitive;
     const bool isNumber = JS_IsNumber(value)
         || (javaBox(value, kind, primitive) && kind != JavaKind::Boolean);
-    if (!isNumber && !isTextKey(value)) {
+    if (!isNumber && !isKeyOf(map, value)) {
         throwJava(context, "java.lang.ClassCastException", u"a map's key must be a string"_s);
         return false;
     }
@@ -377,7 +384,7 @@ JSValue mapPut(JSContext *context, JSValueConst self, int argc, JSValueConst *ar
 {
     MapObject *object = mapObject(context, self);
     QString key;
-    if (!object || !writableKey(context, argc > 0 ? argv[0] : JS_UNDEFINED, key))
+    if (!object || !writableKey(context, object->kind, argc > 0 ? argv[0] : JS_UNDEFINED, key))
         return JS_EXCEPTION;
     return MapAccess(context, *object).put(key, argc > 1 ? argv[1] : JS_UNDEFINED);
 }
@@ -387,7 +394,7 @@ JSValue mapRemove(JSContext *context, JSValueConst self, int argc, JSValueConst 
     MapObject *object = mapObject(context, self);
     if (!object)
         return JS_EXCEPTION;
-    if (argc < 1 || !isTextKey(argv[0]))
+    if (argc < 1 || !isKeyOf(object->kind, argv[0]))
         return JS_NULL;
     QString key;
     if (!js::toQString(context, argv[0], key))
@@ -400,7 +407,7 @@ JSValue mapContainsKey(JSContext *context, JSValueConst self, int argc, JSValueC
     MapObject *object = mapObject(context, self);
     if (!object)
         return JS_EXCEPTION;
-    if (argc < 1 || !isTextKey(argv[0]))
+    if (argc < 1 || !isKeyOf(object->kind, argv[0]))
         return JS_FALSE;
     QString key;
     if (!js::toQString(context, argv[0], key))
@@ -631,13 +638,13 @@ JSValue shortForm(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     MapAccess map(context, MapKind(kind));
     if (argc > 1) {
         QString key;
-        if (!writableKey(context, argv[0], key))
+        if (!writableKey(context, MapKind(kind), argv[0], key))
             return JS_EXCEPTION;
         return map.exists()
             ? map.put(key, argv[1])
             : JS_ThrowReferenceError(context, "this map is not available in this context");
     }
-    if (argc < 1 || !isTextKey(argv[0]))
+    if (argc < 1 || !isKeyOf(MapKind(kind), argv[0]))
         return JS_NULL;
     QString key;
     if (!js::toQString(context, argv[0], key))
@@ -649,16 +656,16 @@ JSValue shortForm(JSContext *context, JSValueConst, int argc, JSValueConst *argv
 JSValue anyMap(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     QString key;
-    if (argc > 0 && isTextKey(argv[0]) && !js::toQString(context, argv[0], key))
+    if (argc > 0 && !JS_IsNull(argv[0]) && !js::toQString(context, argv[0], key))
         return JS_EXCEPTION;
-    if (argc > 0 && isTextKey(argv[0])) {
+    if (argc > 0 && !JS_IsNull(argv[0])) {
         constexpr MapKind order[] = {
             MapKind::Response,      MapKind::Connector, MapKind::Channel,      MapKind::Source,
             MapKind::GlobalChannel, MapKind::Global,    MapKind::Configuration};
         for (const MapKind kind : order) {
             MapAccess map(context, kind);
             const QString name = map.exists() ? map.resolved(key) : key;
-            if (map.exists() && map.contains(name))
+            if (map.exists() && map.contains(name) && isKeyOf(kind, argv[0]))
                 return map.get(name);
         }
         Host &host = Host::of(context);

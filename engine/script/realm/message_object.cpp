@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/message.h"
 #include "engine/model/response_xml.h"
+#include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
@@ -149,12 +150,34 @@ JSValue connectorMap(JSContext *context, const ConnectorMessage &message, MapKin
     Host &host = Host::of(context);
     if (host.run()->context->connectorMessage == &message && !JS_IsUndefined(host.map(kind)))
         return JS_DupValue(context, host.map(kind));
+    // In a postprocessor, the source has the responses of all destinations.
+    const ScriptContext &run = *host.run()->context;
+    if (kind == MapKind::Response && run.message && run.maps.response && message.isSource()) {
+        storeLiveValues(host, LiveValues::Keep);
+        return newMapView(context, *run.maps.response);
+    }
     return newMapView(context, values);
 }
 
 JSValue errorText(JSContext *context, const QString &text)
 {
     return text.isEmpty() ? JS_NULL : newJavaString(context, text.toUtf8());
+}
+
+// While it sends a message, OIE calls it QUEUED, and has not counted the attempt yet.
+bool isBeingSent(JSContext *context, const ConnectorMessage &message)
+{
+    const HostRun &run = *Host::of(context).run();
+    return run.stage == ScriptStage::Writer && run.context->connectorMessage == &message
+        && message.sendAttempts > 0;
+}
+
+MessageStatus statusForScript(JSContext *context, const View &view)
+{
+    if (view.merged)
+        e4x::noteDifference(context, "In OIE, the merged connector message has no status.");
+    return isBeingSent(context, *view.connectorMessage) ? MessageStatus::Queued
+                                                        : view.connectorMessage->status;
 }
 
 JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int item)
@@ -178,10 +201,17 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     case Item::MessageId: return JS_NewInt64(context, m.messageId);
     case Item::MetaDataId: return JS_NewInt32(context, m.metaDataId);
     case Item::ChannelId: return newJavaString(context, m.channelId.toUtf8());
-    case Item::ChannelName: return newJavaString(context, m.channelName.toUtf8());
-    case Item::ConnectorName: return newJavaString(context, m.connectorName.toUtf8());
-    case Item::Status: return JS_DupValue(context, Host::of(context).status(m.status));
-    case Item::SendAttempts: return JS_NewInt32(context, m.sendAttempts);
+    case Item::ChannelName:
+        if (v->merged)
+            e4x::noteDifference(context,
+                                "In OIE, the merged connector message has no channel name.");
+        return newJavaString(context, m.channelName.toUtf8());
+    case Item::ConnectorName:
+        return v->merged ? JS_NULL : newJavaString(context, m.connectorName.toUtf8());
+    case Item::Status:
+        return JS_DupValue(context, Host::of(context).status(statusForScript(context, *v)));
+    case Item::SendAttempts:
+        return JS_NewInt32(context, m.sendAttempts - (isBeingSent(context, m) ? 1 : 0));
     case Item::OrderId: return javaInteger(context, m.orderId);
     case Item::ChainId: return javaInteger(context, m.chainId);
     case Item::ReceivedDate: return calendar(context, m.receivedDate);
@@ -208,9 +238,15 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     case Item::ConnectorMap: return connectorMap(context, m, MapKind::Connector, m.connectorMap);
     case Item::ChannelMap: return connectorMap(context, m, MapKind::Channel, m.channelMap);
     case Item::ResponseMap: return connectorMap(context, m, MapKind::Response, m.responseMap);
-    case Item::ProcessingError: return errorText(context, m.processingError);
+    case Item::ProcessingError: // In OIE, this includes the error of a response transformer.
+        return errorText(context,
+                         m.processingError.isEmpty() && !m.isSource() ? m.responseError
+                                                                      : m.processingError);
     case Item::PostprocessorError: return errorText(context, m.postprocessorError);
-    case Item::ResponseError: return errorText(context, m.responseError);
+    case Item::ResponseError:
+        if (!m.isSource() && !m.responseError.isEmpty())
+            e4x::noteDifference(context, "OIE has this error only in getProcessingError().");
+        return errorText(context, m.responseError);
     case Item::ErrorCode: return javaInteger(context, m.errorCode());
     }
     return JS_UNDEFINED;
@@ -222,9 +258,10 @@ JSValue connectorMessageToString(JSContext *context, JSValueConst self, int, JSV
     if (!v)
         return JS_EXCEPTION;
     const ConnectorMessage &m = *v->connectorMessage;
-    return js::newString(
-        context,
-        u"message %1-%2 (%3)"_s.arg(m.messageId).arg(m.metaDataId).arg(statusName(m.status)));
+    return js::newString(context,
+                         u"message %1-%2 (%3)"_s.arg(m.messageId)
+                             .arg(m.metaDataId)
+                             .arg(statusName(statusForScript(context, *v))));
 }
 
 struct Getter

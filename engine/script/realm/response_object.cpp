@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/realm/response_object.h"
 
+#include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
-#include "engine/text/byte_order_mark.h"
 
 #include <array>
 
@@ -33,7 +33,6 @@ const ResponseClasses &responseClasses()
 struct ResponseObject
 {
     Response response;
-    bool errorIsNull = false; // The script set the error to null rather than to a string.
     FetchResponse fetch = {}; // Set while `response` is a stand-in.
     bool lacksStatus = false; // The script has given it none, so it counts as SENT.
 
@@ -60,6 +59,22 @@ ResponseObject *objectOf(JSContext *context, JSValueConst self)
     return static_cast<ResponseObject *>(JS_GetOpaque2(context, self, responseClasses().response));
 }
 
+// OIE's connectors leave an unused text null, and its constructors leave it empty. Scripts can
+// tell, because an empty Java string counts as true. A null QString stands for null.
+JSValue javaStringOrNull(JSContext *context, const QString &text)
+{
+    return text.isNull() ? JS_NULL : newJavaString(context, text.toUtf8());
+}
+
+void noteMissingStatus(JSContext *context, const ResponseObject &object)
+{
+    if (object.lacksStatus) {
+        e4x::noteDifference(context,
+                            "In OIE, a Response that is made without a status is not "
+                            "SENT, and its getStatus() fails. Give it a status.");
+    }
+}
+
 enum ResponseField { FieldStatus, FieldMessage, FieldStatusMessage, FieldError };
 
 JSValue getField(JSContext *context, JSValueConst self, int field)
@@ -68,17 +83,13 @@ JSValue getField(JSContext *context, JSValueConst self, int field)
     if (!object || !object->settle(context, ResponseUse::Read))
         return JS_EXCEPTION;
     const Response *response = &object->response;
-    if (field == FieldStatus && object->lacksStatus) {
-        e4x::noteDifference(context,
-                            "In OIE, a Response that is made without a status is not "
-                            "SENT, and its getStatus() fails. Give it a status.");
-    }
+    if (field == FieldStatus)
+        noteMissingStatus(context, *object);
     switch (field) {
     case FieldStatus: return JS_DupValue(context, Host::of(context).status(response->status));
     case FieldMessage: return newJavaString(context, response->message);
-    case FieldStatusMessage: return newJavaString(context, response->statusMessage.toUtf8());
-    default:
-        return object->errorIsNull ? JS_NULL : newJavaString(context, response->error.toUtf8());
+    case FieldStatusMessage: return javaStringOrNull(context, response->statusMessage);
+    default: return javaStringOrNull(context, response->error);
     }
 }
 
@@ -110,22 +121,21 @@ bool assignText(JSContext *context, QByteArray &text, JSValueConst value)
     return js::toUtf8(context, value, text);
 }
 
+bool assignNullableText(JSContext *context, QString &text, JSValueConst value)
+{
+    if (!JS_IsNull(value) && !JS_IsUndefined(value))
+        return js::toQString(context, value, text);
+    text = JS_IsNull(value) ? QString() : u""_s;
+    return true;
+}
+
 bool assignField(JSContext *context, Response &response, int field, JSValueConst value)
 {
-    QByteArray text;
     switch (field) {
     case FieldStatus: return assignStatus(context, response.status, value);
     case FieldMessage: return assignText(context, response.message, value);
-    case FieldStatusMessage:
-        if (!assignText(context, text, value))
-            return false;
-        response.statusMessage = stringWithByteOrderMark(text);
-        return true;
-    default:
-        if (!assignText(context, text, value))
-            return false;
-        response.error = stringWithByteOrderMark(text);
-        return true;
+    case FieldStatusMessage: return assignNullableText(context, response.statusMessage, value);
+    default: return assignNullableText(context, response.error, value);
     }
 }
 
@@ -135,8 +145,6 @@ JSValue setField(JSContext *context, JSValueConst self, JSValueConst value, int 
     if (!object || !object->settle(context, ResponseUse::Read)
         || !assignField(context, object->response, field, value))
         return JS_EXCEPTION;
-    if (field == FieldError)
-        object->errorIsNull = JS_IsNull(value);
     if (field == FieldStatus)
         object->lacksStatus = false;
     return JS_UNDEFINED;
@@ -159,6 +167,7 @@ JSValue responseToString(JSContext *context, JSValueConst self, int, JSValueCons
         return JS_EXCEPTION;
     (void)object->settle(context, ResponseUse::Passed);
     const Response *response = &object->response;
+    noteMissingStatus(context, *object);
     QString text = statusName(response->status);
     if (!response->statusMessage.isEmpty())
         text += QLatin1String(": ") + response->statusMessage;
@@ -169,7 +178,7 @@ JSValue responseToString(JSContext *context, JSValueConst self, int, JSValueCons
 // counts as SENT.
 JSValue constructResponse(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    Response response;
+    Response response{MessageStatus::Sent, {}, u""_s, u""_s};
     int index = 0;
     if (argc > 0 && (argc > 1 || statusOf(argv[0]))) {
         if (!JS_IsNull(argv[0]) && !JS_IsUndefined(argv[0])
@@ -186,7 +195,6 @@ JSValue constructResponse(JSContext *context, JSValueConst, int argc, JSValueCon
     const JSValue object = newResponseObject(context, response);
     if (JS_IsException(object))
         return object;
-    objectOf(context, object)->errorIsNull = argc > 3 && JS_IsNull(argv[3]);
     objectOf(context, object)->lacksStatus = argc == 0 || (argc == 1 && !statusOf(argv[0]));
     return object;
 }

@@ -23,13 +23,15 @@ const watchGetter = (holder, name, get, text) => defineProperty(holder, name, {
     }
 });
 // A script that reads a method without calling it is testing for it, as in `if (!''.at)`. It has
-// another way for OIE, so its calls leave no note.
-const watchMethod = (holder, name, text, isMissingIn) => {
+// another way for OIE, so its calls leave no note. `noteFor` takes the object and the arguments of
+// a call, and returns a note or null.
+const watchCalls = (holder, name, noteFor) => {
     const method = holder[name];
     let unusedReads = 0;
     const noting = function(...args) {
         unusedReads = Math.max(0, unusedReads - 1);
-        if (unusedReads === 0 && this !== undefined && isMissingIn(this))
+        const text = unusedReads === 0 && this !== undefined ? noteFor(this, args) : null;
+        if (text !== null)
             noteDifference(text);
         return apply(method, this, args.map(kit.userPattern));
     };
@@ -57,7 +59,7 @@ const watch = (holder, owner, advice, isMissingIn = () => true) => {
             if (get)
                 watchGetter(holder, name, get, text(''));
             else if (typeof holder[name] === 'function')
-                watchMethod(holder, name, text('()'), isMissingIn);
+                watchCalls(holder, name, (object) => (isMissingIn(object) ? text('()') : null));
         }
     }
 };
@@ -94,11 +96,6 @@ watch(Object, 'Object', {
     hasOwn: 'Use hasOwnProperty()',
 });
 watch(Map, 'Map', {groupBy: 'Fill a map in a loop'});
-watch(native.mapPrototype, 'the global maps', {
-    'containsValue entrySet getOrDefault isEmpty keySet size values':
-        'Keep a java.util.HashMap in the map instead'
-},
-      native.isSharedMap);
 watch(native.connectorMessagePrototype, 'connectorMessage',
       {'chainId errorCode getChainId getErrorCode getOrderId getSent orderId sent': 'Remove it'});
 
@@ -159,6 +156,7 @@ const isJavaCollection = (value) => typeof value === 'object' && value !== null
     && typeof value.iterator === 'function';
 
 return {
+    checks: native.part('apiDifferences')(kit, trace, watchCalls),
     each: (value) => (trace.isXmlList(value) ? watchedItems(value) : __e4x.values(value)),
     iterable(value) {
         if (isXml(value))

@@ -110,6 +110,7 @@ const __probe = {
     element: trace.beginElement,
     reach: trace.reachStatement,
     loop() {},
+    checks: Object.freeze(differences.checks),
     each: differences.each,
     iterable: differences.iterable,
     itemOfPredicate: differences.itemOfPredicate,

@@ -71,7 +71,8 @@ void TestTemplateText::renders_data()
     row("${maps.get('key')} ${maps.key} ${maps}x",
         "channel channel com.mirth.connect.util.ValueReplacer.MapToolx");
     row("${maps.maps} ${maps.get('nope')}", "a variable ${maps.get('nope')}");
-    row("${message.source}/${message.type}/${message.id}", "SENDFAC//42");
+    row("${message.source}/${message.type}/${message.id}",
+        "${message.source}/${message.type}/${message.id}");
     row("${message.encodedData.length()} ${message.getEncodedData().toLowerCase()}", "3 enc");
     row("${HASH}", "0e2949889231a1675ea2ba36dc38c797f061931418fff197c0dde33f1db33329");
     row("${UUID.length()} ${SYSTIME.length()} ${originalFilename.endsWith('.dat')}", "36 13 true");

@@ -299,7 +299,7 @@ void TestChannelCheck::finds_data()
     row("a template that cannot work", destinationSetting(0, "properties/template", "${mrn} #end"),
         {"Warning Property 1 Properties template:0"}, "it fails for every message");
     for (const char *call :
-         {"$date.format('y', $mrn, $mrn)", "#if($mrn.chars())#end", "$message.destinationIdMap",
+         {"$date.format('y', $mrn, $mrn)", "#if($mrn.chars())#end",
           "$date.calendar.time.toGMTString()", "$mrn.replaceAll('(', '')", "#parse('other.vm')"})
         row(call, destinationSetting(0, "properties/template", call),
             {"Warning Property 1 Properties template:0"}, "Template: ");

@@ -87,7 +87,7 @@ private Q_SLOTS:
             "var all = '', l; while ((l = reader.readLine()) != null) all += l + ';'; return all;",
             "a\nb\n", "a;b;");
         row("XML is returned as its text",
-            "var l = reader.readLine(); return l == null ? null : <m>{l}</m>;", "a", "<m>a</m>");
+            "var l = reader.readLine(); return l == null ? null : <m>{l}</m>;", "a", "a");
         row("variables of one run are gone in the next",
             "var seen = typeof kept; kept = 1; return reader.readLine() == null ? null : seen;",
             "a\nb", "undefined|undefined");

@@ -452,7 +452,8 @@ private Q_SLOTS:
     void namespaceDeclarations_data()
     {
         columns();
-        row("return <z:a xmlns:z='z' xmlns:b='b'/>", "<z:a xmlns:z=\"z\" xmlns:b=\"b\"/>");
+        row("return <z:a xmlns:z='z' xmlns:b='b'/>.toXMLString()",
+            "<z:a xmlns:z=\"z\" xmlns:b=\"b\"/>");
         row("return <r><z:a xmlns:z='z' xmlns:b='b'/></r>",
             "<r><z:a xmlns:b=\"b\" xmlns:z=\"z\"/></r>");
         row("return <a xmlns='a'><b xmlns='a'/></a>", "<a xmlns=\"a\"><b/></a>");

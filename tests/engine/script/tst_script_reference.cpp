@@ -140,7 +140,8 @@ private Q_SLOTS:
         row(transformer, "XML", "XML.prototype"); // x[name] would be the children of that name
         row(transformer, "ConnectorMessage", "connectorMessage");
         row(CodeContext::Postprocessor, "Message", "message");
-        row(CodeContext::ResponseTransformer, "Response", "response");
+        row(CodeContext::ResponseTransformer, "ImmutableResponse", "response");
+        row(CodeContext::Postprocessor, "Response", "new Response(SENT, '')");
         row(CodeContext::Batch, "Reader", "reader");
         for (const char *value : {"'x'", "[]", "Math", "JSON", "Object"})
             row(transformer, *value == '\'' ? "String" : *value == '[' ? "Array" : value, value);

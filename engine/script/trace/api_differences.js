@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Notes where the maps, the variables in scope and the results of scripts differ from OIE's.
+// Loaded by differences.js. tests/tools/script_table compares all of this with OIE.
+(function(kit, trace, watchCalls) {
+'use strict';
+
+const {native, base, define, isXml, javaTag} = kit;
+const {Array, Object, Reflect} = kit.builtIns;
+const {globalThis} = base;
+const {isCalledByScript, noteDifference} = trace;
+
+// Maps
+
+// The overloads in OIE. A letter is a parameter: k is a key, w a key that may be added, v a value,
+// f a function and m a map.
+const mapMethods = kit.calls.signaturesOf({
+    'clear entrySet hashCode isEmpty keySet size toString values': '',
+    'containsKey containsValue get': 'k',
+    remove: 'k kv',
+    getOrDefault: 'kv',
+    replace: 'kv kvv',
+    'put putIfAbsent': 'wv',
+    'compute computeIfAbsent': 'wf',
+    computeIfPresent: 'kf',
+    merge: 'wvf',
+    'forEach replaceAll': 'f',
+    putAll: 'm',
+    equals: 'v',
+});
+const globalMapMethods = kit.calls.signaturesOf({
+    'clear clearSync getInstance getVariables hashCode toString': '',
+    'containsKey containsKeySync get getSync lock remove removeSync unlock': 'k',
+    'put putSync': 'kv',
+    'putAll putAllSync': 'm',
+    equals: 'v',
+});
+const isChange = (method) => /^(clear|compute|merge|put|remove|replace)/.test(method);
+const isText = (value) => typeof value === 'string' || native.kindOfJava(value) === 'String';
+const isObject = (value) =>
+    typeof value === 'object' && value !== null && !native.isJava(value) && !isXml(value);
+
+const fitsParameter = (map, method, letter, value) => {
+    switch (letter) {
+    case 'k': return value !== null || !native.isSharedMap(map);
+    case 'w': return isText(value) || (method === 'put' && map !== globalThis.connectorMap);
+    case 'f': return typeof value === 'function' && !isXml(value);
+    case 'm': return isObject(value) && !Array.isArray(value);
+    default:
+        if (method === 'equals')
+            return !isObject(value) || typeof value.entrySet === 'function';
+        return method.startsWith('put')
+            || (value !== undefined && (value !== null || method !== 'merge'));
+    }
+};
+
+// Returns the note for a call, or null.
+const differenceOfCall = (map, method, args) => {
+    const isGlobal = native.isSharedMap(map);
+    const isClone = method === 'clone' && map === globalThis.connectorMap;
+    const overloads = isClone ? '' : (isGlobal ? globalMapMethods : mapMethods)[method];
+    if (overloads === undefined && isGlobal)
+        return `OIE has no ${
+            method}() for the global maps. Keep a java.util.HashMap in the map instead.`;
+    if (overloads === undefined || (method === 'getInstance' && map !== globalThis.globalMap))
+        return `OIE has no ${method}() for this map.`;
+
+    const parameters = overloads.split(' ').find((each) => each.length === args.length);
+    if (parameters === undefined)
+        return `In OIE, ${method}() of a map fails with this number of arguments.`;
+    if (!args.every((value, i) => fitsParameter(map, method, parameters[i], value)))
+        return `In OIE, ${
+            method}() of a map treats an argument of this type differently. A key should be text.`;
+    if (isChange(method) && (map === globalThis.configurationMap || map === globalThis.sourceMap))
+        return `This map is read-only. In OIE, ${method}() can fail even if it changes nothing.`;
+    if (method === 'hashCode' && (isGlobal || map === globalThis.sourceMap))
+        return 'This map has another hashCode() in OIE.';
+    return null;
+};
+for (const method of Object.getOwnPropertyNames(native.mapPrototype)) {
+    if (!method.endsWith('_'))
+        watchCalls(native.mapPrototype, method, (map, args) => differenceOfCall(map, method, args));
+}
+for (const name of ['$s', '$co', '$c', '$r', '$gc', '$g', '$cfg']) {
+    const shortForm = base[name];
+    base[name] = (...args) => {
+        if (args.length === 0)
+            noteDifference(`In OIE, ${name}() without a key tries to put a value.`);
+        else if (name === '$co' && args.length > 1 && !isText(args[0]))
+            noteDifference('In OIE, a key of the connector map keeps its type. Use text.');
+        else if (name.startsWith('$g') && args[0] === null)
+            noteDifference(`In OIE, ${name}() fails if the key is null.`);
+        return shortForm(...args);
+    };
+}
+
+// Variables
+
+const responsePrototype = native.Response.prototype;
+const immutableResponse = Object.create(responsePrototype);
+const noteResponse = (member) =>
+    noteDifference(`In OIE, the response of a response transformer has no ${member}. ` +
+                   'Use msg, responseStatus, responseStatusMessage and responseErrorMessage.');
+for (const name of ['getStatus', 'setStatus', 'setMessage', 'setError', 'setStatusMessage']) {
+    define(immutableResponse, {
+        [name](...args) {
+            if (isCalledByScript())
+                noteResponse(name + '()');
+            return responsePrototype[name].apply(this, args);
+        }
+    });
+}
+for (const name of ['status', 'message', 'error', 'statusMessage']) {
+    Object.defineProperty(immutableResponse, name, {
+        configurable: true,
+        get() {
+            if (name === 'status' && isCalledByScript())
+                noteResponse('status');
+            return Reflect.get(responsePrototype, name, this);
+        },
+        set(value) {
+            if (isCalledByScript())
+                noteResponse('writable ' + name);
+            Reflect.set(responsePrototype, name, value, this);
+        },
+    });
+}
+const {getNewMessageStatus} = responsePrototype;
+define(responsePrototype, {
+    getNewMessageStatus() {
+        if (!immutableResponse.isPrototypeOf(this))
+            noteDifference('OIE has no getNewMessageStatus() for this Response. Use getStatus().');
+        return getNewMessageStatus.call(this);
+    }
+});
+const statusPrototype = Object.getPrototypeOf(native.Status.SENT);
+watchCalls(statusPrototype, 'toJSON', () => 'OIE has no toJSON() for a status. Use toString().');
+
+const isScriptObject = (value) =>
+    isObject(value) && value[javaTag] === undefined && typeof value.getClass !== 'function';
+
+// quickjs_pool.cpp calls these with a value that a script gets or has made.
+return {
+    response(response) { Object.setPrototypeOf(response, immutableResponse); },
+    postprocessorChannelName(name) {
+        kit.defineLazily(globalThis, 'channelName', () => {
+            noteDifference('In OIE, channelName is null in a postprocessor. ' +
+                           'Use ChannelUtil.getChannelName(channelId).');
+            return name;
+        });
+    },
+    responseStatus(value) {
+        if (!statusPrototype.isPrototypeOf(value))
+            noteDifference(
+                'In OIE, the script fails unless responseStatus is a constant such as SENT.');
+    },
+    message(value) {
+        if (isXml(value) && value.length() === 1 && value.nodeKind() === 'attribute')
+            noteDifference(
+                'In OIE, a message that is an attribute is empty. Call toString() on it.');
+    },
+    returnedText(value) {
+        if (isXml(value) && String(value) === '' && value.toXMLString() !== '')
+            noteDifference('OIE returns an empty element as empty text. Call toXMLString() on it.');
+        if (isScriptObject(value))
+            noteDifference(
+                'OIE may fail on a returned JavaScript object, and never writes it as JSON. ' +
+                'Return String(…) or JSON.stringify(…).');
+    },
+};
+})
