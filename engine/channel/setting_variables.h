@@ -9,7 +9,8 @@
 
 namespace millrace {
 
-/// Returns the keys of the settings in use whose variables are resolved when the connector starts.
+/// Returns the keys of the settings whose variables are resolved when the connector starts. A
+/// hidden one gets its default instead.
 QByteArrayList startVariableKeys(const ConnectorTypeInfo &type, const PropertyTree &properties);
 
 /// Returns `type` with its effectiveSpecs(), and with the settings of startVariableKeys() marked as

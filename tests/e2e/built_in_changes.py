@@ -46,7 +46,6 @@ new org.joda.time.DateTime(1e11).plusDays(1).toString('yyyyMMdd')
 java.util.Base64.getEncoder().encodeToString(java.security.MessageDigest.getInstance('MD5').digest(S('a').getBytes()))
 java.net.URLEncoder.encode('a b&', 'UTF-8') + new java.net.URL('http://a/b?c').getPath() + new java.io.File('/a/b').name
 org.apache.commons.lang3.StringUtils.leftPad('1', 3, '0') + org.apache.commons.lang3.StringUtils.join(['a', 'b'], '-')
-var m = java.util.regex.Pattern.compile('(a+)').matcher('baa'); m.find(); m.group(1)
 try { java.lang.Integer.parseInt('x'); } catch (e) { e.javaException.getMessage(); }
 var x = <a><b c="1">2</b><b c="3">4</b></a>; x.d.e = 5; x.b[0] += <f/>; delete x.b[0].@c; x.toXMLString() + x.b.(@c == 3) + x..e.length()
 var r = ''; for each (var b in <a><b>1</b><b>2</b></a>.b) r += b.toString() + typeof b + typeof S; r

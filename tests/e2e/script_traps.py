@@ -1,0 +1,115 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Mistakes that are easy to make in a channel are named, once each, and keep their results."""
+import json
+import pathlib
+import subprocess
+import sys
+import xml.etree.ElementTree as ET
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from driver import reserve_port
+from harness import DESTINATION, TESTS, apply_settings, check, expect, main
+
+HL7 = "MSH|^~\\&|A||B||||ADT^A01|1|P|2.5\rPID|1||%s|||||F\r"
+RULE = "com.mirth.connect.plugins.rulebuilder.RuleBuilderRule"
+
+
+def hl7_channel(box, step, exists=None):
+    channel = ET.parse(TESTS / "cases/script_e4x_write/channel.xml").getroot()
+    model = ET.parse(box.channel("c", step=step)).find(".//transformer/elements")
+    for elements in channel.findall(".//elements"):
+        elements.clear()
+    del channel.find("destinationConnectors")[1:]
+    channel.find("sourceConnector/transformer/elements").extend(model)
+    apply_settings(channel, {"id": "c", "name": "c"})
+    if exists:
+        settings = f"<enabled>true</enabled><field>{exists}</field><condition>EXISTS</condition>"
+        channel.find(DESTINATION + "filter/elements").append(ET.XML(f"<{RULE}>{settings}</{RULE}>"))
+    return box.files([ET.tostring(channel, "unicode")])[0]
+
+
+def preview(box, file, *messages):
+    command = box.binary, "preview", "--channel-file", file, *box.files(messages)
+    return subprocess.run(command, cwd=box.folder, capture_output=True, check=True, timeout=120)
+
+
+def source_warnings(box, step, *messages):
+    results = map(json.loads, preview(box, hl7_channel(box, step), *messages).stdout.splitlines())
+    return [" ".join(each["connectorMessages"][0].get("warnings", [])) for each in results]
+
+
+def problems(box, *files):
+    box.run("import", *files, code=None)
+    done = box.run("validate", code=None)
+    return (done.stdout + done.stderr).decode()
+
+
+@check
+def exists_says_what_it_cannot_test(box):
+    for field, is_testable in {
+        "$('mrn')": False,
+        "msg['PID']['PID.8']['PID.8.1']": False,
+        "String($('mrn'))": True,
+        "1 || ''": True,
+    }.items():
+        file = hl7_channel(box, "$c('mrn', '7');", field)
+        done = preview(box, file, HL7 % 7, HL7 % 8)
+        expect(b"FILTERED" in done.stdout, not is_testable)
+        expect(done.stderr.count(b"cannot test this value"), 0 if is_testable else 1)
+
+    box.serve(hl7_channel(box, "$c('mrn', '7');", "$('mrn')"))
+    box.send_all("c", [HL7 % 7] * 3)
+    box.engine.stop()
+    expect((box.data / "serve.log").read_text().count("cannot test this value"), 1)
+
+
+@check
+def tags_in_a_field_are_reported_unless_they_were_received(box):
+    step = "msg.PID['PID.2']['PID.2.1'] = msg.PID['PID.3']['PID.3.1'].toString();"
+    fields = "7^^^H~8^^^S", "^^^H~^^^S", "7", "<b>7</b>", "</PID.3.1>"
+    warnings = source_warnings(box, step, *(HL7 % each for each in fields))
+    expect(["[0]" in each for each in warnings], [True, True, False, False, False])
+
+
+@check
+def an_unknown_destination_is_reported(box):
+    step = "destinationSet.removeAllExcept(msg.MSH['MSH.5']['MSH.5.1'].toString());"
+    assert "no enabled destination" in source_warnings(box, step, HL7 % 7)[0]
+    text = problems(box, hl7_channel(box, step + "destinationSet.remove(['Lab', String('x')]);"))
+    expect((text.count("no destination is named"), "Lab" in text), (1, True))
+
+
+@check
+def a_hidden_setting_may_have_a_variable(box):
+    sender = (
+        "TCP Sender",
+        "TcpDispatcher",
+        {"remotePort": reserve_port(), "sendTimeout": "${ms}", "keepConnectionOpen": False},
+    )
+    box.serve(box.channel("c", destination=sender))
+    box.send("c", b"text")
+    expect(box.engine.messages("c")[0]["connectorMessages"][1]["sendAttempts"], 1)
+
+
+@check
+def problems_are_grouped_by_function_drive_and_setting(box):
+    writer = "Channel Writer", "VmDispatcher", {"fork": ET.XML("<fork>1</fork>")}
+    steps = {"a": "lacking('C:/a');", "b": r"lacking('c:\\b');", "c": "other('D:/a');"}
+    text = problems(box, *(box.channel(name, None, writer, step) for name, step in steps.items()))
+    phrases = "there is no function", "is a Windows path", "setting is unknown"
+    expect([text.count(each) for each in phrases], [2, 2, 1])
+
+
+@check
+def faulty_built_ins_of_quickjs_are_replaced(box):
+    step = """msg = [typeof FinalizationRegistry, new Int8Array([1, 2]).lastIndexOf(2, -1e-20),
+        BigInt(0).toString(8), (BigInt(2) ** BigInt(127) - BigInt(1)).toString(8), BigInt(-33).toString(32)].join();"""
+    result = json.loads(preview(box, box.channel("c", step=step), "x").stdout)
+    expect(
+        result["connectorMessages"][0]["content"]["encoded"]["text"],
+        f"undefined,-1,0,{2**127 - 1:o},-11",
+    )
+
+
+sys.exit(main(__doc__))
