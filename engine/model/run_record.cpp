@@ -337,8 +337,11 @@ bool hasFailureToTakeOver(const Message &message, MetaDataId connector)
 SendResult resultOfFailures(const Message &message, MetaDataId destination)
 {
     const ConnectorMessage *row = connectorAt(message, destination);
-    const SendResult last = row && row->status != MessageStatus::Sent ? row->sendResult
-                                                                      : SendResult::NotSent;
+    // A Channel Writer whose target has failed is an ERROR, but has handed the message over.
+    const bool hasFailed = row && row->status != MessageStatus::Sent
+        && row->sendResult != SendResult::Routed;
+    const SendResult last = hasFailed ? row->sendResult : SendResult::NotSent;
+
     const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
     if (source && runOf(*source).mayHaveArrivedAt.contains(destination))
         return std::max(last, SendResult::MayHaveArrived);

@@ -146,6 +146,16 @@ def a_part_with_other_variables_closes_nothing(box):
 
 
 @check
+def a_failure_in_the_target_does_not_put_a_later_attempt_in_doubt(box):
+    writer = "Channel Writer", "VmDispatcher", {"channelId": "target"}
+    sender = destination(box, writer, "if (msg == 'edited') throw 'no';", "responseStatus = ERROR;")
+    box.serve(box.channel("target", step="throw 'no';"), chain(box, sender))
+    box.send_all("out", "a")
+    box.send_all("out", ["edited"], reprocessing={"messageId": 1})
+    expect(reprocess(box, "--dry-run")["groups"]["not-sent"], 1)
+
+
+@check
 def a_later_destination_gets_the_new_response_of_an_earlier_one(box):
     lookup, middle, last = (Peer(box, Http, reply(status, b"DOWN")) for status in (503, 200, 400))
     step = "$c('id', $('D1').getMessage()); $c('runs', $c('runs') + 'x');"
@@ -327,7 +337,17 @@ def a_killed_repair_does_not_repeat_stored_content_or_forget_the_rest(box):
     accept(first, last)
     box.serve()
     expect((first.received, outcomes(box)), ([], ["failed"]))
-    box.run("resolve", "--channel", "out", "--connector", 1, "--note", "It has arrived")
+    box.run(
+        "resolve",
+        "--channel",
+        "out",
+        "--status",
+        "ERROR",
+        "--connector",
+        1,
+        "--note",
+        "It has arrived",
+    )
     reprocess(box)
     expect((first.received, last.received, outcomes(box)), ([], [b"a"], ["resolved"]))
 
