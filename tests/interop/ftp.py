@@ -24,12 +24,13 @@ handlers.TLS_DTPHandler.readable = lambda self: self.receive or self._ssl_accept
 handler.authorizer.add_user("me", password, "root", perm="elradfmw")
 for command in unsupported:
     del handler.proto_cmds[command]
-def refusable(command, original):
-    def answer(self, path):
-        pathlib.Path("saw " + command).touch()
+def refusable(command, original, leaves_trace=True):
+    def answer(self, path, **mode):
+        if leaves_trace:
+            pathlib.Path("saw " + command).touch()
         file = pathlib.Path(command)
         if not file.exists():
-            return original(self, path)
+            return original(self, path, **mode)
         if file.read_text().startswith("226"):
             self.push_dtp_data(b"", cmd=command)
             respond = self.respond
@@ -58,6 +59,11 @@ def close(self, original=handlers.DTPHandler.close):
         received(self.cmd_channel, self.file_obj.name)
     original(self)
 handlers.DTPHandler.close = close
+handler.ftp_SIZE = refusable("SIZE", handler.ftp_SIZE, leaves_trace=False)
+handler.ftp_STOR = refusable("STOR", handler.ftp_STOR, leaves_trace=False)
+handler.on_file_sent = lambda self, path: path.endswith("/mailbox") and os.remove(path)
+files = handler.abstracted_fs    # It ignores the case of the name "folded".
+files.ftp2fs = lambda self, path, original=files.ftp2fs: original(self, path.replace("FOLDED", "folded"))
 servers.FTPServer(("127.0.0.1", int(port)), handler).serve_forever()
 """
 
@@ -187,6 +193,78 @@ def warns_of_a_fragment_that_it_cannot_read(box, server):
     assert "/out/a" not in (box.data / "serve.log").read_text()
 
 
+def interrupt_upload(box, server, content, size, **settings):
+    """Kills the engine when the file that it uploads has `size` bytes."""
+    server.start()
+    (box.folder / "cut").write_text(str(size))
+    box.serve(server.writer(**settings))
+    box.send("writer", content)
+    until(lambda: not (box.folder / "cut").exists(), "the upload")
+    box.kill()
+
+
+def expect_warning(box, text):
+    box.wait_for("writer", sent=1)
+    warnings = box.engine.messages("writer")[0]["connectorMessages"][1].get("warnings")
+    assert text in str(warnings), warnings
+
+
+def returns_to_the_name_that_it_has_moved_to(box, server):
+    server.put("out/1", [b"old"])
+    interrupt_upload(box, server, b"a=123", 2, outputPattern="${COUNT}")
+    box.serve()
+    box.wait_for("writer", sent=1)
+    expect(server.files(), {"out/1": b"old", "out/2": b"a=123"})
+
+
+def warns_of_a_fragment_in_a_hidden_file(box, server):
+    (box.folder / "SIZE").write_text("550 No such file.")
+    interrupt_upload(box, server, b"a=123", 2, outputAppend=True)
+    box.serve()
+    expect_warning(box, "fragment")
+
+
+def keeps_the_warning_when_it_regenerates(box, server):
+    interrupt_upload(box, server, b"a=123", 2, outputAppend=True, regenerateTemplate=True)
+    for command in "RETR", "STOR":
+        (box.folder / command).write_text("550 Not allowed.")
+    box.serve()
+    files.stays_queued(box, "status 550")
+    (box.folder / "STOR").unlink()
+    expect_warning(box, "fragment")
+
+
+def warns_if_reading_back_removes_the_file(box, server):
+    server.put("out/mailbox", [b"old"])
+    interrupt_upload(box, server, b"mailbox=1", 5, outputAppend=True)
+    box.serve()
+    expect_warning(box, "the file was gone")
+
+
+def a_refused_upload_owns_no_file(box, server):
+    server.start()
+    (box.folder / "STOR").write_text("550 Not allowed.")
+    box.serve(server.writer(errorOnExists=True))
+    box.send("writer", b"a=123")
+    files.stays_queued(box, "status 550")
+    box.engine.stop()
+    server.put("out/a", [b"a="])
+    (box.folder / "STOR").unlink()
+    box.serve()
+    files.stays_queued(box, "already exists")
+    expect(server.get("out/a"), b"a=")
+
+
+def finds_a_file_under_another_name(box, server):
+    server.start()
+    for name in "folded", "exact":
+        server.put("out/" + name, [b"old"])
+    (server.root / "out/link").symlink_to("exact")
+    box.serve(server.writer(errorOnExists=True, queueEnabled=False))
+    box.send_all("writer", ["link=", "FOLDED=", "EXACT="])
+    expect(outcomes(box, "writer"), [("ERROR", 0), ("ERROR", 0), ("SENT", 0)])
+
+
 def appends_without_listing(box, server):
     server.start()
     server.put("out/a", [b"old"])
@@ -238,12 +316,22 @@ files.check_server(
         a_wrong_size_holds_up_no_other_file,
         finishes_an_interrupted_upload,
         warns_of_a_fragment_that_it_cannot_read,
+        returns_to_the_name_that_it_has_moved_to,
+        warns_of_a_fragment_in_a_hidden_file,
+        keeps_the_warning_when_it_regenerates,
+        warns_if_reading_back_removes_the_file,
+        a_refused_upload_owns_no_file,
     ],
 )
 files.check_server(FtpWithoutMdtm, [appends_without_listing, finishes_an_interrupted_upload])
 files.check_server(
     FtpWithOnlyList,
-    [files.reads_and_moves, appends_without_listing, warns_of_a_fragment_that_it_cannot_read],
+    [
+        files.reads_and_moves,
+        appends_without_listing,
+        warns_of_a_fragment_that_it_cannot_read,
+        finds_a_file_under_another_name,
+    ],
 )
 files.check_server(
     ActiveFtpWithoutMlsd,

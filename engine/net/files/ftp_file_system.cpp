@@ -269,9 +269,7 @@ private:
             return {};
 
         // Only the server knows whether it ignores case.
-        const QByteArray command = "LIST " + name;
-        RETURN_IF_ERROR(checkPath(command));
-        const Result<QByteArrayList> named = listing(parentPath(path), command.constData());
+        const Result<QByteArrayList> named = listing(parentPath(path), "LIST", name);
         if (!named && isOutage(named.error()))
             return named.error();
         if (named && std::ranges::any_of(*named, matchesInAnyCase))
@@ -280,10 +278,11 @@ private:
         return {};
     }
 
-    // Fails with Invalid if the server refuses.
-    Result<QByteArrayList> listing(const QByteArray &folder, const char *command)
+    // Lists `folder`, or only `name` in it. Fails with Invalid if the server refuses.
+    Result<QByteArrayList> listing(const QByteArray &folder, const char *command,
+                                   const QByteArray &name = {})
     {
-        FtpExchange exchange{.path = joinPath(folder, {}),
+        FtpExchange exchange{.path = joinPath(joinPath(folder, name), {}),
                              .commands = {"CWD " + folder},
                              .maxBytes = server().maxListingBytes};
         exchange.prepare = [command](CurlTransfer &transfer) {
