@@ -578,7 +578,10 @@ WriteClaims::Progress FileWriter::earlierProgress(const QByteArray &path, const 
     const std::optional<WriteClaims::Claim> claim = m_claims.find(path, message);
     LocalFileSystem files;
     const Result<FileEntry> entry = files.entryAt(path);
-    if (!claim || !entry || entry->isFolder || isOpenForWriting(path))
+    if (!claim || !entry || entry->isFolder)
+        return WriteClaims::Progress::Foreign;
+    // A file that another program has only just begun looks like the start of any message.
+    if (entry->state.size < claim->size && isOpenForWriting(path))
         return WriteClaims::Progress::Foreign;
     const auto found = files.open(path, entry->state);
     return found ? claim->progress(**found, entry->state.size, content.blob())
