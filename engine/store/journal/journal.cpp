@@ -423,7 +423,13 @@ void Journal::syncWritten(Lock &lock) noexcept
         noteFileFailure();
         const bool isLocked = m_server && synced.error().code == ErrorCode::Busy;
         m_fileFailure = isLocked ? ErrorCode::Busy : ErrorCode::Io;
-        if (!m_written.empty() && invalidateFrom(*m_written.front()))
+        // Invalidating a record also hides those behind it. A relaxed one there may have been
+        // acknowledged, and losing it would be worse than keeping a message that was refused.
+        const auto isAcknowledged = [](const std::shared_ptr<Entry> &entry) {
+            return entry->isDone && entry->result && !entry->isDeferred;
+        };
+        const auto rest = std::find_if(m_written.rbegin(), m_written.rend(), isAcknowledged).base();
+        if (rest != m_written.end() && invalidateFrom(**rest))
             (void)m_file->sync();
         for (const std::shared_ptr<Entry> &entry : m_written) {
             if (!entry->isDone)

@@ -583,12 +583,15 @@ private Q_SLOTS:
         QCOMPARE(durable.get().ok(), syncSucceeds);
         QCOMPARE(workspace.store->wait(dependent).ok(), syncSucceeds);
         disk.setFault(PowerLossVfs::Fault::None);
+        Workspace killedLater(disk, workspace, Lost::Nothing);
         busy.release();
         QCOMPARE(workspace.ids(),
                  (syncSucceeds ? std::vector<MessageId>{1, 2} : std::vector<MessageId>{2}));
         QVERIFY(workspace.load(2).processed);
         killed.open();
         QVERIFY(killed.load(2).processed);
+        killedLater.open();
+        QCOMPARE(killedLater.ids(), (std::vector<MessageId>{1, 2}));
     }
 
     void aDurableCommitNeedsASyncThatBeginsAfterIt()
@@ -622,6 +625,30 @@ private Q_SLOTS:
         Workspace recovered(disk, workspace, Lost::Nothing);
         recovered.open();
         QCOMPARE(recovered.ids(), std::vector<MessageId>{1});
+    }
+
+    // If the disk takes no sync, nothing can withdraw a record for certain. It is then like that of
+    // a message whose acknowledgment a crash has prevented.
+    void aRefusedMessageIsWholeOrAbsentAfterPowerLoss()
+    {
+        for (const auto fault : {PowerLossVfs::Fault::DiskFull, PowerLossVfs::Fault::SyncFails}) {
+            PowerLossVfs disk;
+            Workspace workspace;
+            const BusyWriter busy(*workspace.store);
+            QVERIFY_OK(workspace.commit(batchesOf(1)));
+            disk.setFault(fault);
+            QVERIFY(!workspace.commit({batchesOf(2).front()}));
+            disk.setFault(PowerLossVfs::Fault::None);
+            for (quint32 seed = 1; seed <= 12; ++seed) {
+                Workspace recovered(disk, workspace, Lost::RandomPart, seed);
+                recovered.open();
+                QVERIFY(recovered.load(1).processed);
+                if (recovered.ids().size() > 1) {
+                    QCOMPARE(fault, PowerLossVfs::Fault::SyncFails);
+                    QCOMPARE(recovered.load(2).connectorMessages.front().raw->data, rawOf(2));
+                }
+            }
+        }
     }
 
     void rejectedStatisticsOrProgressStopNothing()
