@@ -17,6 +17,7 @@ import xml.etree.ElementTree as xml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from as4_partner import Partner, connect
 from driver import until
 from harness import check, configure, option_parser, run_checks
 from queue_sandbox import CHANNEL, COLUMN, ENCRYPTION, QueueSandbox
@@ -159,6 +160,22 @@ def main():
     parser = option_parser(__doc__)
     parser.add_argument("--shim", required=True, type=os.path.abspath)
     return run_checks(parser.parse_args(), QueueSandbox)
+
+
+@check
+def needs_the_payloads_of_all_unfinished_transfers(w):
+    sender, receiver = Partner.pair(w)
+    if w.database.exists():  # Only on PostgreSQL can a standby have a spool of its own.
+        return
+    connect(sender, receiver, {}, "pull")
+    for name in "ab":
+        sender.drop(name, b"payload")
+    with w.running(sender.sending_channel("files")):
+        w.wait_for("out", sent=2)
+    elsewhere = (w.data / "spool/as4/2").rename(w.folder / "elsewhere")
+    assert b"AS4 transfer 2" in w.run("rotate-key", code=1).stderr
+    elsewhere.rename(w.data / "spool/as4/2")
+    w.run("rotate-key")
 
 
 if __name__ == "__main__":

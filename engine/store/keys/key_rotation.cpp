@@ -67,10 +67,18 @@ Result<void> checkSpoolIsHere(SqlConnection &connection, const QString &database
         return report.error();
     if (!report->problems.isEmpty())
         return refusal(report->problems.front());
+
+    // Unfinished transfers have no expiry yet, and failed ones keep their payloads forever.
     ASSIGN_OR_RETURN(QSqlQuery transfers,
-                     connection.query(u"SELECT 1 FROM as4_transfer WHERE expires = 0 LIMIT 1"_s));
-    if (transfers.next() && spoolFiles(workspace).isEmpty())
-        return refusal(u"AS4 transfers are unfinished, but this spool is empty"_s);
+                     connection.query(u"SELECT id FROM as4_transfer WHERE expires IN (0, %1)"_s.arg(
+                         std::numeric_limits<Timestamp>::max())));
+    while (transfers.next()) {
+        const QString id = transfers.value(0).toString();
+        if (spool.list(u"as4/"_s + id).isEmpty())
+            return refusal(
+                u"AS4 transfer %1 has no files here. If no other spool has them, finish or remove it first"_s
+                    .arg(id));
+    }
     return {};
 }
 
