@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/spool/spool.h"
+#include "engine/store/sql_configuration_store.h"
 
 #include <variant>
 
@@ -55,8 +56,10 @@ Result<std::monostate, Fault> PullResponder::respond(Incoming &incoming, const C
         return Fault(EbmsCode::FailedAuthentication,
                      u"The pull request was repeated, or its time is more than 5 minutes off"_s);
     // An earlier run may have served this request. A partner whose clock is slow just asks again.
-    m_remembersSince = std::min(m_remembersSince, m_options.now());
-    if (authorized.created < m_remembersSince)
+    const Result<bool> isNew = isNewSinceStart(authorized);
+    if (!isNew)
+        return Fault(isNew.error());
+    if (!*isNew)
         return Fault(EbmsCode::EmptyMessagePartitionChannel, {});
     for (const Agreement &agreement : authorized.agreements) {
         const Result<std::optional<Lease>> leased = lease(*signal.pull, agreement);
@@ -83,7 +86,8 @@ Result<PullResponder::Authorization, Fault> PullResponder::authorize(Incoming &i
                                                                      const Consumer &consumer)
 {
     const Signal &signal = *incoming.header().signal;
-    Authorization authorized{.singleUseIds = {signal.id}, .created = signal.timestamp};
+    Authorization authorized{
+        .singleUseIds = {signal.id}, .created = signal.timestamp, .latest = signal.timestamp};
     Fault refusal(EbmsCode::ProcessingModeMismatch,
                   u"No exchange profile offers this message partition channel"_s);
     for (const Agreement &agreement : Agreement::all(m_options, Direction::Outbound)) {
@@ -99,6 +103,7 @@ Result<PullResponder::Authorization, Fault> PullResponder::authorize(Incoming &i
             if (const std::optional<PasswordProof> &proof = verified->password) {
                 authorized.singleUseIds.insert(QString::fromLatin1(proof->digest.toHex()));
                 authorized.created = std::min(authorized.created, proof->created);
+                authorized.latest = std::max(authorized.latest, proof->created);
             }
         } else {
             refusal = {EbmsCode::FailedAuthentication, verified.error().message};
@@ -125,6 +130,37 @@ bool PullResponder::isFresh(const Signal &signal, const std::set<QString> &ids)
         m_recentRequests.emplace_back(now, id);
     }
     return true;
+}
+
+// A request from a fast clock can be dated after our next start, so such a time is stored.
+Result<bool> PullResponder::isNewSinceStart(const Authorization &authorized)
+{
+    const Timestamp now = m_options.now();
+    m_remembersSince = std::min(m_remembersSince, now);
+    bool isNew = authorized.created >= m_remembersSince;
+
+    const QString category = u"as4.pullTimes"_s;
+    SqlConfigurationStore settings(m_options.writers, m_options.codec);
+    for (const Agreement &agreement : authorized.agreements) {
+        const QString &profile = agreement.profile.name;
+        if (!m_timesAhead.contains(profile)) {
+            ASSIGN_OR_RETURN(const std::optional<QString> text,
+                             settings.setting(category, profile));
+            // Our clock may have been set back since, which must not lock the partner out.
+            const Timestamp time = std::min<Timestamp>(text.value_or(QString()).toLongLong(),
+                                                       m_remembersSince + maxRequestAge);
+            m_timesAhead[profile] = {time, time};
+        }
+        TimeAhead &ahead = m_timesAhead[profile];
+        if (authorized.created <= std::min(ahead.beforeStart, m_remembersSince + maxRequestAge))
+            isNew = false;
+        if (authorized.latest > std::max(now, ahead.stored)) {
+            RETURN_IF_ERROR(
+                settings.saveSetting(category, profile, QString::number(authorized.latest)));
+            ahead.stored = authorized.latest;
+        }
+    }
+    return isNew;
 }
 
 // Only the oldest selected transfer is offered, even if it just waits for its receipt: a response

@@ -34,10 +34,12 @@ private:
         std::vector<Agreement> agreements = {};
         std::set<QString> singleUseIds = {}; ///< The message ID and the password digests.
         Timestamp created = 0; ///< The earliest time in the request and its tokens.
+        Timestamp latest = 0; ///< The latest of those times.
     };
 
     Result<Authorization, Fault> authorize(Incoming &incoming, const Consumer &consumer);
     bool isFresh(const Signal &signal, const std::set<QString> &ids);
+    Result<bool> isNewSinceStart(const Authorization &authorized);
     Result<std::optional<Lease>> lease(const PullRequest &pull, const Agreement &agreement);
     Result<void> confirmEarlier(TransferId id, const PullRequest &pull, const Agreement &agreement);
     Result<void> conclude(const Lease &lease, const Result<Packed> &packed,
@@ -48,6 +50,13 @@ private:
     Outbound &m_outbound;
     // Guarded by the table's lock:
     Timestamp m_remembersSince = m_options.now();
+    /// The latest time of a request that lay ahead of our clock.
+    struct TimeAhead
+    {
+        Timestamp beforeStart = 0;
+        Timestamp stored = 0;
+    };
+    std::map<QString, TimeAhead> m_timesAhead; ///< By profile. Loaded on first use.
     std::set<QString> m_recentIds;
     std::deque<std::pair<Timestamp, QString>> m_recentRequests;
 };

@@ -150,6 +150,23 @@ private Q_SLOTS:
         QCOMPARE(answer(request), u"EBMS:0101");
     }
 
+    void refusesAReplayFromAFastClockAfterARestart()
+    {
+        Partners p(Binding::Pull);
+        p.now += 30'000;
+        const Package request = pullRequest(p);
+        p.now -= 30'000;
+        QCOMPARE(describe(p, p.sender.handle(request)), u"EBMS:0006");
+
+        p.now += 1000;
+        p.sender.restart();
+        p.submit(large, u"a"_s);
+        p.sender.work();
+        QCOMPARE(describe(p, p.sender.handle(request)), u"EBMS:0006");
+        p.now += 30'000;
+        QCOMPARE(describe(p, p.sender.handle(pullRequest(p))), u"a/1");
+    }
+
     void pullsADamagedFragmentAgain()
     {
         Partners p(Binding::Pull);
