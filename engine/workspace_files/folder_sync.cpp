@@ -568,10 +568,46 @@ std::optional<FolderItem> FolderSync::combined(const FolderKey &key, const Pair 
     return std::nullopt;
 }
 
+// mirthSync names a script after its step's number. Swapping the steps A and B therefore rewrites
+// two files, which hold B and B in between. That must not be taken for somebody's edit of A.
+FolderSync::HalfWritten FolderSync::findHalfWritten(const FolderKey &key, const Pair &pair) const
+{
+    if (!pair.workspace || !pair.found)
+        return HalfWritten::No;
+    const Result<FoundItem> arranged = arrange(key, pair, &*pair.workspace);
+    if (!arranged)
+        return HalfWritten::No;
+
+    const QMap<QString, QByteArray> &agreed = pair.agreed.files;
+    const QMap<QString, QByteArray> wanted = fileDigests(arranged->files);
+    const QMap<QString, QByteArray> present = fileDigests(pair.found->files);
+    const auto hasChangedPlaces = [&](const QString &path) {
+        return !agreed.key(present[path]).isEmpty() || !wanted.key(agreed[path]).isEmpty();
+    };
+    bool hasMovedScript = false;
+    bool hasOtherEdits = false;
+    for (const QString &path : differingPaths(agreed, present)) {
+        if (present.value(path) != wanted.value(path))
+            hasOtherEdits = true;
+        else if (agreed.contains(path) && present.contains(path) && hasChangedPlaces(path))
+            hasMovedScript = true;
+    }
+    if (!hasMovedScript)
+        return HalfWritten::No;
+    return hasOtherEdits ? HalfWritten::AmongOtherEdits : HalfWritten::Only;
+}
+
 std::optional<FolderIssue> FolderSync::combine(const FolderKey &key, Pair &pair)
 {
+    const HalfWritten halfWritten = findHalfWritten(key, pair);
+    if (halfWritten == HalfWritten::Only) {
+        if (const Result<void> finished = writeFiles(key, pair, Overwrite::Unchanged); !finished)
+            return describe(key, pair, FolderIssue::Kind::Error, finished.error().message);
+        return std::nullopt;
+    }
+
     const std::optional<FolderItem> both = combined(key, pair);
-    if (!both)
+    if (!both || halfWritten == HalfWritten::AmongOtherEdits)
         return describe(key, pair, FolderIssue::Kind::Conflict);
     const Agreed before = pair.agreed;
     const FolderItem theirs = *pair.found->item;

@@ -74,6 +74,9 @@ private:
     Result<void> compareSettings(QStringList &omissions);
     Result<void> saveAgreed(const Pairs &pairs);
     std::optional<FolderIssue> reconcile(const FolderKey &key, Pair &pair, Direction direction);
+    /// Whether a crash has interrupted writing scripts that had changed places.
+    enum class HalfWritten { No, Only, AmongOtherEdits };
+    HalfWritten findHalfWritten(const FolderKey &key, const Pair &pair) const;
     std::optional<FolderIssue> combine(const FolderKey &key, Pair &pair);
     std::optional<FolderItem> combined(const FolderKey &key, const Pair &pair) const;
     FolderItems::Consent standingConsent(const FolderKey &key) const;

@@ -7,12 +7,13 @@ import shutil
 import subprocess
 import sys
 import tarfile
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from as4_partner import Partner
 from driver import TESTS, StartupError, until
-from git_folders import TEMPLATE, GitSandbox, commit, dose, git
+from git_folders import STEPS, TEMPLATE, GitSandbox, commit, dose, git
 from harness import check, expect, main
 from import_sandbox import channel, libraries
 from session import EditorSession
@@ -574,6 +575,32 @@ def the_packaged_examples_have_no_placeholders(w):
     examples = list((TESTS.parent / "resources/examples").glob("*.xml"))
     assert examples
     expect([each.name for each in examples if "{{" in each.read_text()], [])
+
+
+@check
+def half_written_scripts_are_no_edit(w):
+    def with_steps(letters):
+        return w.channel_xml("lab", [("", f"msg += '{letter}';") for letter in letters])
+
+    folder = w.repo / "Channels/Default Group/lab"
+    folder.mkdir(parents=True)
+    files = [folder / f"sourceConnector-transformer-step-{number}.js" for number in (0, 1)]
+    document = ET.fromstring(with_steps("AB"))
+    for script, file in zip(document.findall(STEPS + "/*/script"), files):
+        file.write_text(script.text)
+        script.text = ""
+        script.set("msync-fileref", file.name)
+    folder.with_suffix(".xml").write_bytes(ET.tostring(document))
+    w.attempt("folder", "--link", w.repo)
+    w.run("folder", "--trust")
+
+    # This leaves what a crash does after the first file of a swap.
+    away = w.repo.rename(w.folder / "away")
+    w.attempt("import", "--replace", *w.files([with_steps("BA")]))
+    away.rename(w.repo)
+    files[0].write_text(files[1].read_text())
+    w.run("folder")
+    expect([file.read_text() for file in files], ["msg += 'B';", "msg += 'A';"])
 
 
 if __name__ == "__main__":
