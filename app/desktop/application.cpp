@@ -2,6 +2,7 @@
 #include "app/desktop/application.h"
 
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/failover.h"
 #include "app/cli/control_socket.h"
 #include "app/cli/ssh_dialer.h"
 #include "app/desktop/desktop_keyring.h"
@@ -25,6 +26,7 @@
 #include <QMessageBox>
 #include <QProgressDialog>
 #include <QPushButton>
+#include <QSemaphore>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTimer>
@@ -186,6 +188,21 @@ Result<void> Application::openWorkspace(const QString &chosen, const QString &ke
     options.keyFile = keyFile;
     options.keyring = std::make_shared<DesktopKeyring>();
     options.haltTimeout = EngineProcess::haltTimeout;
+    options.onFenced = [this](const Error &error) {
+        // The standby starts a second after this call, so there is no time to ask the user.
+        constexpr int patienceMs = 300;
+        QSemaphore copied;
+        QMetaObject::invokeMethod(
+            this,
+            [this, &copied] {
+                if (m_window)
+                    m_window->writeRecoveryCopies();
+                copied.release();
+            },
+            Qt::QueuedConnection);
+        (void)copied.tryAcquire(1, patienceMs);
+        commands::exitAsFenced(error);
+    };
     const qint64 logBeforeOpening = Log::position();
     auto opened = openOrOfferRepair(options);
     if (!opened && opened.error().code == ErrorCode::Busy) {
