@@ -110,7 +110,8 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
         if (!d->services)
             d->services.emplace(d->proxies.all(info.dataDir, key));
         else if (key.id() != d->services->recoveryKey.id())
-            return Error{ErrorCode::Invalid, u"The engine now runs another workspace"_s};
+            return Error{ErrorCode::Invalid,
+                         u"The engine now runs another workspace, or its key was rotated"_s};
         return d->mirror.apply(std::exchange(d->firstUpdate, {}));
     };
     events.opened = [this, post] {
