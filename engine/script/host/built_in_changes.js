@@ -192,6 +192,7 @@ kit.readForScript = (object, key) => {
     }
 };
 kit.splitKeys = splitKeys;
+kit.standardSet = set; // Faster than the Reflect.set() above.
 // Returns the objects that hold the versions of an own property.
 kit.holdersOf = (holder, key) => {
     const {isSplit, standard, scripts} = versions.get(holder) ?? {};

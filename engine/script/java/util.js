@@ -199,16 +199,25 @@ class HashMap {
     flat() { return this.entries().flat(); }
 }
 kit.hideAdditions(HashMap.prototype);
+// Each call of a method passes through `get`, so it avoids hasMember() where it can.
+const {splitKeys, standardSet} = kit;
 const mapHandler = {
     __proto__: null,
-    get: (map, name, self) =>
-        (name === unproxied                                         ? map
-             : typeof name === 'symbol' || kit.hasMember(map, name) ? Reflect.get(map, name, self)
-             : map.containsKey(name)                                ? map.get(name)
-             : kit.native.isCalledByUser() ? kit.calls.missingMember(self, name)
-                                           : undefined),
-    set: (map, name, value, self) => (kit.hasMember(map, name) ? Reflect.set(map, name, value, map)
-                                                               : (self.put(name, value), true)),
+    get(map, name, self) {
+        if (name === unproxied)
+            return map;
+        if ((splitKeys[name] ? kit.hasMember(map, name) : name in map) || typeof name === 'symbol')
+            return Reflect.get(map, name, self);
+        if (map.containsKey(name))
+            return map.get(name);
+        return kit.native.isCalledByUser() ? kit.calls.missingMember(self, name) : undefined;
+    },
+    set(map, name, value, self) {
+        if (splitKeys[name] ? kit.hasMember(map, name) : name in map)
+            return standardSet(map, name, value, map);
+        self.put(name, value);
+        return true;
+    },
     has: (map, name) => kit.hasMember(map, name) || map.containsKey(name),
     deleteProperty: (map, name) => {
         map.remove(name);
