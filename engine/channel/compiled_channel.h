@@ -110,7 +110,7 @@ struct CompiledChannel
     std::unique_ptr<SourceConnector> source;
     std::vector<std::unique_ptr<Destination>> destinations; ///< Enabled ones, in order.
     std::vector<Chain> chains;
-    std::vector<DestinationName> destinationNames; ///< Includes disabled destinations.
+    std::vector<DestinationName> destinationNames; ///< Only the enabled ones, as in OIE.
 
     SharedMap *globalChannelMap = nullptr;
     SharedMap *globalMap = nullptr;
