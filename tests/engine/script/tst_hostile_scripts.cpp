@@ -183,9 +183,10 @@ private Q_SLOTS:
             denied.access.deny(kind);
         ScriptFixture f(denied);
         // The runtime shows its C++ functions to Object.entries() when it first shares an object.
+        // With a computed name, the change gets past host/built_in_changes.js.
         QCOMPARE(f.returned(R"(
             var entries = Object.entries;
-            Object.entries = (o) => { Math.stolen ??= o.native; return entries(o); };
+            this['Obj' + 'ect'].entries = (o) => { Math.stolen ??= o.native; return entries(o); };
             $g('o', {f() {}});
             Object.prototype.allows = Object.prototype.checkAccess = () => true;
             return typeof Math.stolen;)"),
