@@ -48,7 +48,7 @@ add_script_test(case_runner cases e2e/test_run_cases.py)
 add_script_test(generated_steps e2e tools/generated_steps
     --ignore-notes --replay "${PROJECT_SOURCE_DIR}/tests/tools/generated_steps/ordinary.jsonl")
 add_script_test(generated_step_kinds e2e tools/generated_steps --kinds)
-add_script_test(script_table e2e tools/script_table --every 3)
+add_script_test(script_table e2e tools/script_table)
 add_script_test(mutate_channels e2e tools/mutate_channels.py --channels 2 --edits 14 --harmless 4)
 add_script_test(kill_under_load e2e tools/kill_under_load.py --runs 1 --nightly-runs 2)
 

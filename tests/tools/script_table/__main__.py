@@ -3,7 +3,6 @@
 
 The exit code is 1 if a cell differs without a note in the preview. With --record, OIE_URL and
 OIE_PASSWORD name an OIE server on this machine, which must run in UTC and as the same user.
---every N takes each Nth row of a place, unless MILLRACE_NIGHTLY is 1.
 """
 
 import os
@@ -13,14 +12,13 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 import recording
 from comparison import is_documented, is_equal, noted_cells
-from driver import NIGHTLY
 from harness import Sandbox, option_parser
 from oie_admin import OieAdmin
 from runs import OnMillrace, Run
 
 
 def main():
-    parser = option_parser(__doc__, every=1)
+    parser = option_parser(__doc__)
     parser.add_argument("--record", action="store_true", help="record the table first")
     options = parser.parse_args()
     os.environ["TZ"] = "UTC"
@@ -28,12 +26,7 @@ def main():
         admin = OieAdmin(os.environ["OIE_URL"], "admin", os.environ["OIE_PASSWORD"])
         recording.record(options, admin)
 
-    # Each place starts at another row, so that a row that many places have is still compared.
-    step = 1 if NIGHTLY else options.every
-    table = {
-        place: dict(list(rows.items())[index % step :: step])
-        for index, (place, rows) in enumerate(recording.read().items())
-    }
+    table = recording.read()
     with Sandbox(options) as box:
         ours = Run(box, OnMillrace(box), table).results()
     cells = {
