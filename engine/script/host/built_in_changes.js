@@ -59,8 +59,6 @@ class Versions {
         return this.isSplit[key] && actual?.configurable ? descriptorOf(this.scripts, key) : actual;
     }
     set(holder, key, value) {
-        if (typeof value !== 'function' && kit.inheritedByData.includes(holder))
-            native.invalidateRealm(); // The value may come from a message.
         if (Object.hasOwn(this.scripts, key)) // Each run defines its helpers again.
             return set(this.scripts, key, value);
         return this.change(holder, key, (target) => set(target, key, value));

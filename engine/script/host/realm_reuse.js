@@ -48,7 +48,8 @@ kit.redefinableArguments = {
 };
 
 // A script that merges {"constructor": {"prototype": …}} into its own data reaches these. A realm
-// in which one of them has got a value other than a function is not used again.
+// in which one of them has got a value other than a function is not used again, unless that went
+// through built_in_changes.js.
 kit.inheritedByData = [
     Object, Object.prototype,
     ...['Array', 'String', 'Number', 'Boolean', 'Function'].map((name) => base[name].prototype)
