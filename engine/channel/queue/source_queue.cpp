@@ -168,7 +168,10 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
         } else if (processed.error().code == ErrorCode::Io) { // The message is not at fault.
             sleepUnlessStopped(pauseAfterError, stop);
             logFailure(u"A message in the source queue was interrupted"_s, processed.error(), id);
-            warnIfLeftUnfinished(m_compiled, id);
+            const auto row = m_buffer.readRow(id, QueueBuffer::pagesOf(*reader));
+            const bool keepsItsPlace = row && row->has_value();
+            if (!keepsItsPlace)
+                warnIfLeftUnfinished(m_compiled, id);
             m_buffer.invalidate(); // The queue must not look empty for a moment.
             m_buffer.finish(id);
             m_buffer.invalidate(); // It is loaded first if it is still RECEIVED.
