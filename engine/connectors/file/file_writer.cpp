@@ -4,6 +4,7 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/channel/spi/file_warning.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file_system.h"
 #include "engine/connectors/file/remote_location.h"
@@ -529,6 +530,12 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
         switch (earlierProgress(path, content, *message.message)) {
         case WriteClaims::Progress::Partial:
             flags = O_TRUNC;
+            if (!isTemporary && isOnNetworkShare(path)) {
+                message.message->addWarning(
+                    interruptedWriteWarning
+                    + u"is assumed to have left the incomplete file that this message replaces."_s
+                    + warningFileLabel + QFile::decodeName(path));
+            }
             if (!isTemporary)
                 break;
             [[fallthrough]]; // A temporary file is renamed only when it is complete.

@@ -13,6 +13,7 @@
 #include <csignal>
 
 #include <fcntl.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 namespace millrace {
@@ -121,8 +122,21 @@ void undoRecordedWrite(QFile &record)
 
 } // namespace
 
+bool isOnNetworkShare(const QByteArray &path)
+{
+    constexpr quint32 nfs = 0x6969, cifs = 0xff534d42, smb2 = 0xfe534d42;
+    struct statfs status = {};
+    if (::statfs(path.constData(), &status) != 0)
+        return false;
+    const auto type = quint32(status.f_type);
+    return type == nfs || type == cifs || type == smb2;
+}
+
 bool isOpenForWriting(const QByteArray &path)
 {
+    // A share refuses a lease unless the server has delegated the file, even if nobody writes.
+    if (isOnNetworkShare(path))
+        return false;
     QFile file(QFile::decodeName(path));
     return file.open(QIODevice::ReadOnly) && !leaseFile(file, F_RDLCK);
 }

@@ -8,6 +8,8 @@
 
 namespace millrace {
 
+/// Returns whether the file is on an NFS or SMB share, where isOpenForWriting() is always false.
+bool isOnNetworkShare(const QByteArray &path);
 /// Returns whether a program has the file open for writing, as far as the system tells.
 bool isOpenForWriting(const QByteArray &path);
 
