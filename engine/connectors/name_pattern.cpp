@@ -88,6 +88,25 @@ bool isFixedName(const QByteArray &pattern, const ScriptMaps &maps)
         && !changesWith(pattern, {.later = std::chrono::days(400), .messageId = 2}, configured);
 }
 
+bool isFixedInGlobalFolder(const PropertyTree &settings, const ScriptMaps &maps)
+{
+    const QByteArray folder = settings.value("host");
+    if (!isFixedName(settings.value("outputPattern"), maps) || isFixedName(folder, maps))
+        return false;
+
+    ValueMap texts = maps.configuration ? *maps.configuration : ValueMap();
+    for (const SharedMap *map : {maps.global, maps.globalChannel}) {
+        const ValueMap entries = map ? map->entries() : ValueMap();
+        for (auto each = entries.begin(); each != entries.end(); ++each) {
+            if (each.value().get<QString>())
+                texts.insert(each.key(), each.value());
+        }
+    }
+    ScriptMaps constants;
+    constants.configuration = std::make_shared<const ValueMap>(std::move(texts));
+    return isFixedName(folder, constants);
+}
+
 std::vector<SettingProblem> coarseNameWarnings(const PropertyTree &settings)
 {
     using namespace std::chrono_literals;
@@ -99,7 +118,7 @@ std::vector<SettingProblem> coarseNameWarnings(const PropertyTree &settings)
         return {};
     return {{ProblemSeverity::Warning, "outputPattern",
              u"the file name varies only by seconds or minutes, so a message can replace the "
-             "file of the one before it. Add ${message.messageId} to the name."_s}};
+             "file of the one before it. Add ${UUID} to the name."_s}};
 }
 
 } // namespace millrace

@@ -15,6 +15,9 @@ bool followsTimeOfDay(const QByteArray &pattern);
 bool showsTime(const QByteArray &name, Timestamp time);
 /// Returns whether the template is the same for all messages. It may use the configuration map.
 bool isFixedName(const QByteArray &pattern, const ScriptMaps &maps);
+/// Returns whether a writer's `settings` have a fixed file name, and a directory that varies only
+/// with texts in the global maps.
+bool isFixedInGlobalFolder(const PropertyTree &settings, const ScriptMaps &maps);
 /// Returns a warning if the file name in a writer's `settings` varies only by seconds or minutes.
 std::vector<SettingProblem> coarseNameWarnings(const PropertyTree &settings);
 

@@ -25,9 +25,8 @@ Result<bool> isNameTaken(const OutputNames::Folder &folder, const OutputNames::C
 Result<void> warnOfReplacement(const OutgoingMessage &message, const QString &reason,
                                const QByteArray &name)
 {
-    return message.warn(replacedFileWarning + reason
-                        + u" Add ${message.messageId} to the file name."_s + warningFileLabel
-                        + QString::fromUtf8(name));
+    return message.warn(replacedFileWarning + reason + u" Add ${UUID} to the file name."_s
+                        + warningFileLabel + QString::fromUtf8(name));
 }
 
 qint64 positionInBatch(const ConnectorMessage &message)
@@ -79,7 +78,7 @@ Result<OutputNames::Choice> OutputNames::choose(const OutgoingMessage &message,
 {
     const PropertyTree *setting = message.properties->find("outputPattern");
     if (const auto serial = setting ? SerialName::from(*setting) : std::nullopt) {
-        ASSIGN_OR_RETURN(const auto unused, chooseFree(*message.message, folder, *serial));
+        ASSIGN_OR_RETURN(const auto unused, chooseFree(message, folder, *serial));
         if (unused)
             return *unused;
     }
@@ -106,22 +105,28 @@ OutputNames::Choice OutputNames::reserve(const Folder &folder, const QByteArray 
             .use = std::make_shared<FilesInUse::Use>(*m_context.limits().filesInUse, path)};
 }
 
-Result<std::optional<OutputNames::Choice>> OutputNames::chooseFree(const ConnectorMessage &message,
+Result<std::optional<OutputNames::Choice>> OutputNames::chooseFree(const OutgoingMessage &outgoing,
                                                                    const Folder &folder,
                                                                    const SerialName &serial)
 {
+    const ConnectorMessage &message = *outgoing.message;
+
     // A retry returns to the file that it has begun, instead of leaving a second one.
     const QByteArray moveKey = QByteArray::number(message.messageId) + ' '
         + serial.with(serial.number());
-    const std::optional<WriteClaims::Claim> move = m_records.find(moveKey, message);
-    const QByteArray earlierName = serial.with(move ? move->offset : serial.number());
-    ASSIGN_OR_RETURN(const bool isOwn, folder.isOwn(earlierName));
-    if (isOwn) {
-        Choice own = reserve(folder, earlierName);
-        own.isExclusive = true;
-        return std::optional(own);
+    {
+        const auto earlier = m_records.findById(moveKey, message.messageId);
+        const bool wasMoved = earlier && (outgoing.isStored || m_records.find(moveKey, message));
+        Choice own = reserve(folder, serial.with(wasMoved ? earlier->offset : serial.number()));
+        ASSIGN_OR_RETURN(own.isExclusive, folder.isOwn(own.name));
+        // A file that another writer has only just begun looks like the start of any message.
+        if (own.isExclusive && own.use->isShared())
+            return Error{ErrorCode::Busy, u"the file is in use for another message"_s};
+        if (own.isExclusive)
+            return std::optional(own);
     }
 
+    const std::optional<WriteClaims::Claim> move = m_records.find(moveKey, message);
     qint64 number = move ? move->offset : firstCandidate(serial.number());
     ASSIGN_OR_RETURN(const auto found, findFree(folder, serial, number));
     if (found && number != serial.number()) {
@@ -215,7 +220,12 @@ Result<void> OutputNames::warnIfBatchRepeats(const OutgoingMessage &message, con
         batch.writers.insert(path, position);
         return {};
     }
+    const bool hasOneFile = batch.writers.size() == 1;
     lock.unlock();
+
+    // A script may change a global variable for a later message, so the batch stays unsettled.
+    if (hasOneFile && isFixedInGlobalFolder(m_context.config().properties, m_context.sharedMaps()))
+        return {};
 
     if (!isFixedName(m_pattern, m_context.sharedMaps())) {
         ASSIGN_OR_RETURN(const bool isTaken, isNameTaken(folder, choice));

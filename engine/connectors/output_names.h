@@ -54,7 +54,7 @@ public:
     explicit OutputNames(const ConnectorContext &context);
 
     /// Chooses the name for the setting `outputPattern` of `message`. Fails like the functions of
-    /// `folder`, or like OutgoingMessage::warn.
+    /// `folder`, or like OutgoingMessage::warn, or with Busy if its earlier file is in use.
     Result<Choice> choose(const OutgoingMessage &message, const Folder &folder, IfExists ifExists);
 
 private:
@@ -68,7 +68,7 @@ private:
     };
 
     Choice reserve(const Folder &folder, const QByteArray &name) const;
-    Result<std::optional<Choice>> chooseFree(const ConnectorMessage &message, const Folder &folder,
+    Result<std::optional<Choice>> chooseFree(const OutgoingMessage &outgoing, const Folder &folder,
                                              const SerialName &serial);
     Result<std::optional<Choice>> findFree(const Folder &folder, const SerialName &serial,
                                            qint64 &number) const;

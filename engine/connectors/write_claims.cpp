@@ -2,6 +2,7 @@
 #include "engine/connectors/write_claims.h"
 
 #include <QCryptographicHash>
+#include <QtEndian>
 
 #include <algorithm>
 
@@ -22,10 +23,11 @@ WriteClaims::Digest claimDigest(const QByteArray &bytes)
 }
 
 // Includes the date, because IDs are used again.
-WriteClaims::Digest claimDigest(const ConnectorMessage &message)
+quint64 claimOwner(const ConnectorMessage &message)
 {
-    return claimDigest(QByteArray::number(message.messageId) + ' '
-                       + QByteArray::number(message.receivedDate));
+    const WriteClaims::Digest digest = claimDigest(QByteArray::number(message.messageId) + ' '
+                                                   + QByteArray::number(message.receivedDate));
+    return qFromUnaligned<quint64>(digest.data());
 }
 
 } // namespace
@@ -60,7 +62,8 @@ void WriteClaims::add(const QByteArray &target, const ConnectorMessage &message,
     Slot *const known = slotOf(target);
     const auto [oldest, newest] = std::ranges::minmax_element(m_slots, {}, &Slot::sequence);
     Slot &slot = known ? *known : *oldest;
-    slot = {claimDigest(target), claimDigest(message), claim, newest->sequence + 1};
+    slot = {claimDigest(target), claimOwner(message), message.messageId, claim,
+            newest->sequence + 1};
     save(slot);
 }
 
@@ -69,7 +72,16 @@ std::optional<WriteClaims::Claim> WriteClaims::find(const QByteArray &target,
 {
     const std::lock_guard lock(m_mutex);
     const Slot *const slot = slotOf(target);
-    if (!slot || slot->message != claimDigest(message))
+    if (!slot || slot->message != claimOwner(message))
+        return std::nullopt;
+    return slot->claim;
+}
+
+std::optional<WriteClaims::Claim> WriteClaims::findById(const QByteArray &target, MessageId id)
+{
+    const std::lock_guard lock(m_mutex);
+    const Slot *const slot = slotOf(target);
+    if (!slot || slot->messageId != id)
         return std::nullopt;
     return slot->claim;
 }

@@ -44,6 +44,9 @@ public:
              const Blob &content);
     /// Returns the claim to `target` if it is that of `message`.
     std::optional<Claim> find(const QByteArray &target, const ConnectorMessage &message);
+    /// Like find(), but ignores the message's date, which a repair renews. IDs are used again, so
+    /// the claim may be that of a deleted message, and never proves that this one was delivered.
+    std::optional<Claim> findById(const QByteArray &target, MessageId id);
     /// Withdraws the claim to `target` and returns it, whichever message had it.
     std::optional<Claim> remove(const QByteArray &target);
 
@@ -51,7 +54,8 @@ private:
     struct Slot
     {
         Digest target = {};
-        Digest message = {};
+        quint64 message = 0; ///< A hash of the ID and the date.
+        MessageId messageId = 0;
         Claim claim = {};
         qint64 sequence = 0; ///< The slot with the lowest is reused. Zero if it is free.
     };

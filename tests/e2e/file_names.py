@@ -17,6 +17,7 @@ from scripted_peers import make_strict, outcomes
 LINES = {"processBatch": True, "batchScript": "return reader.readLine();"}
 # The message "a=1" has the key "a".
 STEP = """$c('key', String(msg).split('=')[0]);
+$g('shared', 'folder');
 if (!$gc('time')) $gc('time', DateUtil.getCurrentDate('yyyyMMddHHmmss'));"""
 SECONDS = "${date.get('yyyyMMddHHmmss')}"
 
@@ -152,6 +153,16 @@ def a_batch_warns_once_and_intended_replacements_are_silent(box):
         expect(warnings(box, name), [0, 0, name == "key", 0, 0, 0])
     box.run("reprocess", "--channel", "own", "--id", 6, "--overwrite", "--resend")
     expect(warnings(box, "own"), [0] * 6)
+
+
+@check
+def a_fixed_name_in_a_global_folder_is_silent(box):
+    names = "shared", "key"
+    box.serve(*(writer(box, name, "last", host=f"{box.folder}/${name}") for name in names))
+    for name in names:
+        send(box, name, ["a=1", "a=2"])
+        expect(warnings(box, name), [0, name == "key"])
+    assert "Add ${UUID}" in str(box.engine.messages("key"))
 
 
 @check

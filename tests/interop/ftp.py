@@ -4,6 +4,7 @@
 """Tests the file connectors against pyftpdlib, with and without TLS."""
 import pathlib
 import sys
+from concurrent.futures import ThreadPoolExecutor
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -217,6 +218,49 @@ def returns_to_the_name_that_it_has_moved_to(box, server):
     expect(server.files(), {"out/1": b"old", "out/2": b"a=123"})
 
 
+def a_repair_returns_to_its_fragment(box, server):
+    server.put("out/1", [b"old"])
+    process = server.start()
+    (box.folder / "cut").write_text("2")
+    box.serve(server.writer(outputPattern="${COUNT}", queueEnabled=False))
+    with ThreadPoolExecutor() as pool:
+        pool.submit(box.send, "writer", b"a=123")
+        until(lambda: not (box.folder / "cut").exists(), "the upload")
+        box.stop_peer(process)
+    expect(outcomes(box, "writer"), [("ERROR", 0)])
+    server.start()
+    box.run("reprocess", "--channel", "writer", "--id", 1, "--include", "may-have-arrived")
+    expect(server.files(), {"out/1": b"old", "out/2": b"a=123"})
+    expect_warning(box, "incomplete file")
+
+
+def replaces_its_fragment_in_a_drop_folder(box, server):
+    (box.folder / "RETR").write_text("550 Not allowed.")
+    interrupt_upload(box, server, b"a=123", 2, outputPattern="${COUNT}")
+    box.serve()
+    expect_warning(box, "incomplete file")
+    expect(server.files(), {"out/1": b"a=123"})
+
+
+def leaves_a_fragment_that_it_may_not_replace(box, server):
+    interrupt_upload(box, server, b"a=123", 2, outputPattern="${COUNT}")
+    (box.folder / "STOR").write_text("550 Not allowed.")
+    box.serve()
+    files.stays_queued(box, "status 550")
+    (box.folder / "STOR").unlink()
+    expect_warning(box, "under another name")
+    expect(sorted(server.files().values()), [b"a=", b"a=123"])
+
+
+def a_temporary_upload_owns_no_fragment(box, server):
+    interrupt_upload(box, server, b"a=123", 2, outputPattern="${COUNT}", temporary=True)
+    server.put("out/1", [b""])
+    box.serve()
+    box.wait_for("writer", sent=1)
+    expect(server.get("out/1"), b"")
+    expect(server.get("out/2"), b"a=123")
+
+
 def warns_of_a_fragment_in_a_hidden_file(box, server):
     (box.folder / "SIZE").write_text("550 No such file.")
     interrupt_upload(box, server, b"a=123", 2, outputAppend=True)
@@ -317,6 +361,10 @@ files.check_server(
         finishes_an_interrupted_upload,
         warns_of_a_fragment_that_it_cannot_read,
         returns_to_the_name_that_it_has_moved_to,
+        a_repair_returns_to_its_fragment,
+        replaces_its_fragment_in_a_drop_folder,
+        leaves_a_fragment_that_it_may_not_replace,
+        a_temporary_upload_owns_no_fragment,
         warns_of_a_fragment_in_a_hidden_file,
         keeps_the_warning_when_it_regenerates,
         warns_if_reading_back_removes_the_file,

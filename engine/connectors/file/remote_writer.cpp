@@ -66,10 +66,11 @@ void warnOfInterruptedWrite(const FileUpload &file, const QString &text, const Q
 }
 
 // Compares the end of a file with what `claim` was to put there. Fails if that may yet be possible.
-Result<WriteClaims::Progress> remoteProgress(RemoteFileSystem &files, const QByteArray &path,
-                                             const FileState &state,
-                                             const std::optional<WriteClaims::Claim> &claim,
-                                             const QByteArray &content)
+// Returns `ifUnreadable` if the server denies reading.
+Result<WriteClaims::Progress> remoteProgress(
+    RemoteFileSystem &files, const QByteArray &path, const FileState &state,
+    const std::optional<WriteClaims::Claim> &claim, const QByteArray &content,
+    WriteClaims::Progress ifUnreadable = WriteClaims::Progress::Foreign)
 {
     if (!claim || state.size < claim->offset || state.size > claim->offset + claim->size)
         return WriteClaims::Progress::Foreign;
@@ -84,9 +85,15 @@ Result<WriteClaims::Progress> remoteProgress(RemoteFileSystem &files, const QByt
     if (!now || now->state != state)
         return Error{ErrorCode::Busy, u"the file was changed while it was examined"_s};
     if (!bytes) // A drop folder never allows reading.
-        return WriteClaims::Progress::Foreign;
+        return ifUnreadable;
     MemorySource found(*bytes);
     return claim->progress(found, bytes->size(), Blob(content));
+}
+
+void warnOfAbandonedFile(const FileUpload &file, const QByteArray &path)
+{
+    warnOfInterruptedWrite(file, u"may have left all or part of this message under another name."_s,
+                           path);
 }
 
 } // namespace
@@ -161,24 +168,56 @@ Result<OutputNames::Choice> RemoteWriter::chooseName(RemoteFileSystem &files,
         ASSIGN_OR_RETURN(const auto state, stateOf(name));
         return state.has_value();
     };
+
+    std::optional<QByteArray> fragment;
     folder.isOwn = [&](const QByteArray &name) -> Result<bool> {
+        using enum WriteClaims::Progress;
         const QByteArray path = joinPath(directory, name);
-        const auto claim = m_claims.find(claimTarget(files, path), *message.message);
+        const QByteArray target = claimTarget(files, path);
+        auto claim = m_claims.find(target, *message.message);
+        const bool isSameRun = claim.has_value();
+        if (!isSameRun && message.isStored)
+            claim = m_claims.findById(target, message.message->messageId);
         if (!claim)
             return false;
         ASSIGN_OR_RETURN(const auto state, stateOf(name));
         if (!state)
             return false;
+
+        // A temporary file is renamed only when it is complete.
+        const bool isShort = state->size < claim->size;
+        if (isShort && file.usesTemporaryFile)
+            return false;
+        // A whole file of another run may be that of a deleted message with the same ID.
+        if (!isShort && !isSameRun) {
+            if (message.message->sendResult >= SendResult::MayHaveArrived)
+                warnOfAbandonedFile(file, path);
+            return false;
+        }
+
+        const bool mayAssume = isShort && file.mode == UploadMode::Replace;
         ASSIGN_OR_RETURN(const auto progress,
-                         remoteProgress(files, path, *state, claim, file.content));
-        if (progress == WriteClaims::Progress::Foreign)
-            warnOfInterruptedWrite(
-                file, u"may have left all or part of this message under another name."_s, path);
-        return progress != WriteClaims::Progress::Foreign;
+                         remoteProgress(files, path, *state, claim, file.content,
+                                        mayAssume ? Partial : Foreign));
+        if (progress == Foreign) {
+            warnOfAbandonedFile(file, path);
+            return false;
+        }
+        if (mayAssume || !isSameRun)
+            fragment = path;
+        return true;
     };
-    return m_names.choose(message, folder,
-                          file.mode == UploadMode::Create ? OutputNames::IfExists::Fail
-                                                          : OutputNames::IfExists::Replace);
+    const Result<OutputNames::Choice> choice = m_names.choose(message, folder,
+                                                              file.mode == UploadMode::Create
+                                                                  ? OutputNames::IfExists::Fail
+                                                                  : OutputNames::IfExists::Replace);
+    if (choice && fragment) {
+        warnOfInterruptedWrite(
+            file, u"is assumed to have left the incomplete file that this message is to replace."_s,
+            *fragment);
+        m_claims.add(claimTarget(files, *fragment), *message.message, 0, Blob(file.content));
+    }
+    return choice;
 }
 
 Result<ValueMap> RemoteWriter::upload(RemoteFileSystem &files, const QByteArray &path,
@@ -190,9 +229,17 @@ Result<ValueMap> RemoteWriter::upload(RemoteFileSystem &files, const QByteArray 
         return create(files, path, file, message, sendResult);
     if (file.mode == UploadMode::Append)
         return append(files, path, file, message, sendResult);
-    if (choice.isExclusive)
-        return uploadClaimed(files, path, file, 0, message, sendResult);
-    return uploadFile(files, path, file, sendResult);
+    if (!choice.isExclusive)
+        return uploadFile(files, path, file, sendResult);
+
+    // A drop folder may never allow replacing a file, so the next attempt takes another name.
+    const Result<ValueMap> written = uploadClaimed(files, path, file, 0, message, sendResult);
+    const bool isRefused = !written && *file.wasKeptOut && !files.isOutage(written.error());
+    if (isRefused && files.entryAt(path)) {
+        m_claims.remove(claimTarget(files, path));
+        warnOfAbandonedFile(file, path);
+    }
+    return written;
 }
 
 Result<ValueMap> RemoteWriter::uploadClaimed(RemoteFileSystem &files, const QByteArray &path,
