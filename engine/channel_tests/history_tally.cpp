@@ -5,6 +5,7 @@
 #include "engine/channel_tests/message_results.h"
 #include "engine/model/imported_message.h"
 #include "engine/model/property_tree.h"
+#include "engine/model/run_record.h"
 
 #include <QDateTime>
 #include <QRegularExpression>
@@ -62,6 +63,7 @@ void alignWithStored(ConnectorMessage &stored, ConnectorMessage &rerun)
         rerun.response.reset();
     if (!stored.processedResponse)
         rerun.processedResponse.reset();
+
     const bool isWaiting = stored.status == MessageStatus::Queued;
     if (isWaiting && !stored.encoded) { // Its filter and transformer have yet to run.
         removeResults(stored);
@@ -72,6 +74,7 @@ void alignWithStored(ConnectorMessage &stored, ConnectorMessage &rerun)
         rerun.processingError = stored.processingError;
         rerun.channelMap = stored.channelMap; // Its response transformer has not run.
     }
+
     if (stored.sent && rerun.sent && stored.sent->data == rerun.sent->data) {
         stored.sent.reset();
         rerun.sent.reset();
@@ -96,13 +99,6 @@ bool hasStoredResults(const ConnectorMessage &source, const ChannelConfig &chann
     if (source.status == MessageStatus::Transformed)
         return source.encoded.has_value();
     return !source.channelMap.isEmpty() || StorageSettings::forMode(channel.storageMode).storeMaps;
-}
-
-const ConnectorMessage *rowOfConnector(const Message &message, MetaDataId id)
-{
-    const auto row = std::ranges::find(message.connectorMessages, id,
-                                       &ConnectorMessage::metaDataId);
-    return row == message.connectorMessages.end() ? nullptr : &*row;
 }
 
 std::set<MetaDataId> failingConnectorsOf(const Message &message)
@@ -131,21 +127,22 @@ bool isPureRepair(const Message &before, const Message &after,
     if (before.connectorMessages.front().status == MessageStatus::Error
         && !reachesDestination(after))
         return false;
+
     const std::set<MetaDataId> failed = failingConnectorsOf(before);
     QStringList sound;
     for (const ConnectorMessage &row : before.connectorMessages) {
-        const ConnectorMessage *now = rowOfConnector(after, row.metaDataId);
+        const ConnectorMessage *now = connectorAt(after, row.metaDataId);
         if (!failed.contains(row.metaDataId))
             sound += connectorPart(row.metaDataId);
         else if (!now || now->status == MessageStatus::Filtered)
             return false;
     }
+
     return std::ranges::none_of(differences, [&sound](const TestDifference &difference) {
         const QString owner = difference.part.section(u'/', 0, 0);
-        return !difference.isIgnored
-            && (owner == u"deploy"
-                || (sound.contains(owner)
-                    && outputs.contains(difference.part.section(u'/', 1, 1))));
+        const bool isOutput = outputs.contains(difference.part.section(u'/', 1, 1));
+        const bool changesSoundOutput = sound.contains(owner) && isOutput;
+        return !difference.isIgnored && (owner == u"deploy" || changesSoundOutput);
     });
 }
 
@@ -215,10 +212,12 @@ void HistoryTally::addDeployment(const RunNotes &notes, const std::optional<RunN
         entryOf(difference);
     if (!before)
         return;
+
     noteFormerDifferences(*before);
     m_deployDifferences = compareResults(before->writes, notes.writes, m_channel, m_rules);
     if (notes.hasScriptError && !before->hasScriptError && !notes.obstacle.blocked)
         m_deployDifferences.push_back({u"error"_s, {}, {}, u"A deploy script fails"_s});
+
     const Timestamp now = QDateTime::currentMSecsSinceEpoch();
     const TimeSpan span{now - testScriptTimeout.count() * 1000, now};
     for (TestDifference &difference : m_deployDifferences) {
@@ -237,6 +236,7 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     const bool isImported = message.importId.has_value();
     const bool knowsVersion = m_baseline && m_baseline->since;
     const bool isOlder = knowsVersion && message.receivedDate < *m_baseline->since;
+
     m_hasImportedMessages = m_hasImportedMessages || isImported;
     m_report.succeeded += failingConnectorsOf(message).empty() ? 1 : 0;
     m_report.uncomparedWrites += !before && !rerun.notes.writes.isEmpty() ? 1 : 0;
@@ -250,20 +250,23 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     Differences differences = before ? compareWithStored(stored, *before, m_baseline->code.channel)
                                      : compareWithStored(stored, rerun, m_channel);
     const bool isReproduced = differences.isEqual();
+    const bool differsFromOie = isImported && !isReproduced && !isOlder;
+
     // If the edit removes what has made OIE differ, only the stored results show what it changes.
-    const bool curesOie = isImported && !isReproduced && !isOlder && before
+    const bool curesOie = differsFromOie && before
         && avoidsOieDifference(before->notes, rerun.notes);
     for (const OieDifference &difference : rerun.notes.oieDifferences) {
         RepeatedOieDifference &entry = entryOf(difference);
         entry.messages.push_back(message.messageId);
-        entry.matters = entry.matters || (isImported && !isReproduced && !isOlder && !curesOie);
+        entry.matters = entry.matters || (differsFromOie && !curesOie);
     }
 
     // A key that the server's version lacks too is harmless if that gives the server's results.
     const bool lacksKeys = isImported && !isReproduced && !rerun.notes.missingKeys.empty();
-    if (lacksKeys || (isImported && before))
-        noteMissingKeys(rerun.notes,
-                        lacksKeys ? std::vector<MissingKey>() : before->notes.missingKeys);
+    if (lacksKeys)
+        noteMissingKeys(rerun.notes, {});
+    else if (isImported && before)
+        noteMissingKeys(rerun.notes, before->notes.missingKeys);
 
     const auto excuse = [&differences](const QString &explanation) {
         for (TestDifference &difference : differences.list) {
@@ -271,16 +274,21 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
                 differences.explanations.insert(difference.path(), explanation);
         }
     };
-    if (before && !curesOie) {
+
+    // Only what an edit has caused may count as repaired, newly failing or other output. Without an
+    // edit, a difference says that the replay is not faithful.
+    const bool comparesTwoRuns = before && !curesOie;
+    const bool isKnownUnedited = m_baseline && m_version == Version::Unedited;
+    if (comparesTwoRuns) {
         m_report.notReproduced += isReproduced ? 0 : 1;
         excuse(u"It differs from the stored result without the edit too"_s);
         std::ranges::copy(compareRuns(*before, rerun), std::back_inserter(differences.list));
         if (isReproduced || !differences.isEqual())
             countDirection(message, before->message, rerun.message, differences);
-    } else if (lacksKeys && m_baseline && m_version == Version::Unedited) {
+    } else if (isKnownUnedited && lacksKeys) {
         ++m_report.notReproduced;
         excuse(u"A script has read a key that the maps here lack"_s);
-    } else if (!isReproduced && knowsVersion && m_version == Version::Unedited) {
+    } else if (isKnownUnedited && knowsVersion && !isReproduced) {
         ++m_report.notReproduced;
         if (isOlder)
             excuse(u"Another version has processed the message"_s);
@@ -300,6 +308,7 @@ HistoryTally::Differences HistoryTally::compareWithStored(const ReplayedMessage 
     Message rerun = run.message;
     const bool isImported = original.importId.has_value();
     const bool isComplete = hasStoredResults(original.connectorMessages.front(), channel);
+
     Differences differences;
     differences.isPartial = !isComplete;
     for (ConnectorMessage &is : rerun.connectorMessages) {
@@ -307,6 +316,7 @@ HistoryTally::Differences HistoryTally::compareWithStored(const ReplayedMessage 
                                            &ConnectorMessage::metaDataId);
         if (was == original.connectorMessages.end())
             continue;
+
         const bool wasRemoved = channel.removeContentOnCompletion && !was->isSource()
             && was->status == MessageStatus::Filtered;
         if (!isComplete || wasRemoved) {
@@ -324,6 +334,7 @@ HistoryTally::Differences HistoryTally::compareWithStored(const ReplayedMessage 
     differences.list = compareResults(resultsOf(original, channel, scope),
                                       resultsOf(rerun, channel, scope), channel, m_rules);
     removeConsequences(differences.list);
+
     const auto differsByTime = isImported ? differsByRunInAnyZone : differsByRun;
     for (TestDifference &difference : differences.list) {
         if (!difference.isIgnored && difference.expected && difference.actual)
@@ -346,6 +357,7 @@ std::vector<TestDifference> HistoryTally::compareRuns(const ReplayedMessage &bef
         resultsOfRun(before, m_baseline->code.channel), resultsOfRun(after, m_channel), m_channel,
         m_rules);
     removeConsequences(differences);
+
     const std::optional<Content> &raw = before.message.connectorMessages.front().raw;
     for (TestDifference &difference : differences) {
         if (!difference.isIgnored && difference.expected && difference.actual)
@@ -353,6 +365,7 @@ std::vector<TestDifference> HistoryTally::compareRuns(const ReplayedMessage &bef
                                                 *difference.actual, after.span)
                 && !losesGivenUuid(difference, m_formerCode, raw ? raw->data : QByteArray());
     }
+
     std::ranges::copy(m_deployDifferences, std::back_inserter(differences));
     // A channel that cannot be deployed processes none of the later messages either.
     std::erase_if(m_deployDifferences, std::not_fn(isFailedDeployment));
@@ -364,13 +377,16 @@ void HistoryTally::countDirection(const Message &stored, const Message &before,
 {
     const std::set<MetaDataId> failed = failingConnectorsOf(before);
     const std::set<MetaDataId> fails = failingConnectorsOf(after);
+    const bool hasNewFailure = !std::ranges::includes(failed, fails)
+        || std::ranges::any_of(differences.list, isFailedDeployment);
+    // A failure that only the replay had is no failure that a user needs repaired.
+    const bool endsRealFailure = failed != fails && !failingConnectorsOf(stored).empty();
+
     if (differences.isEqual())
         ++m_report.unchanged;
-    else if (!std::ranges::includes(failed, fails)
-             || std::ranges::any_of(differences.list, isFailedDeployment))
+    else if (hasNewFailure)
         ++m_report.newlyFailing;
-    else if (failed != fails && !failingConnectorsOf(stored).empty()
-             && isPureRepair(before, after, differences.list))
+    else if (endsRealFailure && isPureRepair(before, after, differences.list))
         ++m_report.repaired;
     else
         ++m_report.otherOutput;
@@ -391,10 +407,11 @@ void HistoryTally::noteRepeatedFailures(const Message &imported, const Message &
 {
     std::vector<RepeatedFailure> &all = m_report.failures;
     for (const ConnectorMessage &row : rerun.connectorMessages) {
-        const ConnectorMessage *was = rowOfConnector(imported, row.metaDataId);
+        const ConnectorMessage *was = connectorAt(imported, row.metaDataId);
         const SourceLocation location = row.errorLocations.value(ErrorKind::Processing);
         if (!was || was->processingError.isEmpty() || location.line == 0)
             continue;
+
         auto same = std::ranges::find_if(all, [&](const RepeatedFailure &failure) {
             return failure.connector == row.metaDataId && failure.location == location;
         });
@@ -434,12 +451,14 @@ void HistoryTally::count(MessageId messageId, const Differences &differences)
     m_report.changed += differences.isEqual() ? 0 : 1;
     m_report.statusesOnly += differences.isPartial ? 1 : 0;
     m_report.uncomparedFailures += differences.hasUncomparedFailure ? 1 : 0;
+
     for (const TestDifference &difference : differences.list) {
         QString name = groupName(difference);
         // The first occurrence of a field has no index.
         std::pair key(QString(name).remove(u"[*]"_s), difference.isIgnored);
         if (m_groups.size() >= maxGroups && !m_groups.contains(key))
             name = key.first = difference.part.section(u'/', 0, 1);
+
         Group &group = m_groups[key];
         HistoryDifference &found = group.difference;
         found.isIgnored = difference.isIgnored;
@@ -449,6 +468,7 @@ void HistoryTally::count(MessageId messageId, const Differences &differences)
             found.field = name;
         if (!found.parts.contains(difference.part) && size_t(found.parts.size()) < maxGroups)
             found.parts += difference.part;
+
         if (std::exchange(group.lastMessage, messageId) == messageId)
             continue;
         ++found.count;
@@ -482,6 +502,7 @@ HistoryCheckReport HistoryTally::report() const
                 repeated.matters = true;
         }
     }
+
     for (const auto &[key, group] : m_groups)
         report.differences.push_back(group.difference);
     std::ranges::stable_sort(report.differences, {}, [](const HistoryDifference &difference) {

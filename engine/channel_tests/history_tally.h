@@ -57,7 +57,14 @@ QString groupName(const TestDifference &difference);
 ///
 /// If a message has run in both versions, the two runs are compared, and its stored results only
 /// tell whether the replay is faithful. Otherwise the new results are compared with the stored
-/// ones. No operation can fail. Not thread-safe.
+/// ones.
+///
+/// For example, a message was stored with PID-8 "F" and MSH-3 "A". The old version now gives "F"
+/// and "B", because a global map differs here, and the edited one gives "female" and "B". The
+/// message counts as not reproduced, and as other output. PID-8 is its difference; MSH-3 is listed
+/// as ignored.
+///
+/// No operation can fail. Not thread-safe.
 class HistoryTally final : public ReplayObserver
 {
 public:
