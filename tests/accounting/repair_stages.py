@@ -8,9 +8,16 @@ from enum import IntEnum
 
 from .repair_peers import NO_TICKET, ticket_of
 from .repair_scenario import body_of, predecessors
-from .scenario import Script
+from .scenario import Queue, Script
 
 Stage = IntEnum("Stage", "SOURCE DESTINATION SEND")
+
+
+def has_missed_response(channel, row, number, earlier):
+    """Returns whether a destination ran while one that queues on failure had yet to deliver."""
+    seen = row.connectors[number]["maps"]["response"].get(f"d{earlier}", {}).get("status")
+    sends_first = channel.destinations[earlier - 1].queue is Queue.ON_FAILURE
+    return sends_first and seen == "QUEUED" and row.statuses[earlier] == "SENT"
 
 
 def earliest_stage(channel, key, row, effects):
@@ -36,6 +43,7 @@ def earliest_stage(channel, key, row, effects):
             and run.revision == destination.revision
             and run.position > source.position
             and repaired.isdisjoint(earlier)
+            and not any(has_missed_response(channel, row, number, each) for each in earlier)
         )
         has_stopped_chain = any(
             later not in row.statuses and number in predecessors(channel, later)
