@@ -4723,8 +4723,8 @@
         <translation>Das Ziel läuft erneut: Es wurde geändert.</translation>
     </message>
     <message>
-        <source>The scripts run again from the source: what a destination needs was not stored exactly.</source>
-        <translation>Die Skripte laufen ab der Quelle erneut: Was ein Ziel braucht, wurde nicht exakt gespeichert.</translation>
+        <source>The scripts run again from the source: what a destination may need was not stored exactly.</source>
+        <translation>Die Skripte laufen ab der Quelle erneut: Was ein Ziel brauchen könnte, wurde nicht exakt gespeichert.</translation>
     </message>
     <message>
         <source>The scripts run again from the source: shared code, a lookup table or the configuration map has changed.</source>

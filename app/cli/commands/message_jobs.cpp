@@ -117,7 +117,8 @@ ReasonText reasonText(RestartReason reason)
     case DestinationFailed:
         return {u"destination-failed"_s, u"it did not get as far as the send"_s};
     case DestinationChanged: return {u"destination-changed"_s, u"it has changed"_s};
-    case NotStored: return {u"not-stored"_s, u"what a destination needs was not stored exactly"_s};
+    case NotStored:
+        return {u"not-stored"_s, u"what a destination may need was not stored exactly"_s};
     case SharedChanged:
         return {u"shared-changed"_s,
                 u"shared code, a lookup table or the configuration map has changed"_s};

@@ -56,7 +56,7 @@ QString restartText(RestartReason reason)
         return ReprocessPlanTr::tr("The destination runs again: it has changed.");
     case NotStored:
         return ReprocessPlanTr::tr("The scripts run again from the source: what a destination "
-                                   "needs was not stored exactly.");
+                                   "may need was not stored exactly.");
     case SharedChanged:
         return ReprocessPlanTr::tr("The scripts run again from the source: shared code, a lookup "
                                    "table or the configuration map has changed.");
