@@ -263,4 +263,33 @@ def each_gives_the_result_of_oie_or_an_error(box):
     expect(wrong, [])
 
 
+@check
+def further_cases_give_the_result_of_the_jdk(box):
+    """These results are from the transformer of JDK 17, without OIE."""
+    declaration = '<?xml version="1.0" encoding="%s"?>'
+    meta = '<meta http-equiv="Content-Type" content="x"'
+    added = '<META http-equiv="Content-Type" content="text/html; charset=WINDOWS-1252">'
+    html = "method='HTML' indent='no' encoding='Cp1252'"
+    cases = {
+        sheet("<o/>", "method='XML'"): declaration % "UTF-8" + "<o/>",
+        sheet(TREE, "method='Text'"): "x",
+        sheet(
+            f"<html><head>{meta}/></head></html>", html
+        ): f"<html><head>{added}{meta}></head></html>",
+        sheet(f"<p>{meta}/></p>", html): f"<p>{meta}></p>",
+        values("document(l/i[2])"): None,
+    }
+    names = """UTF8=UTF-8 Cp1252=WINDOWS-1252 windows-1252=windows-1252 ISO8859_1=ISO-8859-1 8859_1=ISO-8859-1
+        ISO8859_15=ISO-8859-15 iso-8859-1=ISO-8859-1 latin1=latin1 SJIS=SHIFT_JIS EUC_JP=EUC-JP KOI8_R=KOI8-R Big5=BIG5"""
+    for given, declared in (each.split("=") for each in names.split()):
+        cases[sheet("<o/>", f"encoding='{given}'")] = declaration % declared + "<o/>"
+
+    box.serve(prepare(box)[0])
+    box.send_all(NAME, [json.dumps([MESSAGE, each]) for each in cases])
+    encoded = [
+        each["connectorMessages"][0]["content"]["encoded"] for each in box.engine.messages(NAME)
+    ]
+    expect([each and json.loads(each["text"]) for each in encoded], list(cases.values()))
+
+
 sys.exit(main(__doc__))

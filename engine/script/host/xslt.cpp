@@ -155,6 +155,16 @@ bool isCDataElement(xsltStylesheet *stylesheet, const xmlNode &element)
     return false;
 }
 
+// The JDK declares the standard name in place of one that only Java knows, such as Cp1252.
+QByteArray declaredEncoding(const QByteArray &encoding)
+{
+    static const QRegularExpression javaName(
+        uR"(^(UTF8|CP125\d|(ISO-?)?8859[-_]\d+|SJIS|EUC_(JP|KR)|KOI8_R|BIG5)$)"_s);
+    const QString name = QString::fromUtf8(encoding).toUpper();
+    const auto charset = name.contains(javaName) ? Charset::find(name) : std::nullopt;
+    return charset ? charset->name().toUpper() : encoding;
+}
+
 // `stylesheet` may be null.
 XmlLayout layoutFor(const XsltRequest &request, xsltStylesheet *stylesheet)
 {
@@ -174,7 +184,7 @@ XmlLayout layoutFor(const XsltRequest &request, xsltStylesheet *stylesheet)
         layout.version = version;
     const QByteArray encoding = setting("encoding", &xsltStylesheet::encoding);
     if (!encoding.isEmpty() && Charset::find(QString::fromUtf8(encoding)))
-        layout.encoding = encoding;
+        layout.encoding = declaredEncoding(encoding);
 
     // The JDK obeys an xml:space that is copied from the source, but not one in the stylesheet.
     layout.obeysXmlSpace = request.source.contains("xml:space");
@@ -218,6 +228,33 @@ Result<QByteArray> writtenByLibxslt(xmlDoc *result, xsltStylesheet *stylesheet)
     return charset ? charset->toUtf8(output) : output;
 }
 
+xmlNode *htmlChild(xmlNode *parent, const char *name)
+{
+    xmlNode *child = xmlFirstElementChild(parent);
+    while (child && xmlStrcasecmp(child->name, BAD_CAST name) != 0)
+        child = xmlNextElementSibling(child);
+    return child;
+}
+
+// Starts the head with the JDK's META. libxml2 writes the encoding into the first such element,
+// which must not be the stylesheet's own.
+void addContentType(xmlDoc *page)
+{
+    auto *top = reinterpret_cast<xmlNode *>(page);
+    xmlNode *html = htmlChild(top, "html");
+    xmlNode *head = htmlChild(html ? html : top, "head");
+    if (!head)
+        return;
+
+    xmlNode *meta = xmlNewDocNode(page, nullptr, BAD_CAST "META", nullptr);
+    xmlSetProp(meta, BAD_CAST "http-equiv", BAD_CAST "Content-Type");
+    xmlSetProp(meta, BAD_CAST "content", BAD_CAST "text/html");
+    if (head->children)
+        xmlAddPrevSibling(head->children, meta);
+    else
+        xmlAddChild(head, meta);
+}
+
 Result<QByteArray> writtenAsHtml(xmlDoc *result, xsltStylesheet *stylesheet,
                                  const XmlLayout &layout)
 {
@@ -226,10 +263,9 @@ Result<QByteArray> writtenAsHtml(xmlDoc *result, xsltStylesheet *stylesheet,
         xmlUnlinkNode(reinterpret_cast<xmlNode *>(type));
         xmlFreeDtd(type);
     }
+    addContentType(result);
     ASSIGN_OR_RETURN(QByteArray html, writtenByLibxslt(result, stylesheet));
 
-    if (const qsizetype at = html.indexOf("<meta http-equiv=\"Content-Type\""); at >= 0)
-        html.replace(at + 1, 4, "META");
     if (outputAttribute(stylesheet, &xsltStylesheet::indent) == "no" && html.endsWith('\n'))
         html.chop(1);
     if (!layout.publicId.isEmpty() || !layout.systemId.isEmpty())
@@ -259,6 +295,11 @@ void overrideOutput(const XsltRequest &request, xsltStylesheet &stylesheet)
         else if (name == "indent")
             stylesheet.indent = value == "yes";
     }
+
+    const QByteArray encoding = declaredEncoding(
+        outputAttribute(&stylesheet, &xsltStylesheet::encoding));
+    if (!encoding.isEmpty())
+        xmlFree(std::exchange(stylesheet.encoding, xmlStrdup(libxml::chars(encoding))));
 }
 
 Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,

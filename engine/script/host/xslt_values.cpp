@@ -9,6 +9,7 @@
 #include <libxslt/functions.h>
 #include <libxslt/xslt.h>
 #include <libxslt/xsltInternals.h>
+#include <libxslt/xsltutils.h>
 
 #include <algorithm>
 #include <cfloat>
@@ -57,6 +58,21 @@ void withNumbersAsText(xmlXPathParserContext *parser, int count)
 void xpathConcat(xmlXPathParserContext *parser, int count)
 {
     (count == 1 ? xmlXPathStringFunction : xmlXPathConcatFunction)(parser, count);
+}
+
+// libxslt finds nothing for an empty node, and goes on. The JDK fails.
+void xpathDocument(xmlXPathParserContext *parser, int count)
+{
+    const xmlXPathObject *names = count > 0 ? &xpathArgument(parser, count, 0) : nullptr;
+    const xmlNodeSet *nodes = names && names->type == XPATH_NODESET ? names->nodesetval : nullptr;
+    for (int i = 0; nodes && i < nodes->nodeNr; ++i) {
+        const libxml::Ptr<xmlChar> name(xmlXPathCastNodeToString(nodes->nodeTab[i]));
+        if (libxml::view(name.get()).isEmpty()) {
+            xsltTransformError(xsltXPathGetTransformContext(parser), nullptr, nullptr,
+                               "document() was given an empty node\n");
+        }
+    }
+    xsltDocumentFunction(parser, count);
 }
 
 // Leaves its argument on the stack as the result.
@@ -207,9 +223,11 @@ void replaceWithFailure(xmlNode &instruction)
 // libxslt ignores a method that it does not know, unless that has a prefix.
 void adaptOutput(xmlNode &output)
 {
-    const QByteArray method = stylesheetAttribute(output, "method");
+    const QByteArray method = stylesheetAttribute(output, "method").toLower();
     const bool isKnown = method.isEmpty() || method == "xml" || method == "html"
         || method == "text";
+    if (isKnown && !method.isEmpty())
+        xmlSetProp(&output, BAD_CAST "method", libxml::chars(method));
     if (!isKnown && !method.contains(':'))
         xmlSetProp(&output, BAD_CAST "method", libxml::chars("xml:unknown-" + method));
 }
@@ -292,6 +310,7 @@ void registerValueFunctions(xmlXPathContext &context)
     static constexpr std::pair<const char *, xmlXPathFunction> functions[] = {
         {"concat", withNumbersAsText<xpathConcat>},
         {"contains", withNumbersAsText<xmlXPathContainsFunction>},
+        {"document", xpathDocument},
         {"format-number", formatNumberHalfEven},
         {"key", withNumbersAsText<xsltKeyFunction>},
         {"millrace-copy", withNumbersAsText<xpathIdentity>},
