@@ -5,6 +5,7 @@
 #include "engine/base/regular_file.h"
 #include "engine/model/script_elements.h"
 #include "engine/script/analysis/script_check.h"
+#include "engine/script/analysis/script_tokens.h"
 #include "engine/script/member_path.h"
 
 #include <QFile>
@@ -297,14 +298,23 @@ Result<QByteArray> condition(const ScriptElement &element, const QByteArray &fie
     return Error{ErrorCode::Invalid, u"unknown condition %1"_s.arg(QString::fromUtf8(name))};
 }
 
+// Returns whether parentheses would change the meaning of `field` in a comparison, as for `a || b`.
+bool hasLooseOperator(const QByteArray &field)
+{
+    const auto isLoose = [](char c) { return QByteArrayView("|&?=<>^").contains(c); };
+    const ScriptTokens tokens(field);
+    for (size_t i = 1; i < tokens.size(); i = tokens.skip(i)) {
+        if (!tokens[i].isQuoted() && std::ranges::any_of(tokens[i].text, isLoose))
+            return true;
+    }
+    return false;
+}
+
 Result<QByteArray> ruleBuilder(const ScriptElement &rule, const ScriptAccess &)
 {
     const QByteArray field = expression(rule.properties.value("field"));
-    // Parentheses would change the meaning of a field such as `a || b`.
-    const bool hasOperator = std::ranges::any_of(
-        field, [](char c) { return QByteArrayView("|&?=<>^").contains(c); });
     QByteArray length = field + ".length";
-    if (!hasOperator)
+    if (!hasLooseOperator(field))
         length = "__steps.checkedLength((" + length + "))";
     Result<QByteArray> test = condition(rule, field, length);
     return test ? Result<QByteArray>("return " + test.value() + " ? true : false;") : test;

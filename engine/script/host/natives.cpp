@@ -236,6 +236,16 @@ JSValue isCalledByUser(JSContext *context, JSValueConst, int, JSValueConst *)
     return JS_NewBool(context, owner == FrameOwner::User);
 }
 
+// isFirstReport(problem): see ScriptProgram::isFirstReport().
+JSValue isFirstReport(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const HostRun *run = Host::of(context).run();
+    QByteArray problem;
+    if (!js::toUtf8(context, argv[0], problem))
+        return JS_EXCEPTION;
+    return JS_NewBool(context, run && run->program && run->program->isFirstReport(problem));
+}
+
 // invalidateRealm(): keeps later runs out of this realm.
 JSValue invalidateRealm(JSContext *, JSValueConst, int, JSValueConst *)
 {
@@ -484,6 +494,7 @@ const std::vector<NativeFunction> functions = {
     {"isSharedMap", isSharedMapObject, 1},
     {"explainError", explainCaught, 1},
     {"isCalledByUser", isCalledByUser, 0},
+    {"isFirstReport", isFirstReport, 1},
     {"invalidateRealm", invalidateRealm, 0},
     {"scriptPlace", scriptPlace, 1},
 };

@@ -119,17 +119,20 @@ function transformOnJvm(source, stylesheet, factory) {
         .transform(input, new stream.StreamResult(output));
     return output.toString();
 }
-const reportedRules = new kit.builtIns.Set();
+// Logs `text` once for each place in a deployed script.
+kit.warnOnce = (text) => {
+    if (native.isFirstReport(text + base.globalThis.connector + new kit.builtIns.Error().stack))
+        logger.warn(text);
+};
 const __steps = Object.freeze({
     // Returns the `length` that a Rule Builder compares with 0. As in OIE, that of a Java string is
     // a method, and that of XML is a list of children.
     checkedLength(length) {
         if (typeof length === 'number')
             return length;
-        const rule = base.globalThis.connector + new kit.builtIns.Error().stack;
-        if (!reportedRules.has(rule)) {
-            reportedRules.add(rule);
-            logger.warn(
+        // In the field `'' + text`, the length is that of `text`, and then becomes text itself.
+        if (typeof length !== 'string' || !/^\d+$/.test(length)) {
+            kit.warnOnce(
                 'Exists and Not Exist cannot test this value, because it is not JavaScript text. ' +
                 'Write String(…) around the field of the rule.');
         }

@@ -71,4 +71,10 @@ SourcePosition ScriptProgram::positionOf(int line, int column) const
     return {section->map.get(), section->map->originalPosition(offset), section->isGenerated};
 }
 
+bool ScriptProgram::isFirstReport(const QByteArray &problem) const
+{
+    const std::lock_guard lock(m_reports->mutex);
+    return m_reports->problems.insert(problem).second;
+}
+
 } // namespace millrace

@@ -7,6 +7,8 @@
 #include <QByteArray>
 
 #include <memory>
+#include <mutex>
+#include <set>
 #include <vector>
 
 namespace millrace {
@@ -48,7 +50,16 @@ public:
     /// Maps a 1-based line and column of source().
     SourcePosition positionOf(int line, int column) const;
 
+    /// Returns true the first time that any realm reports `problem` in this program. Thread-safe.
+    bool isFirstReport(const QByteArray &problem) const;
+
 private:
+    struct Reports
+    {
+        std::mutex mutex;
+        std::set<QByteArray> problems;
+    };
+
     struct Section
     {
         int firstLine = 0;
@@ -67,6 +78,7 @@ private:
     int m_line = 1;
     bool m_hasShared = false;
     std::vector<Section> m_sections; // Sorted by line.
+    std::shared_ptr<Reports> m_reports = std::make_shared<Reports>();
 };
 
 } // namespace millrace
