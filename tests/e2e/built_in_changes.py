@@ -183,10 +183,54 @@ def a_message_leaves_nothing_for_the_next(box):
         '{"constructor":{"keys":1}}',
         '{"list":{"constructor":{"prototype":{"allergy":"none"}}}}',
     ]
-    # As in OIE, "constructor" still reaches later messages if the script passes built-ins around.
-    for start, messages in ("", hostile), ("var alias = Array.prototype;", hostile[:1]):
-        results = outputs(box, start + step, [text for each in messages for text in (each, "{}")])
+    for start in "", "var alias = Array.prototype;":
+        results = outputs(box, start + step, [text for each in hostile for text in (each, "{}")])
         expect({results[0], *results[1::2]}, {"undefined undefined function function"})
+
+
+@check
+def no_path_from_standard_data_outlasts_the_run(box):
+    step = """var job = JSON.parse(msg), last = job.path.length - 1;
+        var at = {o: {}, a: [], s: 's', n: 1, b: true, d: new Date(0), r: /r/, m: new Map()};
+        for (var i = 0; i < last; ++i) at = at[job.path[i]];
+        var key = job.path[last];
+        msg = typeof at[key] + (at[key] === 7);
+        if (job.action == 'set') at[key] = 7;
+        if (job.action == 'delete') delete at[key];"""
+    ends = "toString.mrn hasOwnProperty.call constructor.mrn constructor.prototype.mrn constructor.prototype.toString"
+    paths = [f"{start}.{end}" for start in "oasnbdrm" for end in ends.split()]
+    paths += """a.constructor.prototype.join a.constructor.prototype.length a.constructor.isArray
+        s.constructor.prototype.trim o.constructor.keys.mrn o.toString.constructor.prototype.call
+        d.constructor.prototype.constructor""".split()
+    cases = [(path, "set") for path in paths] + [("s.constructor.prototype.trim", "delete")]
+    jobs = [
+        json.dumps({"path": path.split("."), "action": each})
+        for path, action in cases
+        for each in (action, "read")
+    ]
+    for start in "", "var alias = Array.prototype;", "String.prototype.trim = ''.trim;":
+        results = outputs(box, start + step, jobs)
+        pairs = zip(cases, results[::2], results[1::2])
+        expect(
+            [
+                case
+                for case, first, second in pairs
+                if first != second or not first.endswith("false")
+            ],
+            [],
+        )
+
+
+@check
+def harmless_uses_keep_the_realm(box):
+    step = """for each (var x in [{}, [], '', 1, true, new Date(), /r/, new Map(), new Set(), () => 1]) x.constructor;
+        function Type() {}
+        Type.prototype = new Date(); Type.prototype.constructor = Type;
+        $gc('day', new Date());
+        (function(to) { to.last = function() {}; })(Array.prototype);
+        Math.runs = (Math.runs || 0) + 1;
+        msg = Object.assign({}, Math).runs + new Type().constructor.name;"""
+    expect(outputs(box, step, "abc"), ["1Type", "2Type", "3Type"])
 
 
 sys.exit(main(__doc__, singly=0))

@@ -52,16 +52,34 @@ def exists_says_what_it_cannot_test(box):
         "msg['PID']['PID.8']['PID.8.1']": False,
         "String($('mrn'))": True,
         "1 || ''": True,
+        "'' + msg['PID']['PID.8']['PID.8.1'].toString()": True,
+        "msg.PID.(1 == 1)['PID.8']['PID.8.1']": False,
+        "msg.PID.(1 == 1)['PID.8']['PID.8.1'].toString()": True,
     }.items():
         file = hl7_channel(box, "$c('mrn', '7');", field)
         done = preview(box, file, HL7 % 7, HL7 % 8)
         expect(b"FILTERED" in done.stdout, not is_testable)
         expect(done.stderr.count(b"cannot test this value"), 0 if is_testable else 1)
 
-    box.serve(hl7_channel(box, "$c('mrn', '7');", "$('mrn')"))
+    # Each message gets a new realm.
+    box.serve(hl7_channel(box, "$c('mrn', '7'); Object.getPrototypeOf(this);", "$('mrn')"))
     box.send_all("c", [HL7 % 7] * 3)
     box.engine.stop()
     expect((box.data / "serve.log").read_text().count("cannot test this value"), 1)
+
+
+@check
+def an_array_from_a_reader_is_reported(box):
+    scripts = {"c": "return ['a', 'b'];", "d": "return java.util.Arrays.asList('a', 'b');"}
+    files = []
+    for name, script in scripts.items():
+        settings = {"script": script, "pollConnectorProperties/pollOnStart": True}
+        files.append(box.channel(name, ("JavaScript Reader", "JavaScriptReceiver", settings)))
+    box.serve(*files)
+    for name in scripts:
+        box.wait_for(name, sent=2)
+    box.engine.stop()
+    expect((box.data / "serve.log").read_text().count("OIE makes one message"), 1)
 
 
 @check

@@ -942,7 +942,8 @@ void ScriptParser::redirectChange(const Expression &target)
     if (object == "super" || object.contains("?.")) // Neither can become an argument.
         return;
 
-    m_edits.open(target.start, "__rhino.changing(");
+    m_edits.open(target.start,
+                 target.objectMayBeBuiltIn ? "__rhino.changing(" : "__rhino.reaching(");
     m_edits.close(target.objectEnd, ")");
 }
 

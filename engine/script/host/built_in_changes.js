@@ -43,6 +43,12 @@ const hideAddition = (prototype, key) => {
     }
 };
 
+// A value that gets into a built-in which the script has not named may come from a message.
+const endWithRun = (holder, value) => {
+    if (kit.isReachableByData(holder) && (typeof value !== 'function' || isXml(value)))
+        native.invalidateRealm();
+};
+
 // The two versions of the split properties of one built-in. It is also the handler of `view`, the
 // proxy through which scripts change that built-in.
 class Versions {
@@ -51,6 +57,17 @@ class Versions {
         this.scripts = {__proto__: getPrototypeOf(holder)};
         this.isSplit = {__proto__: null};
         this.view = new Proxy(holder, this);
+        this.unnamedView = new Proxy(holder, {
+            __proto__: this,
+            set(holder, key, value) {
+                endWithRun(holder, value);
+                return super.set(holder, key, value);
+            },
+            deleteProperty(holder, key) {
+                endWithRun(holder, undefined);
+                return super.deleteProperty(holder, key);
+            },
+        });
     }
 
     get(holder, key) { return get(this.isSplit[key] ? this.scripts : holder, key, holder); }
@@ -111,6 +128,8 @@ class Versions {
             },
             set(value) {
                 const version = isCalledByUser() ? scripts : standard;
+                if (this === holder)
+                    endWithRun(holder, value);
                 set(version, key, value, this === holder ? version : this);
             },
         };
@@ -137,6 +156,9 @@ const changing = kit.changing = (object) => {
         versions.set(object, new Versions(object));
     return versions.get(object).view;
 };
+// Like changing(), for an object that the script does not name as a built-in.
+const reaching = kit.reaching = (object) =>
+    (!isBuiltIn(object) || changing(object) === object ? object : versions.get(object).unnamedView);
 
 // The rewriter handles assignments and `delete`. These are the other ways to change a property.
 for (const [holder, names] of [
@@ -150,12 +172,16 @@ for (const [holder, names] of [
                 const object = args[0];
                 if (name === 'defineProperty' && additions.size > 0 && !isCalledByUser())
                     args[2] = withoutInherited(args[2]);
+                if (name === 'assign' && kit.hasSplitProperties && isCalledByUser()) {
+                    for (let i = 1; i < args.length; ++i)
+                        args[i] = changing(args[i]);
+                }
                 if (!isBuiltIn(object))
                     return apply(standard, holder, args);
 
                 prepare?.(args);
                 if (isCalledByUser())
-                    args[0] = changing(object);
+                    args[0] = reaching(object);
                 const result = apply(standard, holder, args);
                 return result === args[0] ? object : result;
             }

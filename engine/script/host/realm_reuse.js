@@ -47,13 +47,66 @@ kit.redefinableArguments = {
     },
 };
 
-// A script that merges {"constructor": {"prototype": …}} into its own data reaches these. A realm
-// in which one of them has got a value other than a function is not used again, unless that went
-// through built_in_changes.js.
-kit.inheritedByData = [
-    Object, Object.prototype,
-    ...['Array', 'String', 'Number', 'Boolean', 'Function'].map((name) => base[name].prototype)
-];
+// A script that merges {"constructor": {"prototype": …}} into its own data reaches these types.
+const {defineProperty, freeze, getOwnPropertyNames, hasOwn} = Object;
+const dataTypes = 'Object Array String Number Boolean Function Date RegExp Map Set'.split(' ').map(
+    (name) => base[name]);
+const reachable = new Set(dataTypes.flatMap((type) => [type, type.prototype]));
+kit.isReachableByData = Set.prototype.has.bind(reachable);
+
+// Host::sweep() checks these built-ins after each run, and gives up the realm if one holds data.
+// Each is followed by the number of its standard properties.
+const watched = kit.inheritedByData = Object.setPrototypeOf([], null);
+const watch = (builtIn, count) => {
+    watched[watched.length] = builtIn;
+    watched[watched.length] = count;
+};
+// Checking takes time, so it begins when `constructor`, the only way there, is first used.
+for (const type of dataTypes) {
+    const {prototype} = type;
+    const typeCount = getOwnPropertyNames(type).length;
+    const prototypeCount =
+        getOwnPropertyNames(prototype).filter((key) => key !== '__proto__').length;
+    let isWatched = false;
+    const get = () => {
+        if (isWatched)
+            return type;
+        isWatched = true;
+        watch(type, typeCount);
+        watch(prototype, prototypeCount);
+        const found = getOwnPropertyDescriptor(prototype, 'constructor');
+        if (found?.get === get && found.configurable)
+            defineProperty(prototype, 'constructor',
+                           {__proto__: null, value: type, writable: true});
+        return type;
+    };
+    defineProperty(prototype, 'constructor', {
+        get,
+        set(value) {
+            get();
+            const version = {__proto__: null, constructor: type};
+            if (hasOwn(this, 'constructor'))
+                defineProperty(this, 'constructor', {__proto__: null, value, writable: true});
+            else
+                kit.standardSet(version, 'constructor', value, this);
+        }
+    });
+    if (type === Object)
+        get();
+}
+
+// Merging {"toString": {"id": 1}} would leave data on a method. Call this after replacing methods.
+kit.freezeMethods = () => {
+    for (const holder of reachable) {
+        for (const key of getOwnPropertyNames(holder)) {
+            if (['constructor', 'prototype', 'caller', 'arguments', 'size'].includes(key))
+                continue; // These are no methods, and reading the last three throws.
+            const method = holder[key];
+            if (typeof method === 'function')
+                freeze(freeze(method).prototype);
+        }
+    }
+};
 
 // Changes to the prototype of the global object would outlast the run.
 const revealing = (prototype) => {

@@ -194,6 +194,7 @@ const __rhino = {
     keys: (object) => (object instanceof ItemIterator ? object : keysOf(object)), // for…in
     noteThrow: native.noteThrow, // throw __rhino.noteThrow((value))
     proto: Symbol.for('__proto__'), // x[__rhino.proto] for x.__proto__
+    reaching: (object) => kit.reaching(object), // __rhino.reaching(to)[key] = …
     withLiterals(array, ...indexes) { // executeUpdate(sql, __rhino.withLiterals([x, 100],1))
         kit.literalIndexes.set(array, indexes);
         return array;

@@ -131,6 +131,13 @@ parts.messageApi(kit);
 parts.scriptApi(kit);
 parts.realmReuse(kit, standardNames);
 parts.builtInChanges(kit);
+kit.freezeMethods();
+// Runs a file that replaces standard methods.
+const runReplacingPart = (name, ...args) => {
+    const exports = native.part(name)(kit, ...args);
+    kit.freezeMethods();
+    return exports;
+};
 const {
     define,
     isXml,
@@ -178,6 +185,7 @@ const legacyRegExp = () => {
             Reflect.set(globalThis, last, match);
         return match;
     };
+    kit.freezeMethods();
     const property = (names, read) => {
         for (const name of names)
             Object.defineProperty(RegExp, name, {
@@ -212,7 +220,7 @@ const attachments = onDemand(parts.attachments);
 const dicom = onDemand((all) => parts.dicom({...all, attachments: attachments()}));
 const java = onDemand((all) => native.part('javaClasses')(all));
 kit.java = java;
-kit.sharing = onDemand((all) => native.part('sharing')(all));
+kit.sharing = onDemand(() => runReplacingPart('sharing'));
 kit.javaStream = (items, isNumeric) =>
     (kit.isOnJvm ? jvm.findClass('java.util.Arrays').asList(items).stream()
                  : java().part('javaStream').stream(items, isNumeric));
@@ -318,13 +326,22 @@ const outgoing = (value) => {
     return String(value);
 };
 
+const readerItems = (result) => {
+    if (Array.isArray(result) && result.length > 0 && kindOf(result) === '') {
+        kit.warnOnce(
+            'Each item of the JavaScript array becomes a message. OIE makes one message ' +
+            'of the whole array. Return a java.util.ArrayList for the same result in both.');
+    }
+    return [kit.builtInCopy(result)].flat();
+};
+
 return {
     inheritedByData: kit.inheritedByData,
     destinationSet,
     legacyRegExp,
     sharing: kit.sharing,
     jvm: kit.jvm,
-    probes: (trace) => native.part('probes')(kit, trace),
+    probes: (trace) => runReplacingPart('probes', trace),
     refuse: kit.calls.refuse,
     stack: () => new Error().stack,
     kindOf,
@@ -349,17 +366,14 @@ return {
     verdict: (result) => utilities().verdictOf(result),
     outgoing,
     // A JavaScript Reader returns one message or a list. Empty strings are skipped.
-    rawMessages:
-        (result) => [kit.builtInCopy(result)]
-                        .flat()
-                        .map(kit.builtInCopy)
-                        .filter((item) => item !== null && item !== undefined)
-                        .map((item) =>
-                                 (item instanceof RawMessage || item instanceof JavaBytes ? item
-                                      : isXml(item) ? String(item) || item.toXMLString()
-                                                    : outgoing(item)))
-                        .filter((item) => item !== '')
-                        .map((item) =>
-                                 partsOf(item instanceof RawMessage ? item : new RawMessage(item))),
+    rawMessages: (result) =>
+        readerItems(result)
+            .map(kit.builtInCopy)
+            .filter((item) => item !== null && item !== undefined)
+            .map((item) => (item instanceof RawMessage || item instanceof JavaBytes ? item
+                                : isXml(item) ? String(item) || item.toXMLString()
+                                              : outgoing(item)))
+            .filter((item) => item !== '')
+            .map((item) => partsOf(item instanceof RawMessage ? item : new RawMessage(item))),
 };
 })

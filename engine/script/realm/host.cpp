@@ -59,16 +59,16 @@ bool mapExists(const ScriptMaps &maps, MapKind kind)
     return false;
 }
 
-// Returns whether something other than a function has been assigned to a property of `builtIn`.
-bool holdsData(JSContext *context, JSValueConst builtIn, int nameFlags)
+// Returns whether something other than a function has been assigned to a property of `builtIn`, or
+// it has fewer properties than at first.
+bool isChangedByData(JSContext *context, JSValueConst builtIn, uint32_t initialCount)
 {
     JSPropertyEnum *names = nullptr;
     uint32_t count = 0;
-    if (JS_GetOwnPropertyNames(context, &names, &count, builtIn, JS_GPN_STRING_MASK | nameFlags)
-        < 0)
+    if (JS_GetOwnPropertyNames(context, &names, &count, builtIn, JS_GPN_STRING_MASK) < 0)
         return true;
 
-    bool found = false;
+    bool found = count < initialCount;
     for (uint32_t i = 0; i < count; ++i) {
         const js::OwnedAtom name(context, names[i].atom);
         JSPropertyDescriptor property;
@@ -76,8 +76,13 @@ bool holdsData(JSContext *context, JSValueConst builtIn, int nameFlags)
             continue;
         const js::Owned value(context, property.value);
         const js::Owned getter(context, property.getter), setter(context, property.setter);
-        found |= (property.flags & JS_PROP_WRITABLE)
-            && (!JS_IsFunction(context, value) || e4x::isXmlValue(value));
+        if (!(property.flags & JS_PROP_WRITABLE))
+            continue;
+
+        // These are the `prototype` of a constructor and the `length` of Array.prototype.
+        const bool isStandardData = !(property.flags & JS_PROP_CONFIGURABLE)
+            && (JS_IsObject(value) || JS_ToBool(context, value) == 0);
+        found |= !isStandardData && (!JS_IsFunction(context, value) || e4x::isXmlValue(value));
     }
     js_free(context, names);
     return found;
@@ -128,8 +133,7 @@ Host::~Host()
         JS_FreeValue(m_context, value);
     for (const JSValue value : m_helpers)
         JS_FreeValue(m_context, value);
-    for (const JSValue value : m_inheritedByData)
-        JS_FreeValue(m_context, value);
+    JS_FreeValue(m_context, m_inheritedByData);
     JS_FreeValue(m_context, m_destinationSet);
     JS_FreeValue(m_context, m_base);
     JS_FreeValue(m_context, m_global);
@@ -239,14 +243,7 @@ bool Host::runRuntime(JSValueConst native)
     for (int i = 0; i < hostHelperCount; ++i)
         m_helpers[size_t(i)] = JS_GetPropertyStr(m_context, helpers, helperNames[size_t(i)]);
     m_destinationSet = JS_GetPropertyStr(m_context, helpers, "destinationSet");
-
-    const js::Owned inherited(m_context, JS_GetPropertyStr(m_context, helpers, "inheritedByData"));
-    for (uint32_t i = 0;; ++i) {
-        const JSValue holder = JS_GetPropertyUint32(m_context, inherited, i);
-        if (!JS_IsObject(holder))
-            break;
-        m_inheritedByData.push_back(holder);
-    }
+    m_inheritedByData = JS_GetPropertyStr(m_context, helpers, "inheritedByData");
     return true;
 }
 
@@ -419,9 +416,12 @@ bool Host::sweep()
     }
     js_free(m_context, names);
 
-    // The first two are Object and its prototype. The others have too many methods to read each.
-    for (size_t i = 0; i < m_inheritedByData.size(); ++i) {
-        if (holdsData(m_context, m_inheritedByData[i], i < 2 ? 0 : JS_GPN_ENUM_ONLY))
+    for (uint32_t i = 0; JS_IsObject(m_inheritedByData); i += 2) {
+        const js::Owned builtIn(m_context, JS_GetPropertyUint32(m_context, m_inheritedByData, i));
+        if (!JS_IsObject(builtIn))
+            break;
+        const JSValue initialCount = JS_GetPropertyUint32(m_context, m_inheritedByData, i + 1);
+        if (isChangedByData(m_context, builtIn, uint32_t(JS_VALUE_GET_INT(initialCount))))
             return false;
     }
 

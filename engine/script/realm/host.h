@@ -231,7 +231,7 @@ private:
     JSValue m_base = JS_UNDEFINED; ///< The global object's prototype, with all built-ins.
     uint32_t m_permanentGlobals = 0; ///< The number of globals that cannot be moved, such as NaN.
     std::vector<JSAtom> m_names; ///< Keeps the atoms of common globals alive between runs.
-    std::vector<JSValue> m_inheritedByData; ///< See host/realm_reuse.js.
+    JSValue m_inheritedByData = JS_UNDEFINED; ///< See host/realm_reuse.js.
     JSValue m_destinationSet = JS_UNDEFINED;
     std::array<JSValue, mapKindCount> m_maps;
     std::array<JSValue, allMessageStatuses.size()> m_statuses;

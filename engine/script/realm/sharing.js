@@ -159,6 +159,7 @@ const prepare = (prototype) => {
         }
     }
     prepared.add(prototype);
+    kit.freezeMethods();
     if (prototype !== Date.prototype)
         return;
     // new Date(date) calls no method of its argument.

@@ -35,6 +35,7 @@ const watchCalls = (holder, name, noteFor) => {
             noteDifference(text);
         return apply(method, this, args.map(kit.userPattern));
     };
+    Object.freeze(Object.freeze(noting).prototype); // Hidden from kit.freezeMethods().
     defineProperty(holder, name, {
         configurable: true,
         get() {
