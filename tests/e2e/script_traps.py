@@ -83,6 +83,27 @@ def an_array_from_a_reader_is_reported(box):
 
 
 @check
+def parsed_numbers_and_helpers_in_loops_leave_a_note(box):
+    helper = "Array.prototype.last = function() {};"
+    loop = "for each (var x in %s) {}"
+    split = loop % "new java.lang.String('a,b').split(',')"
+    number, visit = b"whole number of parsed JSON", b"also visits the helpers"
+    for step, notes in {
+        "$c('p', JSON.parse(msg));": [number],
+        "channelMap.put('p', {list: JSON.parse(msg).a});": [number],
+        "$c('p', {q: 2}); $c('b', JSON.parse(msg).b);": [],
+        helper + split: [visit],
+        helper + loop % "java.util.Arrays.asList('a', 'b').toArray()": [visit],
+        helper + loop % "[1]": [],
+        split: [],
+    }.items():
+        done = preview(box, box.channel("c", step=step), '{"a":[{"q":2}],"b":[1.5]}')
+        assert b'"ERROR"' not in done.stdout, done.stdout
+        found = [each for each in (number, visit) if each in done.stdout + done.stderr]
+        expect((step, found), (step, notes))
+
+
+@check
 def tags_in_a_field_are_reported_unless_they_were_received(box):
     step = "msg.PID['PID.2']['PID.2.1'] = msg.PID['PID.3']['PID.3.1'].toString();"
     fields = "7^^^H~8^^^S", "^^^H~^^^S", "7", "<b>7</b>", "</PID.3.1>"

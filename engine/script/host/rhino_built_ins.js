@@ -45,6 +45,7 @@ define(JSON, {
         try {
             const value = parse(json, reviver);
             native.parsedJson(json);
+            kit.rememberParsed?.(value);
             return value;
         } catch (error) {
             if (error instanceof SyntaxError)

@@ -105,6 +105,7 @@ const kit = {
     // Only a preview has these; see trace/differences.js.
     noteDifference: null, // Takes what OIE would do instead, without any value of the script.
     jsonObserver: null,
+    rememberParsed: null,
     isOnJvm: false // Whether the Java classes that scripts name are those of the JVM.
 };
 // Marks `value`, if it is a pattern, as the script's for legacyRegExp(). Returns `value`.

@@ -158,7 +158,15 @@ const isJavaCollection = (value) => typeof value === 'object' && value !== null
 
 return {
     checks: native.part('apiDifferences')(kit, trace, watchCalls),
-    each: (value) => (trace.isXmlList(value) ? watchedItems(value) : __e4x.values(value)),
+    each(value) {
+        const isJavaArray = !isXml(value) &&
+            [kit.JavaArray, JavaBytes, JavaChars].some((type) => value instanceof type);
+        if (isJavaArray && Object.keys(Array.prototype).length > 0) {
+            noteDifference('In OIE, a loop over a Java array also visits the helpers on ' +
+                           'Array.prototype. Use an index.');
+        }
+        return trace.isXmlList(value) ? watchedItems(value) : __e4x.values(value);
+    },
     iterable(value) {
         if (isXml(value))
             noteDifference('OIE cannot iterate XML with for…of. Write for each (… in …).');
