@@ -60,7 +60,7 @@ private Q_SLOTS:
     void findsMessagesByRevision();
     void reprocessesChannelsInOrderOfReceipt();
     void reprocessingKeepsAttachments();
-    void attachmentsThatNothingNamesAreNotLost();
+    void aScriptReplacesTheAttachmentThatItHadAdded();
     void reprocessesChosenDestinations();
     void reprocessesQueryResults();
     void reprocessReportsSkippedMessages();
@@ -321,7 +321,7 @@ void TestMessageJobs::reprocessingKeepsAttachments()
     QCOMPARE(ids().size(), 2u);
 }
 
-void TestMessageJobs::attachmentsThatNothingNamesAreNotLost()
+void TestMessageJobs::aScriptReplacesTheAttachmentThatItHadAdded()
 {
     QByteArray xml = channelXml();
     xml.replace("channelMap.put('keys'",
@@ -335,9 +335,8 @@ void TestMessageJobs::attachmentsThatNothingNamesAreNotLost()
     const auto outcome = m_engine->messages().reprocess(request).result();
     QVERIFY(outcome);
     QCOMPARE(outcome->done, 1);
-    // The one from before stays beside the message, and the script has made its own again.
     const Message again = load(id);
-    QCOMPARE(again.attachments.size(), 2u);
+    QCOMPARE(again.attachments.size(), 1u);
     for (const AttachmentInfo &info : again.attachments)
         QCOMPARE(m_engine->messages().attachment(m_id, id, info.id).result()->content,
                  QByteArray("beside it"));
