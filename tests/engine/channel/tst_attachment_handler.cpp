@@ -158,8 +158,8 @@ void TestAttachmentHandler::extracts_data()
     row("script, base64", "JavaScript", script("addAttachment('data', 'a/b', true); return 'x';"),
         "m", "x [a/b=ZGF0YQ==\r\n]");
     row("script returns nothing", "JavaScript", script("addAttachment('data', 'a/b');"), "m",
-        "undefined [a/b=data]");
-    row("script returns null", "JavaScript", script("var x = 1; return null;"), "m", "null");
+        "m [a/b=data]");
+    row("script returns null", "JavaScript", script("var x = 1; return null;"), "m", "m");
     row("script sees binary", "JavaScript",
         script("return binary + message + sourceMap.get('kind');"), "\xff", "true/w==png", true);
     row("script sees text", "JavaScript", script("return binary + message;"), "t", "falset");
