@@ -94,10 +94,16 @@ ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
 }
 
 // Returns what an earlier run has found out about a skipped destination, or null.
-const SkippedDestination *knownContribution(const RunRecord &run, MetaDataId destination)
+const SkippedDestination *knownContribution(const RunRecord &run, const ConnectorMessage &row)
 {
-    const auto known = std::ranges::find(run.skipped, destination, &SkippedDestination::metaDataId);
-    return known != run.skipped.end() && !known->responseMap.isEmpty() ? &*known : nullptr;
+    const auto known = std::ranges::find(run.skipped, row.metaDataId,
+                                         &SkippedDestination::metaDataId);
+    if (known == run.skipped.end())
+        return nullptr;
+
+    // A destination whose response transformer has failed has left no response to record.
+    const bool hasResponse = row.responseMap.contains(responseMapKey(row.metaDataId));
+    return hasResponse && known->responseMap.isEmpty() ? nullptr : &*known;
 }
 
 // Returns how a destination has changed the maps that it began with. The rest of its maps came from
@@ -106,7 +112,7 @@ SkippedDestination contributionOf(const Message &message, const ConnectorMessage
 {
     const RunRecord run = sourceRunOf(message);
     const QString ownKey = responseMapKey(row.metaDataId);
-    if (const SkippedDestination *known = knownContribution(run, row.metaDataId)) {
+    if (const SkippedDestination *known = knownContribution(run, row)) {
         SkippedDestination contribution = *known;
         // It may have left its queue since.
         if (const std::optional<ValueMap> &handedOn = runOf(row).handedOn)
@@ -122,7 +128,7 @@ SkippedDestination contributionOf(const Message &message, const ConnectorMessage
         const bool precedes = !other.isSource() && other.chainId == row.chainId
             && other.orderId < row.orderId;
         const bool isNearer = before.isSource() || other.orderId > before.orderId;
-        if (precedes && isNearer && !knownContribution(run, other.metaDataId))
+        if (precedes && isNearer && !knownContribution(run, other))
             before = other;
     }
     before.channelMap = runOf(before).handedOn.value_or(before.channelMap);

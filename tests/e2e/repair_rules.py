@@ -201,6 +201,20 @@ def a_later_destination_gets_what_an_earlier_queue_has_found_out_since(box):
 
 
 @check
+def a_skipped_destination_without_a_response_brings_no_old_values_back(box):
+    first, last = Peer(box, Http, reply(200, b"ok")), Peer(box, Http, reply(500))
+    broken = destination(box, http_sender(first), response="throw 'no';")
+    sender = destination(box, http_sender(last, content="${v}"))
+    box.serve(chain(box, broken, sender, step="$c('v', 'old');"))
+    box.send_all("out", "a")
+
+    box.serve(chain(box, broken, sender, step="$c('v', 'new');"))
+    for _ in range(2):
+        reprocess(box, "--overwrite")
+    expect(last.received, [b"old", b"new", b"new"])
+
+
+@check
 def only_a_change_to_its_inputs_restarts_a_stage(box):
     down, up = Peer(box, Http, reply(500)), Peer(box, Http, reply(200))
 
