@@ -37,6 +37,7 @@ millrace_add_module(millrace_authoring
         export_file.cpp
         fhir_output.cpp
         handovers.cpp
+        hl7_names.cpp
         import_conflicts.cpp
         line_diff.cpp
         mapping/csv_rows.cpp

@@ -8,5 +8,4 @@ millrace_add_module(millrace_ui_hl7
         millrace_resources
     SOURCES
         hl7_codes.cpp
-        hl7_names.cpp
 )

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/hl7/hl7_names.h"
+#include "engine/authoring/hl7_names.h"
 
 #include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
-#include "ui/theme/icons.h"
 
 #include <QByteArray>
 #include <QCoreApplication>
@@ -15,7 +14,13 @@
 #include <algorithm>
 #include <vector>
 
-namespace millrace::ui {
+// A static library must initialize its resources explicitly, outside any namespace.
+static void initHl7NamesFile()
+{
+    Q_INIT_RESOURCE(channels);
+}
+
+namespace millrace {
 
 namespace {
 
@@ -28,23 +33,23 @@ struct Hl7NamesTr
 // a data type. The following lines are its parts: number, type, optionality, table, name and, if it
 // repeats, "*". A version lists only its differences from the previous one, so each has its own
 // index.
-struct Version
+struct NamesVersion
 {
     QVersionNumber number;
     QHash<QByteArray, qsizetype> parts; // From "SPID" or "TXPN" to its first part.
     QHash<QByteArray, QString> titles;
 };
 
-struct Table
+struct NamesTable
 {
     QByteArray text;
-    std::vector<Version> versions; // ascending
+    std::vector<NamesVersion> versions; // ascending
 };
 
-Table readTable()
+NamesTable readNamesTable()
 {
-    useResources();
-    Table table;
+    initHl7NamesFile();
+    NamesTable table;
     QFile file(u":/hl7/names.txt"_s);
     if (!file.open(QIODevice::ReadOnly))
         qFatal("the names of HL7 are not in the program");
@@ -55,7 +60,7 @@ Table readTable()
         if (kind == 'V' || kind == 'S' || kind == 'T') {
             const QList<QByteArray> cells = table.text.mid(at, end - at).split('\t');
             if (kind == 'V') {
-                table.versions.push_back(table.versions.empty() ? Version()
+                table.versions.push_back(table.versions.empty() ? NamesVersion()
                                                                 : table.versions.back());
                 table.versions.back().number = QVersionNumber::fromString(QLatin1String(cells[1]));
             } else {
@@ -69,20 +74,20 @@ Table readTable()
     return table;
 }
 
-const Table &table()
+const NamesTable &namesTable()
 {
-    static const Table table = readTable();
+    static const NamesTable table = readNamesTable();
     return table;
 }
 
-const Version &versionAt(qsizetype index)
+const NamesVersion &versionAt(qsizetype index)
 {
-    return table().versions[size_t(index)];
+    return namesTable().versions[size_t(index)];
 }
 
-Hl7Element partOf(const Version &version, const QByteArray &key, int number)
+Hl7Element definedPart(const NamesVersion &version, const QByteArray &key, int number)
 {
-    const QByteArray &text = table().text;
+    const QByteArray &text = namesTable().text;
     const auto first = version.parts.constFind(key);
     if (first == version.parts.constEnd())
         return {};
@@ -105,13 +110,13 @@ Hl7Element partOf(const Version &version, const QByteArray &key, int number)
 }
 
 // Returns component `number` of `whole`, or `whole` itself if its type is primitive.
-Hl7Element componentOf(const Version &version, const Hl7Element &whole, int number)
+Hl7Element definedComponent(const NamesVersion &version, const Hl7Element &whole, int number)
 {
     const QByteArray key = 'T' + whole.dataType.toLatin1();
-    Hl7Element part = partOf(version, key, number);
+    Hl7Element part = definedPart(version, key, number);
     if (!part.isEmpty())
         part.inType = whole.dataType;
-    else if (number == 1 && partOf(version, key, 1).isEmpty())
+    else if (number == 1 && definedPart(version, key, 1).isEmpty())
         return whole;
     return part;
 }
@@ -150,10 +155,10 @@ Hl7Names::Hl7Names(const QString &version)
 {
     const QVersionNumber wanted = QVersionNumber::fromString(version.trimmed());
     const QVersionNumber number = wanted.isNull() ? QVersionNumber(2, 5, 1) : wanted;
-    const std::vector<Version> &versions = table().versions;
+    const std::vector<NamesVersion> &versions = namesTable().versions;
     const auto newer = std::find_if(
         versions.begin(), versions.end(),
-        [&number](const Version &candidate) { return candidate.number > number; });
+        [&number](const NamesVersion &candidate) { return candidate.number > number; });
     m_version = std::max<qsizetype>(0, newer - versions.begin() - 1);
 }
 
@@ -181,15 +186,15 @@ QString Hl7Names::segment(const QString &segment) const
 Hl7Element Hl7Names::element(const QString &segment, int field, int component, int subcomponent,
                              const QString &valueType) const
 {
-    const Version &version = versionAt(m_version);
-    Hl7Element element = partOf(version, 'S' + segment.toLatin1(), field);
+    const NamesVersion &version = versionAt(m_version);
+    Hl7Element element = definedPart(version, 'S' + segment.toLatin1(), field);
     if (element.dataType == QLatin1String("VARIES") && !valueType.isEmpty())
         element.dataType = valueType;
     if (component > 0 && !element.isEmpty())
-        element = componentOf(version, element, component);
+        element = definedComponent(version, element, component);
     if (subcomponent > 0 && !element.isEmpty())
-        element = componentOf(version, element, subcomponent);
+        element = definedComponent(version, element, subcomponent);
     return element;
 }
 
-} // namespace millrace::ui
+} // namespace millrace
