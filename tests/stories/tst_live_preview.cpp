@@ -130,7 +130,7 @@ private Q_SLOTS:
         QVERIFY(m_person->clickTab("previewTabs", u"Script log 1"_s));
         shown += m_person->rows("previewLog");
         m_person->editor()->goTo(3);
-        m_person->press(Qt::Key_F8);
+        m_person->press(Qt::Key_F9);
         m_person->press(Qt::Key_F5);
         shown += m_person->rows("debuggerValues");
         VERIFY_CONTAINS(shown, u"\nname|string|•"_s);
@@ -295,7 +295,7 @@ private Q_SLOTS:
         start(previewChannel({iterator}));
         go(u"steps"_s, u"0/transformer/0-1/1"_s);
         QCOMPARE(m_person->note(1), u"at = 0, 1"_s);
-        m_person->press(Qt::Key_F8);
+        m_person->press(Qt::Key_F9);
         go(u"steps"_s, u"0/transformer/0-0/1"_s);
         m_person->press(Qt::Key_F5);
         QCOMPARE(m_person->editor()->text(), u"var at = i;"_s);

@@ -299,7 +299,7 @@ private Q_SLOTS:
     void aQuestionAboutANewRowComesFirst_data()
     {
         QTest::addColumn<QKeySequence>("keys");
-        for (const char *keys : {"F9", "Ctrl+S", "Ctrl+W", ""})
+        for (const char *keys : {"Ctrl+Alt+P", "Ctrl+S", "Ctrl+W", ""})
             QTest::newRow(*keys ? keys : "another transformer")
                 << QKeySequence(QLatin1String(keys));
     }
@@ -334,7 +334,8 @@ private Q_SLOTS:
         start(u"HL7V2"_s, admit);
         QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"U\n"_s));
         QVERIFY(typeTarget(u"PID-2"_s) && m_user->enter(u"PID5.1"_s));
-        QVERIFY(press(Qt::Key_F9) && waitForIdle() && document()->isModified());
+        QVERIFY(press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier) && waitForIdle()
+                && document()->isModified());
         VERIFY_CONTAINS(m_user->see<MessageBar>("stepsNotice")->text(), u"not an inbound field"_s);
         QVERIFY(press(Qt::Key_Escape) && select(u"PID-8"_s) && m_user->enter(u"F"_s));
         m_user->window()->navigateTo(targetAt(u"steps"_s, m_channel, {u"1"_s, u"transformer"_s}));

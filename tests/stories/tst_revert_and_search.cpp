@@ -217,7 +217,7 @@ private Q_SLOTS:
         putContent(deployScript, "var outside;");
         QVERIFY(await(engine().folder().synchronize()) && waitForIdle());
         QVERIFY(!snapshot().needsReview);
-        QVERIFY(press(Qt::Key_F9));
+        QVERIFY(press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier));
         QVERIFY2(differences().contains(u"var outside;") && differences().contains(u"var b = 200;"),
                  qPrintable(differences()));
         m_user->keepScreen("deploy-review-changes");

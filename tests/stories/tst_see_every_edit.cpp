@@ -314,7 +314,7 @@ private Q_SLOTS:
         QVERIFY(require(engine().deployment().review({id})).isEmpty());
 
         QVERIFY(open(u"channel"_s, u"summary"_s) && m_user->write("field.name", u"Uno"_s));
-        QVERIFY(press(Qt::Key_F9));
+        QVERIFY(press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier));
         const auto *routes = m_user->see<QListWidget>("reviewRoutes");
         QVERIFY(routes);
         QCOMPARE(routes->count(), 1);

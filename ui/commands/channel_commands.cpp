@@ -28,10 +28,10 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
 {
     using enum Command;
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
-    addAction(Deploy, tr("&Deploy"), u"deploy"_s, key("F9"),
+    addAction(Deploy, tr("&Deploy"), u"deploy"_s, key("Ctrl+Alt+P"),
               tr("Save any changes and deploy the channel"));
     addAction(Undeploy, tr("&Undeploy"), u"undeploy"_s, {}, tr("Stop and undeploy the channel"));
-    addAction(DeployAll, tr("Deploy all…"), {}, key("Shift+F9"),
+    addAction(DeployAll, tr("Deploy all…"), {}, key("Ctrl+Alt+A"),
               tr("Save any changes and deploy all enabled channels"));
     addAction(RedeployAll, tr("Redeploy all…"), {}, {},
               tr("Undeploy all channels, then deploy the enabled ones"));

@@ -62,9 +62,9 @@ PreviewCommands::PreviewCommands(QObject *owner)
                    {ScriptWorkbench::tr("Step out"), u"step-out"_s, u"Shift+F11"_s});
     stop = make("debug.stop", {ScriptWorkbench::tr("Stop debugging"), u"stop"_s, u"Shift+F5"_s});
     breakpoint = make("debug.breakpoint",
-                      {ScriptWorkbench::tr("Set or remove a breakpoint"), {}, u"F8"_s});
+                      {ScriptWorkbench::tr("Set or remove a breakpoint"), {}, u"F9"_s});
     condition = make("debug.condition",
-                     {ScriptWorkbench::tr("Set a conditional breakpoint…"), {}, u"Shift+F8"_s});
+                     {ScriptWorkbench::tr("Set a conditional breakpoint…"), {}, u"Shift+F9"_s});
     exceptions = make("debug.exceptions", {ScriptWorkbench::tr("Pause on uncaught exceptions")});
     clearBreakpoints = make("debug.clearBreakpoints",
                             {ScriptWorkbench::tr("Remove all breakpoints")});

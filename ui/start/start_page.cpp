@@ -302,7 +302,7 @@ QBoxLayout *StartPage::makeFacts()
     keys->setColumnMinimumWidth(0, scaled(80, this));
     keys->addWidget(heading(tr("Shortcuts")), 0, 0, 1, 2);
     const std::pair<QString, QString> rows[] = {
-        {tr("F9"), tr("Deploy the selected channel")},
+        {tr("Ctrl+Alt+P"), tr("Deploy the selected channel")},
         {tr("Ctrl+M"), tr("View its messages, stages side by side")},
         {tr("Ctrl+K"), tr("Go to anything by name")},
         {tr("F6"), tr("Move to the next pane")}};

@@ -48,7 +48,7 @@ QString changeText(const ChannelSnapshot &channel)
                          .arg(channel.deployedRevision);
     if (!channel.changedCode.isEmpty())
         sentences << codeSentence(channel.changedCode);
-    sentences << RevisionTextTr::tr("Deploy (F9) to use it.");
+    sentences << RevisionTextTr::tr("Deploy (Ctrl+Alt+P) to use it.");
     return sentences.join(QLatin1Char(' '));
 }
 

@@ -63,12 +63,14 @@ private Q_SLOTS:
         QVERIFY(window.click(window.find("saveAndDeploy")) && window.clickLink(u"Cancel"_s));
         QCOMPARE(window.snapshot().state, ChannelState::Undeployed);
 
-        QVERIFY(window.press(Qt::Key_F9) && window.clickLink(u"Deploy without saving"_s));
+        QVERIFY(window.press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier)
+                && window.clickLink(u"Deploy without saving"_s));
         QCOMPARE(window.snapshot().state, ChannelState::Started);
         QCOMPARE(window->pages()->modifiedPages().size(), 1);
 
         // Saving without deploying afterward would leave changed code.
-        QVERIFY(window.press(Qt::Key_F9) && window.press(Qt::Key_Return));
+        QVERIFY(window.press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier)
+                && window.press(Qt::Key_Return));
         QVERIFY(window->pages()->modifiedPages().isEmpty());
         QCOMPARE(window.snapshot().changedCode, QStringList());
         QVERIFY(!window.find("question"));
@@ -102,7 +104,7 @@ private Q_SLOTS:
     {
         ExampleWindow window;
         QVERIFY(addLibraries(window) && typeCode(window, u"codeTemplates"_s, u"unused"_s));
-        QVERIFY(window.press(Qt::Key_F9));
+        QVERIFY(window.press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier));
         QCOMPARE(window.snapshot().state, ChannelState::Started);
         QCOMPARE(window->pages()->modifiedPages().size(), 1);
     }
@@ -115,7 +117,8 @@ private Q_SLOTS:
         name->selectAll();
         QTest::keyClick(name, Qt::Key_Delete);
         QVERIFY(typeCode(window, u"codeTemplates"_s, u"used"_s));
-        QVERIFY(window.press(Qt::Key_F9) && window.clickLink(u"Save and deploy"_s));
+        QVERIFY(window.press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier)
+                && window.clickLink(u"Save and deploy"_s));
         QCOMPARE(window.snapshot().state, ChannelState::Undeployed);
         QVERIFY(window.clickLink(u"Show"_s));
         QCOMPARE(window.page()->location().page, PageId::CodeTemplates);
@@ -132,7 +135,8 @@ private Q_SLOTS:
         ExampleWindow window;
         const ChannelId other = window.import(
             fillTemplate(channelTemplates().back(), {u"B"_s, 0, {}}));
-        QVERIFY(window.open(u"settings"_s) && window.press(Qt::Key_F9, Qt::ShiftModifier));
+        QVERIFY(window.open(u"settings"_s)
+                && window.press(Qt::Key_A, Qt::ControlModifier | Qt::AltModifier));
         QCOMPARE(window.snapshot().state, ChannelState::Undeployed);
         QVERIFY(window.clickLink(u"Deploy all"_s));
         QCOMPARE(window.snapshot().state, ChannelState::Started);
@@ -202,7 +206,8 @@ private Q_SLOTS:
         const ChannelId first = window.import(
             fillTemplate(channelTemplates()[1], {u"B"_s, port, {}}));
         QVERIFY(await(window.engine().deployment().apply(ChannelAction::Deploy, first)).ok());
-        QVERIFY(window.open(u"dashboard"_s, {window.id()}) && window.press(Qt::Key_F9));
+        QVERIFY(window.open(u"dashboard"_s, {window.id()})
+                && window.press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier));
         const QString problem = window.snapshot().problem;
         QVERIFY(!problem.isEmpty());
         const auto reports = [&] {

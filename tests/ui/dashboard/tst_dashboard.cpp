@@ -318,7 +318,7 @@ void tst_Dashboard::changedCodeIsNotDeployed()
     QVERIFY(waitForIdle());
     QCOMPARE(cell(u"Shares"_s, 0).data(TagRole).toString(), u"code edited"_s);
     QCOMPARE(cell(u"Shares"_s, 0).data(Qt::ToolTipRole).toString(),
-             u"Code changed since deployment: Dates / toIso. Deploy (F9) to use it."_s);
+             u"Code changed since deployment: Dates / toIso. Deploy (Ctrl+Alt+P) to use it."_s);
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     QVERIFY(waitForIdle());
     QVERIFY(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty());

@@ -716,7 +716,7 @@ void tst_MainWindow::deployingSavesFirst()
          "field.properties/listenerConnectorProperties/port", QString::number(port));
     QSignalSpy reported(qobject_cast<ChannelCommands *>(action(u"Deploy"_s)->parent()),
                         &ChannelCommands::deployed);
-    QTest::keyClick(m_window.get(), Qt::Key_F9);
+    QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(waitForIdle());
     QCOMPARE(channel(u"Edited"_s)->deployedRevision, revision + 1);
     QCOMPARE(reported.size(), 1);
@@ -726,7 +726,7 @@ void tst_MainWindow::deployingSavesFirst()
 
     const auto rename = [](PropertyTree &tree) { tree.set("name", "Renamed"); };
     QVERIFY(m_window->documents().open(id)->edit(u"Rename"_s, rename).ok());
-    QTest::keyClick(m_window.get(), Qt::Key_F9);
+    QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(waitForIdle());
     QCOMPARE(reported.back().front().toString(), u"Renamed is deployed."_s);
 }
@@ -765,7 +765,7 @@ void tst_MainWindow::failedSavePreventsDeploy()
     const ChannelId id = deployed(u"Mine"_s);
     const int revision = channel(u"Mine"_s)->deployedRevision;
     type(targetAt(u"channel"_s, id, {u"summary"_s, u"name"_s}), "field.name", u"Taken"_s);
-    QTest::keyClick(m_window.get(), Qt::Key_F9);
+    QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(waitForIdle());
     QVERIFY(notice()->isVisible()
             && notice()->text().contains(u"was not deployed because it could not be saved."_s));
@@ -793,7 +793,7 @@ void tst_MainWindow::lifecycleFromTheHeader()
     m_window->registry()->run(u"channel.undeploy"_s);
     QVERIFY(waitForIdle());
     QVERIFY(channel(u"Header"_s)->state == ChannelState::Undeployed);
-    QTest::keyClick(m_window.get(), Qt::Key_F9);
+    QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(waitForIdle());
     QVERIFY(channel(u"Header"_s)->state == ChannelState::Started);
 }

@@ -105,7 +105,8 @@ private Q_SLOTS:
             await(window.engine().configuration().saveCodeTemplateLibraries(
                       {{u"library"_s, u"Dates"_s, {}, 1, true, {}, {}, {code}}}, Unconditional()))
                 .ok());
-        QVERIFY(window.open(u"channel"_s) && window.press(Qt::Key_F9));
+        QVERIFY(window.open(u"channel"_s)
+                && window.press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier));
         if (isSplit)
             QVERIFY(window.run(u"window.split"_s));
         QStringList places{u"dashboard"_s,
@@ -346,7 +347,8 @@ private Q_SLOTS:
     void showsWhatWouldBeSent()
     {
         ExampleWindow window;
-        QVERIFY(window.open(u"channel"_s, {u"destinations"_s, u"2"_s}) && window.press(Qt::Key_F9));
+        QVERIFY(window.open(u"channel"_s, {u"destinations"_s, u"2"_s})
+                && window.press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier));
         QVERIFY(editExample(window, [](PropertyTree &document) {
             connectorElement(document, 2)->set("properties/channelTemplate", "To ${channelName}");
         }));
