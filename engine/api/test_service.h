@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/channel_test.h"
+#include "engine/model/kept_sample.h"
 #include "engine/model/original.h"
 
 #include <QFuture>
@@ -35,6 +36,21 @@ public:
     /// channel, and like CallRecording::read().
     virtual QFuture<Result<void>> saveRecordedCalls(const ChannelId &id,
                                                     const QByteArray &text) = 0;
+
+    /// Returns the samples that are kept for a channel, without the stored messages that have lost
+    /// their Raw content since.
+    virtual QFuture<Result<std::vector<KeptSample>>> samples(const ChannelId &id) = 0;
+    /// Adds a sample, encrypted, or replaces the one with its ID. Fails with NotFound for an
+    /// unknown channel, and with Invalid if the texts would exceed 16 MiB.
+    virtual QFuture<Result<void>> keepSample(const ChannelId &id, const KeptSample &sample) = 0;
+    /// Removes a sample. Succeeds if there is none.
+    virtual QFuture<Result<void>> removeSample(const ChannelId &id, const QString &sampleId) = 0;
+    /// A job that replaces the stored messages among the samples by at most 20 of the last 1,000,
+    /// which differ in shape, and returns their number. The event log records which it read.
+    virtual QFuture<Result<qint64>> chooseStoredSamples(const ChannelId &id) = 0;
+    /// Returns the channel and its shared code as they are deployed, or else as they are saved.
+    /// Fails with NotFound for an unknown channel.
+    virtual QFuture<Result<PreviewSetup>> deployedSetup(const ChannelId &id) = 0;
 
     /// Reads a stored message, with its attachments put back. Fails with NotFound if its raw
     /// content is not stored, with Invalid if its attachments cannot be put back, or with Corrupt.

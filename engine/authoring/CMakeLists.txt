@@ -59,6 +59,12 @@ millrace_add_module(millrace_authoring
         mapping/template_items.cpp
         message_file.cpp
         patient_fields.cpp
+        samples/hl7_problems.cpp
+        samples/hl7_variations.cpp
+        samples/output_problems.cpp
+        samples/sample_format.cpp
+        samples/sample_verdict.cpp
+        samples/shape_census.cpp
         schema_file.cpp
         scripts.cpp
         sent_content.cpp

@@ -27,6 +27,7 @@ millrace_add_module(millrace_channel_tests
         output_comparison.cpp
         script_lists.cpp
         stored_input.cpp
+        stored_samples.cpp
         test_files.cpp
         test_runner.cpp
 )

@@ -675,6 +675,26 @@ public:
     {
         return call(__func__, id, folder, original);
     }
+    QFuture<Result<std::vector<KeptSample>>> samples(const ChannelId &id) override
+    {
+        return call(__func__, id);
+    }
+    QFuture<Result<void>> keepSample(const ChannelId &id, const KeptSample &sample) override
+    {
+        return call(__func__, id, sample);
+    }
+    QFuture<Result<void>> removeSample(const ChannelId &id, const QString &sampleId) override
+    {
+        return call(__func__, id, sampleId);
+    }
+    QFuture<Result<qint64>> chooseStoredSamples(const ChannelId &id) override
+    {
+        return call(__func__, id);
+    }
+    QFuture<Result<PreviewSetup>> deployedSetup(const ChannelId &id) override
+    {
+        return call(__func__, id);
+    }
     QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) override
     {
         return call(__func__, id, messageId);

@@ -334,6 +334,11 @@ Methods serviceMethods(const EngineServices &services)
     tests.add("removeTest", &TestService::removeTest);
     tests.add("recordedCalls", &TestService::recordedCalls);
     tests.add("saveRecordedCalls", &TestService::saveRecordedCalls);
+    tests.add("samples", &TestService::samples);
+    tests.add("keepSample", &TestService::keepSample);
+    tests.add("removeSample", &TestService::removeSample);
+    tests.add("chooseStoredSamples", &TestService::chooseStoredSamples);
+    tests.add("deployedSetup", &TestService::deployedSetup);
     tests.add("draftTest", &TestService::draftTest);
     tests.add("deidentify", &TestService::deidentify);
     tests.add("recordTest", &TestService::recordTest);

@@ -299,6 +299,8 @@ ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
 ENUM(SavedCalls, Replayed, Ignored);
 ENUM(BlockedCall::Reason, Blocked, Unrecorded, Assumed);
 ENUM(ListedCall::Handling, Replayed, Recorded, Skipped);
+ENUM(SampleTrait::Kind, None, Repeats, Missing, Empty, Present, Escape, OtherValue);
+ENUM(KeptSample::Kind, Text, BuiltIn, Stored);
 ENUM(SimulatedReply::Kind, Ack, Nack, Timeout, Text);
 ENUM(SourceLocation::Kind, Script, Rule, Step, CodeTemplate);
 ENUM(StorageMode, Disabled, Metadata, Raw, Production, Development);
@@ -525,6 +527,8 @@ STRUCT(DebugState, session, stack, result);
 STRUCT(DebugValue, name, type, text, reference);
 STRUCT(ChannelTest, folder, name, input, sourceMap, replies, maps, ignored, expected, damage, calls,
        clock, globalMap, globalChannelMap, timeZone);
+STRUCT(SampleTrait, kind, part);
+STRUCT(KeptSample, kind, id, name, content, messageId, receivedDate, trait, others);
 STRUCT(TestDraft, test, storedReplies);
 STRUCT(Deidentified, draft, replaced, unverified);
 STRUCT(TestObstacle, text, blocked, unrecorded);

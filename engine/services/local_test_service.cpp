@@ -4,6 +4,7 @@
 #include "engine/channel_tests/deidentification.h"
 #include "engine/channel_tests/history_check.h"
 #include "engine/channel_tests/stored_input.h"
+#include "engine/channel_tests/stored_samples.h"
 #include "engine/channel_tests/test_files.h"
 #include "engine/message_jobs/message_audit.h"
 #include "engine/model/call_recording.h"
@@ -166,6 +167,76 @@ QFuture<Result<void>> LocalTestService::saveRecordedCalls(const ChannelId &id,
     };
     return m_runner.change(id, {u"Save recorded calls"_s, {{u"channelId"_s, id}}},
                            [this, id, replace] { return m_repository.modify(id, replace); });
+}
+
+QFuture<Result<std::vector<KeptSample>>> LocalTestService::samples(const ChannelId &id)
+{
+    return m_runner.run([this, id]() -> Result<std::vector<KeptSample>> {
+        ASSIGN_OR_RETURN(const std::vector<KeptSample> kept, m_samples.read(id));
+        if (std::ranges::count(kept, KeptSample::Kind::Stored, &KeptSample::kind) == 0)
+            return kept;
+        return withoutPrunedSamples(*m_store.openReader(), id, kept);
+    });
+}
+
+QFuture<Result<void>> LocalTestService::keepSample(const ChannelId &id, const KeptSample &sample)
+{
+    const auto work = [this, id, sample]() -> Result<void> {
+        if (!m_channels.find(id))
+            return noSuchChannel(id);
+        return m_samples.modify(id, [&](std::vector<KeptSample> &kept) {
+            std::erase_if(kept, [&](const KeptSample &other) { return other.id == sample.id; });
+            kept.push_back(sample);
+        });
+    };
+    return m_runner.change(id, {u"Keep sample"_s, {{u"channelId"_s, id}}}, work);
+}
+
+QFuture<Result<void>> LocalTestService::removeSample(const ChannelId &id, const QString &sampleId)
+{
+    return m_runner.change(id, {u"Remove sample"_s, {{u"channelId"_s, id}}}, [this, id, sampleId] {
+        return m_samples.modify(id, [&](std::vector<KeptSample> &kept) {
+            std::erase_if(kept, [&](const KeptSample &sample) { return sample.id == sampleId; });
+        });
+    });
+}
+
+QFuture<Result<qint64>> LocalTestService::chooseStoredSamples(const ChannelId &id)
+{
+    const auto work = [this, id](const JobControl &control) -> Result<qint64> {
+        constexpr int candidates = 1000;
+        const auto channel = m_channels.find(id);
+        if (!channel)
+            return noSuchChannel(id);
+
+        const std::unique_ptr<MessageReader> reader = m_store.openReader();
+        ASSIGN_OR_RETURN(const std::vector<MessageId> ids, latestIds(*reader, id, candidates));
+        control.annotate(u"messageIds"_s, messageIdRanges(ids));
+        ASSIGN_OR_RETURN(const std::vector<KeptSample> chosen,
+                         chooseSamplesAmong(*reader, *channel, ids, control.stop));
+
+        const auto replace = [&chosen](std::vector<KeptSample> &kept) {
+            std::erase_if(kept, [](const KeptSample &sample) {
+                return sample.kind == KeptSample::Kind::Stored;
+            });
+            kept.insert(kept.end(), chosen.begin(), chosen.end());
+        };
+        RETURN_IF_ERROR(m_samples.modify(id, replace));
+        return qint64(chosen.size());
+    };
+    return m_runner.job(u"Sample Choice Thread"_s,
+                        {u"Choose samples from messages"_s, {{u"channelId"_s, id}}}, work);
+}
+
+QFuture<Result<PreviewSetup>> LocalTestService::deployedSetup(const ChannelId &id)
+{
+    return m_runner.run([this, id]() -> Result<PreviewSetup> {
+        ASSIGN_OR_RETURN(const std::optional<ChannelCode> code,
+                         m_previews.currentCode(id, std::nullopt));
+        if (!code)
+            return noSuchChannel(id);
+        return withCode(m_previews.withSharedCode({code->channel}), *code);
+    });
 }
 
 QFuture<Result<TestDraft>> LocalTestService::draftTest(const ChannelId &id, MessageId messageId)

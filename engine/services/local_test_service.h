@@ -3,6 +3,7 @@
 
 #include "engine/api/test_service.h"
 #include "engine/channel_tests/test_runner.h"
+#include "engine/workspace/sample_repository.h"
 
 namespace millrace {
 
@@ -33,6 +34,11 @@ public:
                                      const Original<ChannelTest> &original) override;
     QFuture<Result<QByteArray>> recordedCalls(const ChannelId &id) override;
     QFuture<Result<void>> saveRecordedCalls(const ChannelId &id, const QByteArray &text) override;
+    QFuture<Result<std::vector<KeptSample>>> samples(const ChannelId &id) override;
+    QFuture<Result<void>> keepSample(const ChannelId &id, const KeptSample &sample) override;
+    QFuture<Result<void>> removeSample(const ChannelId &id, const QString &sampleId) override;
+    QFuture<Result<qint64>> chooseStoredSamples(const ChannelId &id) override;
+    QFuture<Result<PreviewSetup>> deployedSetup(const ChannelId &id) override;
     QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) override;
     QFuture<Result<Deidentified>> deidentify(const TestDraft &draft) override;
     QFuture<Result<TestRecording>> recordTest(const PreviewSetup &setup,
@@ -54,6 +60,7 @@ private:
     ConfigurationStore &m_configuration;
     const PreviewRunner &m_previews;
     const OpenPreview m_open;
+    SampleRepository m_samples{m_configuration};
 };
 
 } // namespace millrace

@@ -17,6 +17,7 @@ millrace_add_module(millrace_workspace COLD
         lookup_repository.cpp
         reserved_files.cpp
         revision_log.cpp
+        sample_repository.cpp
         shared_code.cpp
         test_repository.cpp
         workspace_keys.cpp

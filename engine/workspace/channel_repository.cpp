@@ -10,6 +10,7 @@
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/store/separate_settings.h"
+#include "engine/workspace/sample_repository.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
 
@@ -353,6 +354,7 @@ Result<void> ChannelRepository::remove(const ChannelId &id)
             return kept;
     }
     RETURN_IF_ERROR(TestRepository::removeChannel(m_store, id));
+    RETURN_IF_ERROR(SampleRepository::removeChannel(m_store, id));
     RETURN_IF_ERROR(m_store.removeStoredChannel(id));
     RETURN_IF_ERROR(m_workspace.removeChannel(id));
     {

@@ -6,9 +6,11 @@
 #include "app/cli/commands/terminal.h"
 #include "app/cli/message_json.h"
 #include "engine/authoring/message_file.h"
+#include "engine/authoring/samples/sample_verdict.h"
 #include "engine/authoring/sent_content.h"
 #include "engine/base/literals.h"
 
+#include <QJsonObject>
 #include <QRegularExpression>
 
 namespace millrace::commands {
@@ -134,6 +136,70 @@ void printPreviewText(const QString &title, const Message &message)
     }
 }
 
+void printVariationProblem(const CommandLine &line, const QString &file, const QString &variation,
+                           const ChannelConfig &channel, const authoring::SampleProblem &problem)
+{
+    const ScriptPosition &position = problem.position;
+    QString where = position.toString(channel);
+    if (position.location.line == 0)
+        where = position.connector == sourceMetaDataId
+            ? u"Source"_s
+            : channel.connector(position.connector)->name;
+    const QString severity = problem.isFailure() ? u"error"_s : u"warning"_s;
+
+    if (printsText(line)) {
+        printOut(escapedForTerminal(
+                     u"%1, %2: %3: %4: %5"_s.arg(file, variation, severity, where, problem.text))
+                     .toUtf8());
+        return;
+    }
+    printJsonLine(QJsonObject{{u"file"_s, file},
+                              {u"variation"_s, variation},
+                              {u"severity"_s, severity},
+                              {u"where"_s, where},
+                              {u"problem"_s, problem.text}});
+}
+
+// Each variation gets a preview of its own, so that none sees the global maps of another.
+Result<ExitCode> previewVariations(const CommandLine &line, PreviewService &service,
+                                   const PreviewRequest &request)
+{
+    const ChannelConfig &channel = request.setup.channel;
+    for (qsizetype i = 0; i < line.files.size(); ++i) {
+        const QString &file = line.files[i];
+        const RawMessage &input = request.inputs[size_t(i)];
+        const std::vector<authoring::Hl7Variation> variations = authoring::hl7Variations(
+            input.content);
+        if (variations.empty())
+            return failed(
+                Error{ErrorCode::Invalid, u"%1 has no HL7 v2 fields to vary"_s.arg(file)});
+
+        ASSIGN_OR_RETURN(const PreviewResult original,
+                         service.preview({request.setup, {input}}).result());
+        if (!original.problems.empty()) {
+            printError(original.problems.front().sentence());
+            return ExitCode::NotDeployed;
+        }
+        const authoring::SampleVerdict own = authoring::sampleVerdict(channel, original);
+        for (const authoring::SampleProblem &problem : own)
+            printError(u"%1, unchanged: %2"_s.arg(file, problem.text));
+
+        authoring::VariationTally tally(own);
+        for (const authoring::Hl7Variation &variation : variations) {
+            RawMessage varied = input;
+            varied.content = variation.appliedTo(input.content);
+            ASSIGN_OR_RETURN(const PreviewResult result,
+                             service.preview({request.setup, {varied}}).result());
+            for (const authoring::SampleProblem &problem :
+                 tally.add(variation, authoring::sampleVerdict(channel, result)))
+                printVariationProblem(line, file, authoring::traitText(variation.change), channel,
+                                      problem);
+        }
+        printError(u"Variations of %1: %2"_s.arg(file, tally.summary()));
+    }
+    return ExitCode::Done;
+}
+
 Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
 {
     Result<PreviewRequest> request = readPreviewOptions(line);
@@ -145,6 +211,9 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
     if (!namesPreviewedChannel(line) && workspace.currentChannel.isEmpty())
         return misused(noChannelToPreview());
     RETURN_IF_ERROR(completeRequest(line, workspace, *request));
+    if (line.has(u"--variations"_s))
+        return previewVariations(line, workspace.services.preview, *request);
+
     const Result<PreviewResult> result = workspace.services.preview.preview(*request).result();
     if (!result)
         return failed(result.error());
@@ -197,6 +266,10 @@ void addPreviewCommands(CommandList &list)
         .flag("--record-calls", recordCallsHelp)
         .option("--timeout", "SECONDS", "The time limit of each script (default: 2)")
         .flag("--values", "Print the values of each line to standard error")
+        .flag("--variations", "Vary each HL7 v2 message, and print only the new problems")
+        .exclusive("--variations", "--allow")
+        .exclusive("--variations", "--record-calls")
+        .exclusive("--variations", "--values")
         .example("preview --channel ADT admission.hl7")
         .example("preview --channel-file adt.xml --reply 2=nack --values admission.hl7");
 }

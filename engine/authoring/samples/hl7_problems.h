@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/channel_config.h"
+#include "engine/model/message.h"
+
+namespace millrace::authoring {
+
+/// Returns a sentence for each date or number that is malformed, if `transformer` has written HL7
+/// v2. If its type is known, there is also one for each required field that is empty and each
+/// segment that is missing or out of order. Without a template, what was already wrong with its
+/// input is left out. The sentences quote no values. Thread-safe.
+QStringList hl7OutputProblems(const TransformerConfig &transformer,
+                              const ConnectorMessage &message);
+
+} // namespace millrace::authoring

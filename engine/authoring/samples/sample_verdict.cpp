@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/samples/sample_verdict.h"
+
+#include "engine/authoring/fhir_output.h"
+#include "engine/authoring/samples/output_problems.h"
+#include "engine/model/error_text.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+namespace millrace::authoring {
+
+namespace {
+
+struct SampleVerdicts
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::authoring::SampleVerdicts)
+};
+
+bool isInDeployScript(const ScriptPosition &position)
+{
+    return position.location.context == CodeContext::Deploy
+        || position.location.context == CodeContext::GlobalDeploy;
+}
+
+// Returns the first blocked call that can have changed the result. One in a deploy script matters
+// only if another script has missed what that one would have put into a global map.
+const BlockedCall *decisiveCall(const PreviewResult &result)
+{
+    const auto found = std::ranges::find_if(result.blocked, [&result](const BlockedCall &call) {
+        return call.reason != BlockedCall::Reason::Assumed
+            && (!isInDeployScript(call.position) || !result.missingKeys.empty());
+    });
+    return found == result.blocked.end() ? nullptr : &*found;
+}
+
+bool endsBeforeCall(const ChannelConfig &channel, const SampleProblem &problem,
+                    const BlockedCall &call)
+{
+    const auto turnOf = [&channel](const ScriptPosition &position) -> qsizetype {
+        const CodeContext context = position.location.context;
+        if (context == CodeContext::Postprocessor || context == CodeContext::GlobalPostprocessor)
+            return std::ssize(channel.destinations);
+        if (position.connector == sourceMetaDataId)
+            return -1;
+        return std::ranges::find(channel.destinations, position.connector,
+                                 &ConnectorConfig::metaDataId)
+            - channel.destinations.begin();
+    };
+    return turnOf(problem.position) < turnOf(call.position);
+}
+
+bool hasStepCalled(const PropertyTree &element, const QByteArray &name)
+{
+    return element.value("name") == name
+        || std::ranges::any_of(element.children, [&name](const PropertyTree &child) {
+               return hasStepCalled(child, name);
+           });
+}
+
+// A stored warning has no location, but that of a table's row begins with the row's target.
+SampleProblem problemOfWarning(const ConnectorConfig &connector, const QString &warning)
+{
+    static const QRegularExpression prefix(u"^Script: "_s);
+    const QString text = QString(warning).remove(prefix);
+    SampleProblem problem{SampleProblem::Kind::Warning, {connector.metaDataId}, text, text};
+    const QByteArray name = "Set " + text.section(u": "_s, 0, 0).toUtf8();
+    const std::vector<ScriptElement> &steps = connector.transformer.steps;
+    const auto step = std::ranges::find_if(
+        steps, [&name](const ScriptElement &one) { return hasStepCalled(one.properties, name); });
+    if (step != steps.end()) {
+        problem.position.location = {connector.isSource()
+                                         ? CodeContext::SourceFilterTransformer
+                                         : CodeContext::DestinationFilterTransformer,
+                                     SourceLocation::Kind::Step, int(step - steps.begin())};
+    }
+    return problem;
+}
+
+void judgeConnector(SampleVerdict &verdict, const PreviewResult &result,
+                    const ConnectorConfig &connector, const ConnectorMessage &message)
+{
+    using Kind = SampleProblem::Kind;
+    static const QRegularExpression index(uR"(\[\d+\])"_s);
+    const MetaDataId id = message.metaDataId;
+    for (const auto &[kind, text] :
+         {std::pair(ErrorKind::Processing, message.processingError),
+          std::pair(ErrorKind::Response, message.responseError),
+          std::pair(ErrorKind::Postprocessor, message.postprocessorError)}) {
+        const SourceLocation location = message.errorLocations.value(kind);
+        if (!text.isEmpty())
+            verdict.push_back({Kind::Error,
+                               {id, location},
+                               errorReason(text),
+                               errorCause(errorSummary(text), id, location)});
+    }
+    if (message.status == MessageStatus::Error && message.errorCode() == 0)
+        verdict.push_back({Kind::Error, {id}, SampleVerdicts::tr("The status is ERROR")});
+
+    if (message.status == MessageStatus::Filtered) {
+        const SourceLocation rule = message.filteredBy.empty() ? SourceLocation()
+                                                               : message.filteredBy.front();
+        verdict.push_back({Kind::Filtered, {id, rule}, SampleVerdicts::tr("Filtered")});
+        return;
+    }
+
+    for (const fhir::Problem &problem :
+         checkFhirOutput(connector, message).value_or(std::vector<fhir::Problem>()))
+        verdict.push_back(
+            {Kind::InvalidFhir, {id}, problem.sentence(), QString(problem.path).remove(index)});
+    for (const QString &warning : message.warnings)
+        verdict.push_back(problemOfWarning(connector, warning));
+    for (const QString &text : outputProblemsIn(result, connector, message))
+        verdict.push_back({Kind::DoubtfulOutput, {id}, text, text});
+}
+
+QString causeKey(const SampleProblem &problem)
+{
+    // Each destination sends the invalid resource that the source has built.
+    const int connector = problem.kind == SampleProblem::Kind::InvalidFhir
+        ? 0
+        : problem.position.connector;
+    return u"%1/%2/"_s.arg(int(problem.kind)).arg(connector) + problem.cause;
+}
+
+} // namespace
+
+QStringList outputProblemsIn(const PreviewResult &result, const ConnectorConfig &connector,
+                             const ConnectorMessage &message)
+{
+    // The calls of a batch do not say which message they belong to.
+    const bool isSingle = result.outputs.size() == 1 && result.outputs.front().messages.size() == 1;
+    QByteArrayList written;
+    for (const ListedCall &call : result.calls) {
+        if (isSingle && message.messageId > 0 && call.isWrite
+            && call.position.connector == message.metaDataId)
+            written << call.content << call.name.toUtf8();
+    }
+    return outputProblems(connector, message, written);
+}
+
+SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &result)
+{
+    using Kind = SampleProblem::Kind;
+    if (!result.problems.empty()) {
+        const ChannelProblem &first = result.problems.front();
+        return {{result.blocked.empty() ? Kind::Error : Kind::Blocked, {}, first.sentence()}};
+    }
+
+    SampleVerdict verdict;
+    const bool isDeployBlocked = std::ranges::any_of(result.blocked, isInDeployScript,
+                                                     &BlockedCall::position);
+    for (const PreviewScriptError &error : result.errors) {
+        if (isInDeployScript(error.position) && !isDeployBlocked)
+            verdict.push_back(
+                {Kind::Error, error.position, error.text, error.position.location.toStored()});
+    }
+    for (const PreviewOutput &output : result.outputs) {
+        if (!output.error.isEmpty())
+            verdict.push_back(
+                {Kind::Error, {}, errorReason(output.error), errorCause(output.error, 0, {})});
+        else if (output.messages.empty())
+            verdict.push_back(
+                {Kind::Warning, {}, SampleVerdicts::tr("The sample gave no message.")});
+        for (const Message &message : output.messages) {
+            for (const ConnectorMessage &part : message.connectorMessages) {
+                if (const ConnectorConfig *connector = channel.connector(part.metaDataId))
+                    judgeConnector(verdict, result, *connector, part);
+            }
+        }
+    }
+
+    if (const BlockedCall *call = decisiveCall(result)) {
+        std::erase_if(verdict, [&](const SampleProblem &problem) {
+            return !endsBeforeCall(channel, problem, *call);
+        });
+        verdict.push_back({Kind::Blocked, call->position, call->sentence()});
+    }
+    std::ranges::stable_sort(verdict, {}, &SampleProblem::kind);
+    return verdict;
+}
+
+SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict)
+{
+    using Kind = SampleProblem::Kind;
+    if (outcome.passed()) {
+        std::erase_if(verdict, [](const SampleProblem &problem) { return !problem.isWarning(); });
+        return verdict;
+    }
+    // A new error explains the differences better than the first of them does.
+    if (!verdict.empty() && verdict.front().isFailure())
+        return verdict;
+    if (!outcome.obstacle.text.isEmpty())
+        return {{outcome.obstacle.blocked ? Kind::Blocked : Kind::Difference,
+                 {},
+                 outcome.obstacle.text}};
+
+    const auto first = std::ranges::find(outcome.differences, false, &TestDifference::isIgnored);
+    return {{Kind::Difference, {}, SampleVerdicts::tr("%1 is not as expected").arg(first->path())}};
+}
+
+VariationTally::VariationTally(const SampleVerdict &original)
+{
+    for (const SampleProblem &problem : original)
+        m_original.insert(causeKey(problem));
+}
+
+SampleVerdict VariationTally::add(const Hl7Variation &variation, const SampleVerdict &verdict)
+{
+    using Kind = SampleProblem::Kind;
+    SampleVerdict unreported;
+    bool hasNewProblem = false;
+    bool hasEndedEarly = false;
+    for (SampleProblem problem : verdict) {
+        const QString key = causeKey(problem);
+        hasEndedEarly |= problem.kind == Kind::Blocked || problem.kind == Kind::Error;
+        if (m_original.contains(key))
+            continue;
+
+        // A filter may well reject a message that lacks something. But this one has all that the
+        // accepted one had, so the rule has probably compared a list with a text.
+        if (problem.kind == Kind::Filtered && variation.change.kind == SampleTrait::Kind::Repeats) {
+            problem.kind = Kind::Warning;
+            problem.text = SampleVerdicts::tr("The repetition makes the filter reject the message");
+        }
+        if (!problem.isFailure() && !problem.isWarning())
+            continue;
+
+        hasNewProblem = true;
+        if (!m_reported.contains(key))
+            unreported.push_back(problem);
+        m_reported.insert(key);
+    }
+
+    ++m_count;
+    if (!hasNewProblem)
+        ++(hasEndedEarly ? m_unchecked : m_fine);
+    return unreported;
+}
+
+QString VariationTally::summary() const
+{
+    const QString text =
+        SampleVerdicts::tr("%1 of %2 ran without a new problem").arg(m_fine).arg(m_count);
+    if (m_unchecked == 0)
+        return text;
+    return SampleVerdicts::tr("%1; %2 ended at a blocked call or at the sample's own error")
+        .arg(text)
+        .arg(m_unchecked);
+}
+
+} // namespace millrace::authoring

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/authoring/samples/hl7_variations.h"
+#include "engine/model/channel_test.h"
+
+#include <QSet>
+
+namespace millrace::authoring {
+
+/// Something that went wrong with a sample, or that ended it. A plain value.
+struct SampleProblem
+{
+    /// The most serious comes first.
+    enum class Kind {
+        Error,
+        Difference, ///< A test has other results than it expects.
+        InvalidFhir,
+        Warning,
+        DoubtfulOutput, ///< See outputProblems().
+        Blocked, ///< The preview could not make a call, so the result says little.
+        Filtered,
+    };
+    Kind kind = Kind::Error;
+    ScriptPosition position = {}; ///< Its context is None if only the connector is known.
+    QString text = {}; ///< One line, which may quote the message.
+    QString cause = {}; ///< The same for problems of one kind and connector that have one remedy.
+
+    bool isFailure() const { return kind <= Kind::InvalidFhir; }
+    bool isWarning() const { return kind == Kind::Warning || kind == Kind::DoubtfulOutput; }
+};
+
+/// The problems of one run, the most serious first. There are none if the sample simply ran.
+using SampleVerdict = std::vector<SampleProblem>;
+
+/// Judges the preview of `channel` on one sample, or on none. What may follow from a blocked call
+/// is left out. Thread-safe.
+SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &result);
+
+/// Judges a test, given the `verdict` on its input. Errors that the test expects are no problem.
+/// Thread-safe.
+SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict);
+
+/// Returns the outputProblems() of `message`, which is part of `result`. Thread-safe.
+QStringList outputProblemsIn(const PreviewResult &result, const ConnectorConfig &connector,
+                             const ConnectorMessage &message);
+
+/// Follows the variations of one sample, and tells which have a problem that is new. Reentrant.
+class VariationTally
+{
+public:
+    /// `original` is the verdict on the sample itself.
+    explicit VariationTally(const SampleVerdict &original = {});
+
+    /// Counts a variation, and returns its problems whose cause has not occurred yet.
+    SampleVerdict add(const Hl7Variation &variation, const SampleVerdict &verdict);
+    /// Returns text such as "12 of 14 ran without a new problem".
+    QString summary() const;
+
+private:
+    QSet<QString> m_original;
+    QSet<QString> m_reported;
+    int m_count = 0;
+    int m_fine = 0;
+    int m_unchecked = 0;
+};
+
+} // namespace millrace::authoring
