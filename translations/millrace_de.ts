@@ -16,10 +16,6 @@
         <translation>Die gespeicherte Revision %1 ist nicht die bereitgestellte Revision %2.</translation>
     </message>
     <message>
-        <source>Deploy (F9) to use it.</source>
-        <translation>Bereitstellen (F9) übernimmt die Änderung.</translation>
-    </message>
-    <message>
         <source>code edited</source>
         <comment>since the channel was deployed</comment>
         <translation>Code geändert</translation>
@@ -28,6 +24,10 @@
         <source>edited</source>
         <comment>since the channel was deployed</comment>
         <translation>geändert</translation>
+    </message>
+    <message>
+        <source>Deploy (Ctrl+Alt+P) to use it.</source>
+        <translation>Bereitstellen (Strg+Alt+P) übernimmt die Änderung.</translation>
     </message>
 </context>
 <context>
@@ -5742,6 +5742,118 @@
     </message>
 </context>
 <context>
+    <name>millrace::authoring::Hl7Problems</name>
+    <message>
+        <source>%1-%2 %3 is required and empty</source>
+        <translation>%1-%2 %3 ist erforderlich und leer</translation>
+    </message>
+    <message>
+        <source>%1 is out of order for %2</source>
+        <translation>%1 steht für %2 an der falschen Stelle</translation>
+    </message>
+    <message>
+        <source>%1 is required and missing</source>
+        <translation>%1 ist erforderlich und fehlt</translation>
+    </message>
+    <message>
+        <source>%1 is not a number such as 5.9</source>
+        <translation>%1 ist keine Zahl wie 5.9</translation>
+    </message>
+    <message>
+        <source>%1 is not a date of the form YYYYMMDD[HHMMSS]</source>
+        <translation>%1 ist kein Datum der Form JJJJMMTT[HHMMSS]</translation>
+    </message>
+    <message>
+        <source>%1 is not a time of the form HHMM[SS]</source>
+        <translation>%1 ist keine Uhrzeit der Form HHMM[SS]</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::authoring::OutputProblems</name>
+    <message>
+        <source>The output has the XML of %1 instead of its value</source>
+        <translation>Die Ausgabe enthält das XML von %1 statt des Werts</translation>
+    </message>
+    <message>
+        <source>The output has “%1” instead of a value</source>
+        <translation>Die Ausgabe enthält „%1“ statt eines Werts</translation>
+    </message>
+    <message>
+        <source>An HL7 escape sequence is escaped twice</source>
+        <translation>Eine HL7-Escape-Sequenz ist doppelt maskiert</translation>
+    </message>
+    <message>
+        <source>The output is not HL7, but still has an HL7 escape sequence</source>
+        <translation>Die Ausgabe ist kein HL7, enthält aber noch eine HL7-Escape-Sequenz</translation>
+    </message>
+    <message>
+        <source>The output is not well-formed JSON</source>
+        <translation>Die Ausgabe ist kein wohlgeformtes JSON</translation>
+    </message>
+    <message>
+        <source>The output is not well-formed XML</source>
+        <translation>Die Ausgabe ist kein wohlgeformtes XML</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::authoring::SampleTraits</name>
+    <message>
+        <source>%1 repeats</source>
+        <translation>%1 wiederholt sich</translation>
+    </message>
+    <message>
+        <source>no %1</source>
+        <translation>ohne %1</translation>
+    </message>
+    <message>
+        <source>%1 is empty</source>
+        <translation>%1 ist leer</translation>
+    </message>
+    <message>
+        <source>with %1</source>
+        <translation>mit %1</translation>
+    </message>
+    <message>
+        <source>%1 has an escape</source>
+        <translation>%1 hat eine Escape-Sequenz</translation>
+    </message>
+    <message>
+        <source>another kind of %1</source>
+        <translation>andere Art von %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::authoring::SampleVerdicts</name>
+    <message>
+        <source>The status is ERROR</source>
+        <translation>Der Status ist ERROR</translation>
+    </message>
+    <message>
+        <source>Filtered</source>
+        <translation>Gefiltert</translation>
+    </message>
+    <message>
+        <source>The sample gave no message.</source>
+        <translation>Das Beispiel ergab keine Nachricht.</translation>
+    </message>
+    <message>
+        <source>%1 is not as expected</source>
+        <translation>%1 ist nicht wie erwartet</translation>
+    </message>
+    <message>
+        <source>The repetition makes the filter reject the message</source>
+        <translation>Wegen der Wiederholung lehnt der Filter die Nachricht ab</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ran without a new problem</source>
+        <translation>%1 von %2 liefen ohne neues Problem</translation>
+    </message>
+    <message>
+        <source>%1; %2 ended at a blocked call or at the sample&apos;s own error</source>
+        <translation>%1; %2 endeten an einem blockierten Aufruf oder am Fehler des Beispiels</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ActionQuestionDialog</name>
     <message>
         <source>Filter</source>
@@ -10041,6 +10153,41 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::DeployCheck</name>
+    <message>
+        <source>Trying the samples before deploying…</source>
+        <translation>Die Beispiele werden vor dem Bereitstellen geprüft…</translation>
+    </message>
+    <message>
+        <source>Deploy now</source>
+        <translation>Jetzt bereitstellen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>%1, with %2</source>
+        <translation>%1, mit %2</translation>
+    </message>
+    <message>
+        <source>%1 channels fail in all.</source>
+        <translation>Insgesamt schlagen %1 Kanäle fehl.</translation>
+    </message>
+    <message>
+        <source>Not deployed yet: the new version fails where the running one does not.</source>
+        <translation>Noch nicht bereitgestellt: Die neue Version schlägt fehl, wo die laufende es nicht tut.</translation>
+    </message>
+    <message>
+        <source>Show the failure</source>
+        <translation>Fehler anzeigen</translation>
+    </message>
+    <message>
+        <source>Deploy anyway</source>
+        <translation>Trotzdem bereitstellen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::DeployReviewDialog</name>
     <message>
         <source>Queued messages do not match this version. Deliver them with the version that queued them, or remove them:</source>
@@ -12127,21 +12274,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Revision %1 is no longer kept.</source>
         <translation>Revision %1 wird nicht mehr aufbewahrt.</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::Hl7Problems</name>
-    <message>
-        <source>%1-%2 %3 is required and empty</source>
-        <translation>%1-%2 %3 ist erforderlich und leer</translation>
-    </message>
-    <message>
-        <source>%1 is out of order for %2</source>
-        <translation>%1 steht für %2 an der falschen Stelle</translation>
-    </message>
-    <message>
-        <source>%1 is required and missing</source>
-        <translation>%1 ist erforderlich und fehlt</translation>
     </message>
 </context>
 <context>
@@ -15657,6 +15789,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Discard</source>
         <translation>Verwerfen</translation>
     </message>
+    <message>
+        <source>Change data type</source>
+        <translation>Datentyp ändern</translation>
+    </message>
+    <message>
+        <source>Read it so</source>
+        <translation>So lesen</translation>
+    </message>
+    <message>
+        <source>It has no header</source>
+        <translation>Es hat keine Kopfzeile</translation>
+    </message>
+    <message>
+        <source>The sample looks like %1.</source>
+        <translation>Das Beispiel sieht aus wie %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PreviewFooter</name>
@@ -17085,12 +17233,140 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Beispiel</translation>
     </message>
     <message>
-        <source>Previous sample</source>
-        <translation>Vorheriges Beispiel</translation>
+        <source>Content (%1). It does not become part of the channel.</source>
+        <translation>Inhalt (%1). Er wird nicht Teil des Kanals.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleDelegate</name>
+    <message>
+        <source>Source or value</source>
+        <translation>Quelle oder Wert</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleEntry</name>
+    <message>
+        <source>Malformed</source>
+        <translation>Fehlerhaft</translation>
     </message>
     <message>
-        <source>Next sample</source>
-        <translation>Nächstes Beispiel</translation>
+        <source>A usual message</source>
+        <translation>Eine übliche Nachricht</translation>
+    </message>
+    <message numerus="yes">
+        <source>like %n others</source>
+        <translation>
+            <numerusform>wie %n weitere</numerusform>
+            <numerusform>wie %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Invalid FHIR</source>
+        <translation>Ungültiges FHIR</translation>
+    </message>
+    <message>
+        <source>Choose a sample</source>
+        <translation>Beispiel wählen</translation>
+    </message>
+    <message>
+        <source>Variation</source>
+        <translation>Variante</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Test</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Shown now</source>
+        <translation>Gerade angezeigt</translation>
+    </message>
+    <message>
+        <source>Message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>Pasted</source>
+        <translation>Eingefügt</translation>
+    </message>
+    <message>
+        <source>Built-in</source>
+        <translation>Integriert</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>Not run</source>
+        <translation>Nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>Bestanden</translation>
+    </message>
+    <message>
+        <source>Ran</source>
+        <translation>Gelaufen</translation>
+    </message>
+    <message>
+        <source>Filtered by %1</source>
+        <translation>Gefiltert durch %1</translation>
+    </message>
+    <message>
+        <source>Its Raw content is not stored.</source>
+        <translation>Ihre Rohdaten sind nicht gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleList</name>
+    <message>
+        <source>Samples</source>
+        <translation>Beispiele</translation>
+    </message>
+    <message>
+        <source>Sample</source>
+        <translation>Beispiel</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Herkunft</translation>
+    </message>
+    <message>
+        <source>Result of the edited channel</source>
+        <translation>Ergebnis des bearbeiteten Kanals</translation>
+    </message>
+    <message>
+        <source>Add files…</source>
+        <translation>Dateien hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>Einfügen</translation>
+    </message>
+    <message>
+        <source>Built-in</source>
+        <translation>Integriert</translation>
+    </message>
+    <message>
+        <source>Add from stored messages</source>
+        <translation>Aus gespeicherten Nachrichten</translation>
+    </message>
+    <message>
+        <source>Choose up to 20 of the last 1,000 messages that differ in shape</source>
+        <translation>Bis zu 20 der letzten 1.000 Nachrichten wählen, die sich im Aufbau unterscheiden</translation>
+    </message>
+    <message>
+        <source>Try variations</source>
+        <translation>Varianten ausprobieren</translation>
+    </message>
+    <message>
+        <source>Run the shown HL7 v2 message with each change that the standard allows</source>
+        <translation>Die angezeigte HL7-v2-Nachricht mit jeder Änderung ausführen, die der Standard erlaubt</translation>
     </message>
     <message>
         <source>The inbound template of the source</source>
@@ -17105,27 +17381,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Eingegebener Text…</translation>
     </message>
     <message>
-        <source>%1 can&apos;t be read: %2</source>
-        <translation>%1 lässt sich nicht lesen: %2</translation>
+        <source>Remove from the samples (Del)</source>
+        <translation>Aus den Beispielen entfernen (Entf)</translation>
     </message>
     <message>
-        <source>Choose a sample</source>
-        <translation>Beispiel wählen</translation>
+        <source>%1 of %2 tried…</source>
+        <translation>%1 von %2 ausprobiert…</translation>
     </message>
     <message>
-        <source>Typed text</source>
-        <translation>Eingegebener Text</translation>
+        <source>Variations of %1</source>
+        <translation>Varianten von %1</translation>
     </message>
     <message>
-        <source>Content (%1). It is not saved.</source>
-        <translation>Inhalt (%1). Er wird nicht gespeichert.</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::SampleDelegate</name>
-    <message>
-        <source>Source or value</source>
-        <translation>Quelle oder Wert</translation>
+        <source>Add files to the samples</source>
+        <translation>Dateien zu den Beispielen hinzufügen</translation>
     </message>
 </context>
 <context>
@@ -17309,18 +17578,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Als JavaScript kopieren</translation>
     </message>
     <message>
-        <source>Message %1 could not be loaded.</source>
-        <translation>Nachricht %1 wurde nicht geholt.</translation>
-    </message>
-    <message>
-        <source>The connector did not receive the message, or its content was not stored.</source>
-        <translation>Sie hat hier keinen Inhalt: Der Konnektor hat sie nicht erhalten, oder der Speichermodus hat ihn nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>%1 can&apos;t be read.</source>
-        <translation>%1 lässt sich nicht lesen.</translation>
-    </message>
-    <message>
         <source>The inbound message: msg in scripts</source>
         <translation>Die eingehende Nachricht: msg in Skripten</translation>
     </message>
@@ -17331,34 +17588,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Outbound data type</source>
         <translation>Ausgehender Datentyp</translation>
-    </message>
-    <message>
-        <source>Change data type</source>
-        <translation>Datentyp ändern</translation>
-    </message>
-    <message>
-        <source>Properties…</source>
-        <translation>Eigenschaften…</translation>
-    </message>
-    <message>
-        <source>Save the sample as the inbound template</source>
-        <translation>Beispiel als eingehende Vorlage speichern</translation>
-    </message>
-    <message>
-        <source>A FHIR R4 resource…</source>
-        <translation>Eine FHIR-R4-Ressource…</translation>
-    </message>
-    <message>
-        <source>Load %1 as the template</source>
-        <translation>%1 als Vorlage laden</translation>
-    </message>
-    <message>
-        <source>Edit the template as text</source>
-        <translation>Vorlage als Text bearbeiten</translation>
-    </message>
-    <message>
-        <source>The resource that this transformer writes:</source>
-        <translation>Die Ressource, die dieser Transformer schreibt:</translation>
     </message>
     <message>
         <source>Inbound fields</source>
@@ -17397,22 +17626,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Nachricht hat keine Felder.</translation>
     </message>
     <message>
-        <source>Load message %1 as the template</source>
-        <translation>Nachricht %1 als Vorlage laden</translation>
-    </message>
-    <message>
-        <source>The template is saved and exported with the channel. Remove any patient data from it.</source>
-        <translation>Die Vorlage wird mit dem Kanal gespeichert und exportiert. Patientendaten daraus entfernen.</translation>
-    </message>
-    <message>
-        <source>The template is not %1.</source>
-        <translation>Die Vorlage ist nicht %1.</translation>
-    </message>
-    <message>
-        <source>Change the data type to %1</source>
-        <translation>Datentyp in %1 ändern</translation>
-    </message>
-    <message>
         <source>+ Add a template</source>
         <translation>+ Vorlage hinzufügen</translation>
     </message>
@@ -17425,32 +17638,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Baum ausklappen</translation>
     </message>
     <message>
-        <source>Template</source>
-        <translation>Vorlage</translation>
-    </message>
-    <message>
         <source>Without a template, the inbound message is changed in place. With one, its fields are filled.</source>
         <translation>Ohne Vorlage wird die Eingangsnachricht direkt geändert. Mit einer Vorlage werden deren Felder gefüllt.</translation>
     </message>
     <message>
         <source>CSV with header</source>
         <translation>CSV mit Kopfzeile</translation>
-    </message>
-    <message>
-        <source>An HL7 v2 message type…</source>
-        <translation>Ein HL7-v2-Nachrichtentyp…</translation>
-    </message>
-    <message>
-        <source>Add a resource to the Bundle…</source>
-        <translation>Ressource zum Bundle hinzufügen…</translation>
-    </message>
-    <message>
-        <source>A resource in the entries of the Bundle:</source>
-        <translation>Eine Ressource in den Einträgen des Bundles:</translation>
-    </message>
-    <message>
-        <source>Add %1 to the Bundle</source>
-        <translation>%1 zum Bundle hinzufügen</translation>
     </message>
     <message>
         <source>Set to a value or field…</source>
@@ -17469,16 +17662,94 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Vorige Zeile</translation>
     </message>
     <message>
-        <source>One message for each row</source>
-        <translation>Eine Nachricht je Zeile</translation>
+        <source>While the debugger runs, the message is among its values.</source>
+        <translation>Solange der Debugger läuft, steht die Nachricht bei seinen Werten.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleSet</name>
+    <message>
+        <source>The samples run once you have agreed to run this imported channel.</source>
+        <translation>Die Beispiele laufen, sobald Sie der Ausführung dieses importierten Kanals zugestimmt haben.</translation>
+    </message>
+    <message>
+        <source>Variations need an HL7 v2 message for the source as the sample.</source>
+        <translation>Varianten brauchen als Beispiel eine HL7-v2-Nachricht für die Quelle.</translation>
+    </message>
+    <message>
+        <source>Text %1</source>
+        <translation>Text %1</translation>
+    </message>
+    <message>
+        <source>%1, text %2</source>
+        <translation>%1, Text %2</translation>
+    </message>
+    <message>
+        <source>The sample was not kept: %1</source>
+        <translation>Das Beispiel wurde nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Reading the stored messages…</source>
+        <translation>Die gespeicherten Nachrichten werden gelesen…</translation>
+    </message>
+    <message>
+        <source>The channel has no stored messages with Raw content.</source>
+        <translation>Der Kanal hat keine gespeicherten Nachrichten mit Rohinhalt.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleSetup</name>
+    <message>
+        <source>CSV with header</source>
+        <translation>CSV mit Kopfzeile</translation>
+    </message>
+    <message>
+        <source>%1, separated by tabs</source>
+        <translation>%1, getrennt durch Tabulatoren</translation>
+    </message>
+    <message>
+        <source>%1, separated by “%2”</source>
+        <translation>%1, getrennt durch „%2“</translation>
     </message>
     <message>
         <source>Choose a sample that begins with the header row first.</source>
         <translation>Zuerst ein Beispiel wählen, das mit der Kopfzeile beginnt.</translation>
     </message>
+</context>
+<context>
+    <name>millrace::ui::SampleStatus</name>
     <message>
-        <source>While the debugger runs, the message is among its values.</source>
-        <translation>Solange der Debugger läuft, steht die Nachricht bei seinen Werten.</translation>
+        <source>Show the samples and their results</source>
+        <translation>Die Beispiele und ihre Ergebnisse anzeigen</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ran</source>
+        <translation>%1 von %2 gelaufen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 fail</source>
+        <translation>
+            <numerusform>%n von %1 scheitert</numerusform>
+            <numerusform>%n von %1 scheitern</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warn</source>
+        <translation>
+            <numerusform>%n warnt</numerusform>
+            <numerusform>%n warnen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 warn</source>
+        <translation>
+            <numerusform>%n von %1 warnt</numerusform>
+            <numerusform>%n von %1 warnen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Samples: %1</source>
+        <translation>Beispiele: %1</translation>
     </message>
 </context>
 <context>
@@ -18277,6 +18548,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The sample of the preview: %1</source>
         <translation>Das Beispiel der Vorschau: %1</translation>
+    </message>
+    <message>
+        <source>the sample</source>
+        <translation>dem Beispiel</translation>
     </message>
 </context>
 <context>
@@ -19628,10 +19903,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Tastenkürzel</translation>
     </message>
     <message>
-        <source>F9</source>
-        <translation>F9</translation>
-    </message>
-    <message>
         <source>Deploy the selected channel</source>
         <translation>Den ausgewählten Kanal bereitstellen</translation>
     </message>
@@ -19746,6 +20017,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Tutorial</source>
         <translation>Tutorial</translation>
+    </message>
+    <message>
+        <source>Ctrl+Alt+P</source>
+        <translation>Strg+Alt+P</translation>
     </message>
 </context>
 <context>
@@ -21050,6 +21325,93 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::TemplateCommands</name>
+    <message>
+        <source>CSV with header</source>
+        <translation>CSV mit Kopfzeile</translation>
+    </message>
+    <message>
+        <source>One message for each row</source>
+        <translation>Eine Nachricht je Zeile</translation>
+    </message>
+    <message>
+        <source>Properties…</source>
+        <translation>Eigenschaften…</translation>
+    </message>
+    <message>
+        <source>Change data type</source>
+        <translation>Datentyp ändern</translation>
+    </message>
+    <message>
+        <source>Save the sample as the inbound template</source>
+        <translation>Beispiel als eingehende Vorlage speichern</translation>
+    </message>
+    <message>
+        <source>Template</source>
+        <translation>Vorlage</translation>
+    </message>
+    <message>
+        <source>An HL7 v2 message type…</source>
+        <translation>Ein HL7-v2-Nachrichtentyp…</translation>
+    </message>
+    <message>
+        <source>A FHIR R4 resource…</source>
+        <translation>Eine FHIR-R4-Ressource…</translation>
+    </message>
+    <message>
+        <source>Add a resource to the Bundle…</source>
+        <translation>Ressource zum Bundle hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Load %1 as the template</source>
+        <translation>%1 als Vorlage laden</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be read.</source>
+        <translation>%1 lässt sich nicht lesen.</translation>
+    </message>
+    <message>
+        <source>Edit the template as text</source>
+        <translation>Vorlage als Text bearbeiten</translation>
+    </message>
+    <message>
+        <source>The resource that this transformer writes:</source>
+        <translation>Die Ressource, die dieser Transformer schreibt:</translation>
+    </message>
+    <message>
+        <source>A resource in the entries of the Bundle:</source>
+        <translation>Eine Ressource in den Einträgen des Bundles:</translation>
+    </message>
+    <message>
+        <source>Add %1 to the Bundle</source>
+        <translation>%1 zum Bundle hinzufügen</translation>
+    </message>
+    <message>
+        <source>Message %1 could not be loaded.</source>
+        <translation>Nachricht %1 wurde nicht geholt.</translation>
+    </message>
+    <message>
+        <source>The connector did not receive the message, or its content was not stored.</source>
+        <translation>Sie hat hier keinen Inhalt: Der Konnektor hat sie nicht erhalten, oder der Speichermodus hat ihn nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Load message %1 as the template</source>
+        <translation>Nachricht %1 als Vorlage laden</translation>
+    </message>
+    <message>
+        <source>The template is saved and exported with the channel. Remove any patient data from it.</source>
+        <translation>Die Vorlage wird mit dem Kanal gespeichert und exportiert. Patientendaten daraus entfernen.</translation>
+    </message>
+    <message>
+        <source>The template is not %1.</source>
+        <translation>Die Vorlage ist nicht %1.</translation>
+    </message>
+    <message>
+        <source>Change the data type to %1</source>
+        <translation>Datentyp in %1 ändern</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::TestDialog</name>
     <message>
         <source>The machine&apos;s, or one such as Europe/Berlin</source>
@@ -21256,35 +21618,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1: expected (-) and actual (+)</source>
         <translation>%1: erwartet (-) und tatsächlich (+)</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::TestStatus</name>
-    <message>
-        <source>Show the saved tests</source>
-        <translation>Gespeicherte Tests anzeigen</translation>
-    </message>
-    <message>
-        <source>Testing…</source>
-        <translation>Tests laufen …</translation>
-    </message>
-    <message>
-        <source>Tests not run</source>
-        <translation>Tests nicht ausgeführt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n tests failed</source>
-        <translation>
-            <numerusform>%1 von %n Test fehlgeschlagen</numerusform>
-            <numerusform>%1 von %n Tests fehlgeschlagen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tests passed</source>
-        <translation>
-            <numerusform>%n Test bestanden</numerusform>
-            <numerusform>%n Tests bestanden</numerusform>
-        </translation>
     </message>
 </context>
 <context>

@@ -230,6 +230,40 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::SampleEntry</name>
+    <message numerus="yes">
+        <source>like %n others</source>
+        <translation>
+            <numerusform>like %n other</numerusform>
+            <numerusform>like %n others</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleStatus</name>
+    <message numerus="yes">
+        <source>%n of %1 fail</source>
+        <translation>
+            <numerusform>%n of %1 fails</numerusform>
+            <numerusform>%n of %1 fail</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warn</source>
+        <translation>
+            <numerusform>%n warns</numerusform>
+            <numerusform>%n warn</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 warn</source>
+        <translation>
+            <numerusform>%n of %1 warns</numerusform>
+            <numerusform>%n of %1 warn</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::SavedTestsView</name>
     <message numerus="yes">
         <source>%n difference(s).</source>
@@ -290,23 +324,6 @@
         <translation>
             <numerusform>On %n channel</numerusform>
             <numerusform>On %n channels</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::TestStatus</name>
-    <message numerus="yes">
-        <source>%1 of %n tests failed</source>
-        <translation>
-            <numerusform>%1 of %n test failed</numerusform>
-            <numerusform>%1 of %n tests failed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tests passed</source>
-        <translation>
-            <numerusform>%n test passed</numerusform>
-            <numerusform>%n tests passed</numerusform>
         </translation>
     </message>
 </context>

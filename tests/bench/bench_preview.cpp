@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Measures the live preview in the transformer editor with a message of 1 KB: the time from the end
 // of the typing pause to the painted result, and the longest stall of the UI thread meanwhile.
+// Rounds with and without 20 further samples alternate, so that a busy machine affects both alike.
 #include "tests/bench/stall_meter.h"
 #include "tests/ui/preview_channel.h"
 #include "tests/ui/targets.h"
@@ -17,7 +18,8 @@ using namespace millrace::ui::test;
 
 namespace {
 
-constexpr int rounds = 30;
+constexpr int rounds = 120;
+constexpr int otherSamples = 20;
 
 PropertyTree benchChannel()
 {
@@ -45,6 +47,27 @@ void awaitResult(const PreviewSession &session)
         qFatal("The preview failed");
 }
 
+// Returns while the samples are running, so that the next key has to interrupt them.
+void useSamples(PreviewSession &session, const QStringList &files)
+{
+    setSampleFiles(session.channelId(), files);
+    SampleSet &set = session.samples();
+    set.reload();
+    while (std::ssize(set.entries()) != files.size() + 1
+           || std::ranges::count(set.entries(), true, &SampleEntry::isCurrent) < files.size() / 2)
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+}
+
+double report(const char *title, std::vector<double> times)
+{
+    std::ranges::sort(times);
+    const double median = times[times.size() / 2];
+    std::printf("From the end of the pause to the result, %s: least %.1f ms, median %.1f ms, most "
+                "%.1f ms\n",
+                title, times.front(), median, times.back());
+    return median;
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -57,6 +80,12 @@ int main(int argc, char **argv)
     window.show();
     window.navigateTo(targetAt(u"steps"_s, id, {u"0"_s, u"transformer"_s, u"0"_s, u"3"_s}));
     PreviewSession &session = window.previews().session(id);
+    session.setSample({});
+    QStringList files;
+    for (int number = 0; number < otherSamples; ++number)
+        files << workspace.file(
+            u"%1.hl7"_s.arg(number),
+            window.previews().editedChannel(id).source.transformer.inboundTemplate);
     awaitResult(session);
 
     // Starting the clock here includes the preparation of the run.
@@ -68,20 +97,23 @@ int main(int argc, char **argv)
         session.run();
     });
     QWidget *area = window.findChild<ScriptEditor *>(u"stepScript"_s)->focusProxy();
-    std::vector<double> times;
+    std::vector<double> alone;
+    std::vector<double> inSet;
     for (int round = 0; round < rounds; ++round) {
+        const bool hasOthers = round % 2 == 1;
+        meter.setPhase(u"other samples"_s);
+        useSamples(session, hasOthers ? files : QStringList());
         meter.setPhase(u"typing"_s);
         QTest::keyClicks(area, u"$c('n', %1);"_s.arg(round));
         QTest::keyClick(area, Qt::Key_Return);
         meter.setPhase(u"run and result"_s);
         awaitResult(session);
-        times.push_back(double(sincePause.nsecsElapsed()) / 1e6);
+        (hasOthers ? inSet : alone).push_back(double(sincePause.nsecsElapsed()) / 1e6);
     }
     meter.setPhase({});
-    std::ranges::sort(times);
-    std::printf(
-        "From the end of the pause to the result: least %.1f ms, median %.1f ms, most %.1f ms\n",
-        times.front(), times[times.size() / 2], times.back());
+    const double base = report("alone", alone);
+    std::printf("%d samples delay the shown one by %.1f%%\n", otherSamples,
+                100 * (report("in a set", inSet) / base - 1));
     for (const auto &[phase, figures] : meter.figures())
         std::printf("Longest event during %s: %.1f ms of CPU time (%s)\n", qPrintable(phase),
                     figures.longestOwn.ownMillis, qPrintable(figures.longestOwn.what));

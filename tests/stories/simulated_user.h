@@ -77,6 +77,11 @@ public:
     bool choose(const char *comboBox, const QString &text);
     /// Opens a button's menu and clicks the entries in `path`.
     bool chooseFromMenu(const char *button, const QStringList &path);
+    /// Opens the list of samples and clicks an entry of its Built-in menu.
+    bool chooseBuiltInSample(const QString &text)
+    {
+        return click("previewSample") && chooseFromMenu("sampleBuiltIn", {text});
+    }
     /// Like chooseFromMenu(), for the menu that a command opens.
     bool chooseFromCommand(const char *id, const QStringList &path);
     /// Clicks a field and replaces its text by typing.

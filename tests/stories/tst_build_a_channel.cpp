@@ -106,8 +106,7 @@ void tst_BuildAChannel::filterAdmissions()
     QVERIFY(m_person->openSection({u"Source"_s, u"Filter"_s}));
     QVERIFY(m_person->see("stepsPage"));
     m_person->keepScreen("build-4-filter-empty");
-    QVERIFY(
-        m_person->chooseFromMenu("previewSample", {u"A synthetic message"_s, u"A01, admission"_s}));
+    QVERIFY(m_person->chooseBuiltInSample(u"A01, admission"_s));
     QVERIFY(m_person->see("sampleTree"));
     QVERIFY(dragField(u"MSH.9.2"_s));
     QVERIFY(m_person->choose("step.condition", u"Equals"_s));

@@ -149,8 +149,7 @@ void tst_FortyEdits::editTheSteps()
 {
     QVERIFY(m_person->openSection({u"Source"_s}));
     QVERIFY(m_person->openSection({u"Source"_s, u"Transformer"_s}));
-    QVERIFY(
-        m_person->chooseFromMenu("previewSample", {u"A synthetic message"_s, u"A02, transfer"_s}));
+    QVERIFY(m_person->chooseBuiltInSample(u"A02, transfer"_s));
     QVERIFY(waitForIdle());
     QVERIFY(isStep(
         m_person->chooseFromMenu("sampleType", {u"Save the sample as the inbound template"_s})));

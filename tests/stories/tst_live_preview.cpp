@@ -253,11 +253,11 @@ private Q_SLOTS:
         QVERIFY(head);
         VERIFY_CONTAINS(head->toPlainText(), u"Example lab"_s);
         VERIFY_CONTAINS(m_person->content(), u"|SAMPLESON^"_s);
-        QVERIFY(m_person->chooseFromMenu(
-            "previewSample", {u"The inbound template of the destination, skipping the source"_s}));
+        QVERIFY(m_person->chooseBuiltInSample(
+            u"The inbound template of the destination, skipping the source"_s));
         VERIFY_CONTAINS(m_person->content(), u"|Direct^"_s);
 
-        QVERIFY(m_person->chooseFromMenu("previewSample", {u"Typed text…"_s}));
+        QVERIFY(m_person->chooseBuiltInSample(u"Typed text…"_s));
         auto *dialog = m_person->see<QInputDialog>("previewTextDialog");
         dialog->setTextValue(dialog->textValue().replace(u"Sampleson"_s, u"Kay"_s));
         dialog->accept();

@@ -226,7 +226,7 @@ private Q_SLOTS:
     {
         start(threeSteps("var event = msg['MSH']['MSH.9']['MSH.9.2'].toString();"));
         go(u"channel"_s, u"destinations/1"_s);
-        QVERIFY(m_person->click("nextSample") && m_person->click("nextSample"));
+        QVERIFY(m_person->chooseBuiltInSample(u"A08, update"_s));
         QCOMPARE(sampleName(), u"A08, update"_s);
         go(u"steps"_s, u"0/transformer/2"_s);
         VERIFY_CONTAINS(m_person->note(1), u"A08"_s);
@@ -237,7 +237,8 @@ private Q_SLOTS:
         m_person->window()->previews().session(m_channel).setSample(
             {.kind = PreviewSample::Kind::Content,
              .name = u"Doe.hl7"_s,
-             .content = admission("Doe")});
+             .content = admission("Doe"),
+             .file = u"/Doe.hl7"_s});
         QVERIFY(!sampleName().contains(u"Doe"));
         m_person->window()->registry()->run(u"view.mask"_s);
         QCOMPARE(sampleName(), u"Doe.hl7"_s);
@@ -250,10 +251,13 @@ private Q_SLOTS:
                         ->channels.front();
         m_person = std::make_unique<PreviewUser>(m_workspace->engine());
         go(u"steps"_s, u"0/transformer/2"_s);
-        QVERIFY(m_person->click("nextSample"));
+        QVERIFY(m_person->chooseBuiltInSample(u"A01, admission"_s));
         QCOMPARE(sampleName(), u"A01, admission"_s);
         m_person->keepScreen("room-5-imported");
         QVERIFY(!m_person->window()->previews().session(m_channel).lastRun());
+        QVERIFY(m_person->click("previewSample") && m_person->click("sampleVariations"));
+        VERIFY_CONTAINS(m_person->rows("sampleTable"), u"|Not run|"_s);
+        VERIFY_CONTAINS(m_person->rows("sampleTable"), u"0 of 0 tried"_s);
     }
 };
 

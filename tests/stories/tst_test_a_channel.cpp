@@ -144,8 +144,8 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
 
     // Only "Probanda" is short enough.
     breakTheStep();
-    QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("testStatus")->text(),
-                              u"3 of 4 tests failed"_s, pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("sampleStatus")->text(),
+                              u"3 of 4 fail"_s, pollTimeoutMs);
     m_user->press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(summary(), u"1 passed, 3 failed"_s);
     auto *list = m_user->see<QTreeWidget>("testList");

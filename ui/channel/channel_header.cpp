@@ -177,9 +177,9 @@ void ChannelHeader::setSampleChooser(QWidget *chooser)
     setTabOrder(m_state, chooser);
 }
 
-void ChannelHeader::setTestStatus(QWidget *status)
+void ChannelHeader::setSampleStatus(QWidget *status)
 {
-    m_tests = status;
+    m_sampleStatus = status;
     m_layout->insertWidget(m_layout->indexOf(m_save), status);
     setTabOrder(m_send, status);
 }
@@ -212,8 +212,8 @@ void ChannelHeader::saveAndPush()
 
 void ChannelHeader::setPage(PageId page)
 {
-    if (m_tests)
-        m_tests->setVisible(page != PageId::Tests);
+    if (m_sampleStatus)
+        m_sampleStatus->setVisible(page != PageId::Tests);
 }
 
 void ChannelHeader::showEvent(QShowEvent *event)

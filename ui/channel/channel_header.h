@@ -33,7 +33,7 @@ public:
     /// Puts `chooser` before the Send button and takes ownership of it.
     void setSampleChooser(QWidget *chooser);
     /// Puts `status` before the Save button and takes ownership of it.
-    void setTestStatus(QWidget *status);
+    void setSampleStatus(QWidget *status);
     enum class Origin { Workspace, Server };
     /// The main button of a channel from a server is Push, unless the channel is deployed here.
     void setOrigin(Origin origin);
@@ -64,7 +64,7 @@ private:
     QToolButton *m_state;
     QLabel *m_edited;
     QPushButton *m_send;
-    QWidget *m_tests = nullptr;
+    QWidget *m_sampleStatus = nullptr;
     QPushButton *m_save;
     CellTyping *m_typing = nullptr;
     QPushButton *m_deploy;

@@ -238,6 +238,9 @@ void SentPreview::showResult()
             showRemark(tr("if this destination were enabled"), Token::Warning);
         else if (!own->warnings.isEmpty())
             showRemark(mask.name(own->warnings.join(u' ')), Token::Warning);
+        else if (const QStringList &found = run->outputProblems.at(own->metaDataId);
+                 !found.isEmpty())
+            showRemark(found.front(), Token::Warning);
         else if (!prepared.remark.isEmpty())
             showRemark(prepared.remark, Token::Text2);
         else

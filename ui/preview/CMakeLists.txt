@@ -21,7 +21,6 @@ millrace_add_module(millrace_ui_preview AUTOMOC COLD
         debugger.cpp
         debugger_view.cpp
         field_ranges.cpp
-        hl7_problems.cpp
         preview_bar.cpp
         preview_commands.cpp
         preview_footer.cpp
@@ -33,7 +32,12 @@ millrace_add_module(millrace_ui_preview AUTOMOC COLD
         previews.cpp
         request_head.cpp
         sample_chooser.cpp
+        sample_list.cpp
         sample_menu.cpp
+        sample_runner.cpp
+        sample_set.cpp
+        sample_setup.cpp
+        sample_status.cpp
         script_marks.cpp
         script_texts.cpp
         script_workbench.cpp

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/preview_bar.h"
 
+#include "ui/document/channel_document.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/sample_setup.h"
 
 #include <algorithm>
 
@@ -54,12 +56,52 @@ void PreviewBar::offerSaving(PreviewSession &session)
              {tr("Discard"), [&session] { session.discardUnsavedCalls(); }}});
 }
 
+bool PreviewBar::offerFormat(PreviewSession &session)
+{
+    const std::weak_ptr<ChannelDocument> edited = session.previews().document(session.channelId());
+    const auto format = session.lastRun() ? formatToOffer(*session.lastRun(), session.sample())
+                                          : std::nullopt;
+    if (!format || edited.expired())
+        return false;
+
+    const auto use = [&session, edited](const authoring::SampleFormat &chosen) {
+        const std::shared_ptr<ChannelDocument> document = edited.lock();
+        const auto input = document
+            ? previewInput(document->channel(), session.sample(), sourceMetaDataId)
+            : std::nullopt;
+        if (!input)
+            return;
+        document->flush();
+        PropertyTree changed = document->tree();
+        Result<void> done = useSampleFormat(changed, chosen, input->message.content);
+        if (done)
+            done = document->edit(tr("Change data type"),
+                                  [&changed](PropertyTree &tree) { tree = changed; });
+        if (!done)
+            session.fail(done.error().message);
+    };
+    std::vector<Link> links{{tr("Read it so"), [use, format] { use(*format); }}};
+    // A first row of names looks like titles too, and must not be lost to a guess.
+    if (format->hasHeader) {
+        links.push_back({tr("It has no header"), [this, use, format] {
+                             use({format->dataType, format->delimiter});
+                             dismiss();
+                         }});
+    }
+    setDismissable(true);
+    present(session, Kind::Info, tr("The sample looks like %1.").arg(sampleFormatText(*format)), {},
+            std::move(links));
+    return true;
+}
+
 void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
 {
     using enum PreviewSession::Obstacle;
     if (!session
         || (session->obstacle() != Untrusted && session->blocked().empty() && !session->allowed()
             && session->unsavedCalls().isEmpty())) {
+        if (session && offerFormat(*session))
+            return;
         m_presented.clear();
         dismiss();
         return;

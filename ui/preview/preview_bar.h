@@ -7,8 +7,8 @@
 namespace millrace::ui {
 
 /// The questions of a preview: whether an imported channel may run, whether calls may be recorded
-/// or have their effect, and whether to save a recording. It also says which side effects are
-/// allowed. UI thread only.
+/// or have their effect, whether to save a recording, and whether to read the format of a new
+/// sample. It also says which side effects are allowed. UI thread only.
 class PreviewBar : public MessageBar
 {
     Q_OBJECT
@@ -28,6 +28,8 @@ public:
 
 private:
     void offerRecording(PreviewSession &session, const BlockedCall &call, const PreviewMask &mask);
+    /// Returns false if the sample suits the source, or cannot set it up.
+    bool offerFormat(PreviewSession &session);
     void offerSaving(PreviewSession &session);
     void present(const PreviewSession &session, Kind kind, const QString &lead, const QString &text,
                  std::vector<Link> links);

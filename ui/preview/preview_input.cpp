@@ -47,6 +47,15 @@ std::optional<PreviewInput> templateInput(const ChannelConfig &channel, MetaData
     return input;
 }
 
+// A template often shows one row as the transformer gets it, and not the file around that row.
+bool isSkippedAsHeader(const ConnectorConfig &source)
+{
+    const TransformerConfig &transformer = source.transformer;
+    return transformer.inbound.name == u"DELIMITED"
+        && editableText(transformer.inboundTemplate).trimmed().count(u'\n')
+        < transformer.inbound.properties.number("batchProperties/batchSkipRecords", 0);
+}
+
 // Makes the source hand its input to the destinations unchanged.
 void passThroughSource(PropertyTree &document)
 {
@@ -74,6 +83,21 @@ bool PreviewSample::lacksAttachments() const
         && findConnector(message, sourceMetaDataId)->raw->data.contains("${ATTACH:");
 }
 
+bool PreviewSample::isSameAs(const PreviewSample &other) const
+{
+    if (kind != other.kind || isVariation != other.isVariation
+        || test.has_value() != other.test.has_value() || file != other.file)
+        return false;
+    if (kind == Kind::Template)
+        return connector == other.connector;
+    if (kind == Kind::Stored)
+        return message.messageId == other.message.messageId
+            && message.receivedDate == other.message.receivedDate;
+    if (test && !isVariation)
+        return test->folder == other.test->folder;
+    return !file.isEmpty() || content == other.content;
+}
+
 Result<PreviewSample> readSampleFile(const QString &path)
 {
     constexpr qint64 maxBytes = qint64(1) << 30;
@@ -94,6 +118,7 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
         PreviewInput input = inputOf(sample.name, content);
         if (!isReadableText(startOfText(content, 4096)))
             input.message.form = ContentForm::Binary;
+        input.message.sourceMap = sample.sourceMap;
         if (sample.test)
             input.message.sourceMap = sample.test->sourceMap;
         if (!sample.file.isEmpty() && authoring::reportsFileNames(channel.source.transportName))
@@ -118,8 +143,13 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
     }
     for (const MetaDataId id :
          {sample.connector == edited ? edited : sourceMetaDataId, sourceMetaDataId, edited}) {
-        if (auto input = templateInput(channel, id))
-            return input;
+        std::optional<PreviewInput> input = templateInput(channel, id);
+        if (!input)
+            continue;
+        // A preview does not split a message that is being reprocessed.
+        if (!input->skipsSource && (sample.isUnsplit || isSkippedAsHeader(channel.source)))
+            input->message.reprocessing = Reprocessing{1};
+        return input;
     }
     const auto synthetic = syntheticSamples(channel.source.transformer.inbound.name);
     if (synthetic.empty())
@@ -149,6 +179,27 @@ ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &dest
     if (!example.trimmed().isEmpty() && (choice.kind == Template || reply.isEmpty()))
         return {Template, example};
     return {reply.isEmpty() ? Ack : Stored, reply};
+}
+
+SimulatedReply simulatedReply(const ReplyChoice &reply)
+{
+    switch (reply.kind) {
+    case ReplyChoice::Kind::Automatic:
+    case ReplyChoice::Kind::Ack: return {};
+    case ReplyChoice::Kind::Nack: return {SimulatedReply::Kind::Nack};
+    case ReplyChoice::Kind::Timeout: return {SimulatedReply::Kind::Timeout};
+    default: return {SimulatedReply::Kind::Text, reply.text};
+    }
+}
+
+void useSurroundings(PreviewSetup &setup, const ChannelTest &test)
+{
+    if (const auto clock = readTestClock(test.clock, test.timeZone))
+        setup.clock = *clock;
+    setup.timeZone = test.timeZone;
+    setup.maps = PreviewMaps::Empty;
+    setup.globalMap = test.globalMap;
+    setup.globalChannelMap = test.globalChannelMap;
 }
 
 PreviewRequest previewRequest(PreviewSetup setup, const PreviewInput &input, MetaDataId edited)

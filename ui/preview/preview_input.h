@@ -23,9 +23,14 @@ struct PreviewSample
     Message message = {}; ///< For Stored. Its source must have Raw content.
     QString file = {}; ///< For Content that was read from a file, its path.
     std::optional<ChannelTest> test = {}; ///< For Content that is the input of a saved test.
+    bool isVariation = false; ///< For Content.
+    ValueMap sourceMap = {}; ///< For a variation, that of its original.
+    bool isUnsplit = false; ///< For a Template of which Process Batch has left no message.
 
     /// Returns whether it is a stored message whose Raw content still refers to attachments.
     bool lacksAttachments() const;
+    /// Returns whether both stand for the same test, file, message, text or template.
+    bool isSameAs(const PreviewSample &other) const;
 };
 
 /// Reads a sample from a file. Fails if it is not a regular file that can be read.
@@ -60,6 +65,12 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
 /// Returns `choice` with its text. A kind that is not available is replaced by the automatic one.
 ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &destination,
                           const PreviewSample &sample);
+
+/// Returns what the simulated peer does for a resolvedReply().
+SimulatedReply simulatedReply(const ReplyChoice &reply);
+
+/// Gives `setup` the clock and the global maps with which `test` runs.
+void useSurroundings(PreviewSetup &setup, const ChannelTest &test);
 
 /// Returns the request that runs `input`. The destination `edited` runs even if it is disabled.
 PreviewRequest previewRequest(PreviewSetup setup, const PreviewInput &input, MetaDataId edited);

@@ -411,8 +411,8 @@ std::pair<QString, Token> PreviewPane::status() const
             return {statuses.join(u" · "_s), Token::Warning};
         }
     }
-    if (const auto found = run->hl7Problems.find(connector());
-        !hasError && found != run->hl7Problems.end() && !found->second.isEmpty())
+    if (const auto found = run->outputProblems.find(connector());
+        !hasError && found != run->outputProblems.end() && !found->second.isEmpty())
         return {found->second.join(u" · "_s), Token::Warning};
     return {statuses.join(u" · "_s), hasError ? Token::Error : Token::Good};
 }

@@ -2,8 +2,8 @@
 #include "ui/preview/preview_run.h"
 
 #include "engine/authoring/fhir_output.h"
+#include "engine/authoring/samples/sample_verdict.h"
 #include "engine/model/event.h"
-#include "ui/preview/hl7_problems.h"
 #include "ui/viewer/stack_frames.h"
 
 namespace millrace::ui {
@@ -32,8 +32,8 @@ PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
                                          : std::nullopt)
             std::ranges::copy(*found, std::back_inserter(run.fhirProblems[message.metaDataId]));
         if (connector) {
-            QStringList &problems = run.hl7Problems[message.metaDataId];
-            problems += hl7OutputProblems(connector->transformer, message);
+            QStringList &problems = run.outputProblems[message.metaDataId];
+            problems += authoring::outputProblemsIn(run.result, *connector, message);
             problems.removeDuplicates();
         }
     }

@@ -16,32 +16,16 @@ namespace millrace::ui {
 
 namespace {
 
-SimulatedReply simulated(const ReplyChoice &reply)
-{
-    switch (reply.kind) {
-    case ReplyChoice::Kind::Automatic:
-    case ReplyChoice::Kind::Ack: return {};
-    case ReplyChoice::Kind::Nack: return {SimulatedReply::Kind::Nack};
-    case ReplyChoice::Kind::Timeout: return {SimulatedReply::Kind::Timeout};
-    default: return {SimulatedReply::Kind::Text, reply.text};
-    }
-}
-
 // The path is remembered, but never the content.
 QString sampleFileKey(const ChannelId &channel)
 {
     return u"preview/sampleFile/"_s + channel;
 }
 
-// Gives `setup` the clock and the global maps with which `test` runs.
-void useSurroundings(PreviewSetup &setup, const ChannelTest &test)
+bool gaveNoMessage(const PreviewResult &result)
 {
-    if (const auto clock = readTestClock(test.clock, test.timeZone))
-        setup.clock = *clock;
-    setup.timeZone = test.timeZone;
-    setup.maps = PreviewMaps::Empty;
-    setup.globalMap = test.globalMap;
-    setup.globalChannelMap = test.globalChannelMap;
+    return !result.outputs.empty() && result.outputs.front().messages.empty()
+        && result.outputs.front().error.isEmpty();
 }
 
 } // namespace
@@ -119,8 +103,10 @@ void PreviewSession::addView()
 
 void PreviewSession::removeView()
 {
-    if (--m_views == 0)
-        m_timer.stop();
+    if (--m_views > 0)
+        return;
+    m_timer.stop();
+    m_samples.schedule(); // They may have been waiting for that run.
 }
 
 // The debugger opens the editors of other connectors, which must not end its session.
@@ -152,6 +138,8 @@ void PreviewSession::noteTyping()
 void PreviewSession::codeChanged()
 {
     m_storedErrors.clear();
+    m_sample.isUnsplit = false;
+    m_samples.invalidate();
     if (m_state != State::Outdated)
         invalidate(typingPause);
     else if (!m_isTyping || !m_timer.isActive())
@@ -203,6 +191,7 @@ void PreviewSession::setSample(PreviewSample sample)
     m_lastRun.reset(); // It must not pass for the result of the new sample.
     m_blocked.clear();
     invalidate(0);
+    m_samples.reload();
     Q_EMIT resultChanged();
     if (debugsFailure)
         startDebugger({{{}, {}, Breakpoint::Kind::Exception}});
@@ -351,7 +340,7 @@ std::optional<PreviewRequest> PreviewSession::prepare()
         return std::nullopt;
     }
     for (const ConnectorConfig &destination : setup.channel.destinations)
-        setup.replies[destination.metaDataId] = simulated(reply(destination));
+        setup.replies[destination.metaDataId] = simulatedReply(reply(destination));
     setup.allowed = m_allowed;
     if (m_sample.test)
         useSurroundings(setup, *m_sample.test);
@@ -372,7 +361,10 @@ void PreviewSession::start(SideEffects recorded)
                       keepRecording(result->recording);
                   if (round != m_round)
                       return;
-                  if (result)
+                  if (result && m_sample.kind == PreviewSample::Kind::Template
+                      && gaveNoMessage(*result) && !std::exchange(m_sample.isUnsplit, true))
+                      start(request->setup.recorded);
+                  else if (result)
                       analyze(*request, *result);
                   else
                       fail(result.error().message);
@@ -388,11 +380,13 @@ void PreviewSession::keepRecording(const QByteArray &recording)
         return;
     all->addOlder(*older);
     m_unsavedCalls = all->text();
+    m_samples.invalidate();
 }
 
 void PreviewSession::discardUnsavedCalls()
 {
     m_unsavedCalls.clear();
+    m_samples.invalidate();
     invalidate(0);
 }
 
@@ -487,7 +481,8 @@ ChannelTest PreviewSession::draftTest() const
     if (const std::optional<PreviewInput> in = previewInput(channel, m_sample, m_connector)) {
         const RawMessage &message = in->message;
         test.name = in->name;
-        if (m_sample.kind == PreviewSample::Kind::Content) // A stored one may have credentials.
+        // That of a stored message, and of its variations, may have credentials.
+        if (m_sample.kind == PreviewSample::Kind::Content && m_sample.message.messageId == 0)
             test.sourceMap = message.sourceMap;
         test.input = message.form == ContentForm::Binary ? message.content.toBase64()
                                                          : message.content;
@@ -499,8 +494,14 @@ ChannelTest PreviewSession::draftTest() const
         test.globalChannelMap = origin->globalChannelMap;
     }
     for (const ConnectorConfig &destination : channel.destinations)
-        test.replies[destination.metaDataId] = simulated(reply(destination));
+        test.replies[destination.metaDataId] = simulatedReply(reply(destination));
     return test;
+}
+
+bool PreviewSession::isBusy() const
+{
+    return m_isLoadingSample || m_timer.isActive() || m_state == State::Running
+        || m_state == State::Debugging;
 }
 
 bool PreviewSession::isFresh() const

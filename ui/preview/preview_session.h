@@ -5,6 +5,7 @@
 #include "ui/preview/debugger.h"
 #include "ui/preview/preview_input.h"
 #include "ui/preview/preview_run.h"
+#include "ui/preview/sample_set.h"
 
 #include <QTimer>
 
@@ -63,6 +64,10 @@ public:
     /// Until one is set, this is the latest stored message from the time when a view was added.
     const PreviewSample &sample() const { return m_sample; }
     void setSample(PreviewSample sample);
+    /// Returns whether sample() is only a stand-in, since none was set and no message was found.
+    bool hasDefaultSample() const { return m_hasDefaultSample; }
+    /// Returns all samples of the channel.
+    SampleSet &samples() { return m_samples; }
     /// Loads a message of the channel as the sample, or sets failure().
     void loadSample(MessageId message);
     /// Returns the errors that a stored sample had, until the code is changed.
@@ -93,6 +98,8 @@ public:
     Debugger &debugger() { return m_debugger; }
 
     State state() const { return m_state; }
+    /// Returns whether a run is under way or about to start.
+    bool isBusy() const;
     Obstacle obstacle() const { return m_obstacle; }
     /// Returns whether lastRun() shows what the code does now.
     bool isFresh() const;
@@ -163,6 +170,7 @@ private:
     std::vector<ChannelProblem> m_problems;
     std::vector<BlockedCall> m_blocked;
     QString m_failure;
+    SampleSet m_samples{*this}; ///< Declared last because it uses the other members.
 };
 
 } // namespace millrace::ui

@@ -6,19 +6,14 @@
 #include <QPointer>
 #include <QWidget>
 
-class QToolButton;
-
 namespace millrace::ui {
 
 class DropDownButton;
 class PreviewSession;
 class Previews;
-class SampleMenu;
 
-/// Names the sample of a channel's preview, with a menu of the others and arrows that step through
-/// them. Showing it runs no script, and Mask hides the names of files and tests.
-///
-/// Errors in loading a sample become the session's failure. UI thread only.
+/// Names the shown sample of a channel's preview, and opens the SampleList. While it is visible,
+/// the other samples run too. Mask hides the names of files and tests. UI thread only.
 class SampleChooser : public QWidget
 {
     Q_OBJECT
@@ -26,6 +21,7 @@ class SampleChooser : public QWidget
 public:
     /// `previews` must outlive the chooser.
     explicit SampleChooser(Previews &previews, QWidget *parent = nullptr);
+    ~SampleChooser() override;
 
     /// Follows `session`. The chooser is disabled while that is null.
     void setSession(PreviewSession *session);
@@ -34,20 +30,16 @@ public:
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    QToolButton *makeArrow(int direction);
-    void fillMenu();
-    void typeSample();
-    void step(int direction);
+    void setViewed(PreviewSession *session);
 
     Previews &m_previews;
     QPointer<PreviewSession> m_session;
-    SampleMenu *m_menu;
-    QToolButton *m_previous;
+    QPointer<PreviewSession> m_viewed; ///< The session whose set counts the chooser as a view.
     DropDownButton *m_name;
-    QToolButton *m_next;
 };
 
 /// Makes the stored message before (-1) or after (+1) the sample the new one, if there is one.

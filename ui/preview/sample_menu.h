@@ -24,8 +24,6 @@ public:
 
     /// `dataType` selects the synthetic messages.
     void setChannel(const ChannelId &channel, const QString &dataType);
-    /// Returns the submenu of stored messages.
-    QMenu *storedMenu() const { return m_stored; }
 
 Q_SIGNALS:
     void messageChosen(millrace::MessageId message);

@@ -38,6 +38,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         bottom_panel.cpp
         channel_dialogs.cpp
         channel_switcher.cpp
+        deploy_check.cpp
         environment_label.cpp
         keys_page.cpp
         locator.cpp

@@ -52,7 +52,10 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
       m_importQuestion(bars.importQuestion), m_window(window)
 {
     connect(&commands, &ChannelCommands::failed, this, &ChannelDialogs::showFailure);
-    connect(&commands, &ChannelCommands::sendRequested, this, &ChannelDialogs::openSendDialog);
+    connect(&commands, &ChannelCommands::sendRequested, this, [this](const ChannelId &id) {
+        openSendDialog(id);
+        m_sendDialog->takeShownSample();
+    });
     connect(&commands, &ChannelCommands::resendRequested, this,
             [this](const QString &id, const QByteArray &content, const ValueMap &sourceMap,
                    MessageId original) {

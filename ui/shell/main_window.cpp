@@ -240,7 +240,7 @@ void MainWindow::makeCentralWidget()
          *m_registry, m_problems, m_previews, hasUnsavedEdits, saveAndDeploy,
          std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace), m_newChannelMenu},
         m_rows);
-    m_unsaved = new UnsavedEdits(m_pages, m_question, this);
+    m_unsaved = new UnsavedEdits(m_pages, m_previews, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);
     m_bottom = new BottomPanel(m_rows);
     m_bottom->setObjectName(u"bottom"_s);

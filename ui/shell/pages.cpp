@@ -35,6 +35,7 @@
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/sample_chooser.h"
+#include "ui/preview/sample_status.h"
 #include "ui/scripts/code_templates_page.h"
 #include "ui/scripts/global_scripts_page.h"
 #include "ui/scripts/reference_page.h"
@@ -52,7 +53,6 @@
 #include "ui/start/start_page.h"
 #include "ui/steps/steps_page.h"
 #include "ui/test_peer/test_peer_page.h"
-#include "ui/testing/test_status.h"
 #include "ui/testing/tests_page.h"
 #include "ui/viewer/message_panes.h"
 #include "ui/widgets/mask_switch.h"
@@ -68,32 +68,6 @@ Page *withPreview(EditorPage *page, const PageContext &context)
 {
     page->enablePreview(context.previews);
     return page;
-}
-
-TestStatus *makeTestStatus(const EditedChannel &channel, const PageContext &context)
-{
-    const auto setup = [&previews = context.previews, id = channel.id()] {
-        const bool mayRun = previews.isOn(Previews::Option::AutoRun)
-            && !previews.session(id).needsConsent();
-        return mayRun ? std::optional(previews.editedSetup(id)) : std::nullopt;
-    };
-    auto *status = new TestStatus(context.services.tests, channel.id(), setup);
-    const auto watch = [status, &channel] {
-        if (channel.document())
-            QObject::connect(channel.document(), &ChannelDocument::changed, status,
-                             &TestStatus::scheduleRun, Qt::UniqueConnection);
-    };
-    watch();
-    QObject::connect(&context.previews.session(channel.id()), &PreviewSession::resultChanged,
-                     status, &TestStatus::runIfSkipped);
-    QObject::connect(&channel, &EditedChannel::changed, status, watch);
-    QObject::connect(&context.channels, &ChannelList::listChanged, status,
-                     &TestStatus::scheduleRun);
-    QObject::connect(&context.previews, &Previews::optionsChanged, status,
-                     &TestStatus::scheduleRun);
-    QObject::connect(&context.previews, &Previews::sharedCodeChanged, status,
-                     &TestStatus::scheduleRun);
-    return status;
 }
 
 Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -466,10 +440,7 @@ ChannelHeader *makeChannelHeader(const ChannelId &channel, const PageContext &co
     sample->setSession(&context.previews.session(channel));
     QObject::connect(&header->channel(), &EditedChannel::changed, sample, &SampleChooser::refresh);
     header->setSampleChooser(sample);
-    TestStatus *tests = makeTestStatus(header->channel(), context);
-    QObject::connect(tests, &TestStatus::clicked, header,
-                     [navigate, channel] { navigate({PageId::Tests, channel, TestsPlace()}); });
-    header->setTestStatus(tests);
+    header->setSampleStatus(new SampleStatus(context.previews.session(channel)));
     const auto showOrigin = [header, channel](const Result<std::vector<ServerProfile>> &profiles) {
         const auto hasPulled = [&channel](const ServerProfile &profile) {
             return profile.pulledChannels.contains(channel);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/unsaved_edits.h"
 
+#include "ui/shell/deploy_check.h"
 #include "ui/shell/page_area.h"
 #include "ui/widgets/focus_target.h"
 #include "ui/widgets/message_bar.h"
@@ -24,8 +25,8 @@ QString titlesOf(const QList<Page *> &pages)
 
 } // namespace
 
-UnsavedEdits::UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent)
-    : QObject(parent), m_pages(pages), m_notice(notice)
+UnsavedEdits::UnsavedEdits(PageArea *pages, Previews &previews, MessageBar *notice, QObject *parent)
+    : QObject(parent), m_pages(pages), m_previews(previews), m_notice(notice)
 {
     connect(pages, &PageArea::currentTextChanged, this, [this] {
         if (m_notice->text() == m_questionText && m_pages->modifiedPages().isEmpty())
@@ -86,6 +87,9 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
 void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
                                          const std::function<void()> &deploy)
 {
+    const auto check = [this, channelIds, deploy] {
+        whenSamplesPass(m_previews, m_notice, channelIds, deploy);
+    };
     const UnsavedPages used = [this, channelIds] {
         QList<Page *> pages = m_pages->modifiedPages();
         pages.removeIf([&channelIds](const Page *page) {
@@ -95,7 +99,7 @@ void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
         return pages;
     };
     if (used().isEmpty()) {
-        deploy();
+        check();
         return;
     }
     delete m_pendingAction;
@@ -107,14 +111,14 @@ void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
     m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titlesOf(used())),
                    tr("A deployment uses only what is saved."),
                    {{tr("Save and deploy"),
-                     [this, close, used, deploy] {
+                     [this, close, used, check] {
                          close();
-                         saveAndDeploy(used, deploy);
+                         saveAndDeploy(used, check);
                      }},
                     {tr("Deploy without saving"),
-                     [close, deploy] {
+                     [close, check] {
                          close();
-                         deploy();
+                         check();
                      }},
                     {tr("Cancel"), close}});
     m_questionText = m_notice->text();

@@ -12,6 +12,7 @@ namespace millrace::ui {
 class MessageBar;
 class Page;
 class PageArea;
+class Previews;
 
 /// Saves modified pages, and asks whether to save or discard them before the window is closed or
 /// recreated, and whether to save shared code before a deployment.
@@ -22,7 +23,7 @@ class UnsavedEdits : public QObject
     Q_OBJECT
 
 public:
-    UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent);
+    UnsavedEdits(PageArea *pages, Previews &previews, MessageBar *notice, QObject *parent);
 
     /// Saves the current page and cancels any pending whenAllIsSaved() action.
     void save();
@@ -33,8 +34,9 @@ public:
     /// `consequence` is added to the question.
     void whenAllIsSaved(const QString &actionText, std::function<void()> then,
                         const QString &consequence = {});
-    /// Calls `deploy` immediately if the channels use nothing that has unsaved edits, such as a
-    /// code template, and otherwise once the user has saved those or chosen to go without them.
+    /// Continues with whenSamplesPass() immediately if the channels use nothing that has unsaved
+    /// edits, such as a code template, and otherwise once the user has saved those or chosen to go
+    /// without them.
     void whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
                                const std::function<void()> &deploy);
     /// Returns whether a channel, or something that it uses, has unsaved edits.
@@ -52,6 +54,7 @@ private:
     void saveAndDeploy(const UnsavedPages &unsaved, const std::function<void()> &deploy);
 
     PageArea *m_pages;
+    Previews &m_previews;
     MessageBar *m_notice;
     QString m_questionText; ///< Recognizes our question, since the bar is shared.
     QPointer<QObject> m_pendingAction; ///< Deleting this connection context cancels the action.

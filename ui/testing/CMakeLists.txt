@@ -22,6 +22,5 @@ millrace_add_module(millrace_ui_testing AUTOMOC COLD
         test_dialog.cpp
         test_display.cpp
         test_result_view.cpp
-        test_status.cpp
         tests_page.cpp
 )

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests what the trees, the typed text and the data types contribute to a mapping table.
 #include "engine/authoring/documents.h"
+#include "engine/authoring/samples/hl7_problems.h"
 #include "engine/fhir/validator.h"
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
@@ -8,7 +9,6 @@
 #include "ui/commands/channel_template.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
-#include "ui/preview/hl7_problems.h"
 #include "ui/steps/conversions.h"
 #include "ui/steps/drop_question.h"
 #include "ui/steps/format_tree.h"
@@ -279,13 +279,13 @@ private Q_SLOTS:
         QStringList expected{u"AL1 is out of order for ADT^A01 2.5"_s,
                              u"PV1 is required and missing"_s,
                              u"AL1-3 Allergen Code/Mnemonic/Description is required and empty"_s};
-        const QStringList inPlace = hl7OutputProblems(config, message);
+        const QStringList inPlace = authoring::hl7OutputProblems(config, message);
         for (const QString &problem : expected)
             QVERIFY2(inPlace.contains(problem), qPrintable(inPlace.join(u'\n')));
         const QString name = u"PID-5 Patient Name is required and empty"_s; // In the input too.
         QVERIFY(!inPlace.contains(name));
         config.outboundTemplate = header;
-        QVERIFY(hl7OutputProblems(config, message).contains(name));
+        QVERIFY(authoring::hl7OutputProblems(config, message).contains(name));
     }
 
     void aTableOfCodesKeepsWhatWasEntered()

@@ -281,6 +281,26 @@ void SendDialog::setChannel(const ChannelId &id)
     m_editor->selectAll(); // Typing replaces the previous channel's message.
 }
 
+void SendDialog::takeShownSample()
+{
+    // setChannel() has selected a text that was typed for another channel.
+    const bool hasTypedText = !m_fromFile && m_length > 0
+        && m_editor->textCursor().selectedText().size() < m_length;
+    const ChannelConfig channel = m_previews->editedChannel(m_channelId);
+    if (hasTypedText || channel.id.isEmpty())
+        return;
+    PreviewSession &session = m_previews->session(m_channelId);
+    const PreviewSample &sample = session.sample();
+    const std::optional<PreviewInput> input = previewInput(channel, sample, session.connector());
+    if (!session.samples().hasView() || !input || input->skipsSource || sample.lacksAttachments())
+        return;
+
+    // The source map of a stored message would tie the new one to its batch and its sender.
+    setContent(input->message.content, tr("the sample"),
+               sample.message.messageId == 0 ? input->message.sourceMap : ValueMap());
+    m_editor->selectAll();
+}
+
 void SendDialog::openFile()
 {
     const QString fileName = QFileDialog::getOpenFileName(this, tr("Open a message"));

@@ -42,6 +42,9 @@ public:
     /// attachments it keeps. The link ends when the content is replaced or the channel changes.
     /// Selects the destinations that lack that message, or all if it has not failed.
     void setOriginal(MessageId original);
+    /// Loads the shown sample of the channel, if its editor is visible and the user has not typed a
+    /// message. Requires setPreviews().
+    void takeShownSample();
     /// Returns the bytes that would be sent now.
     QByteArray content() const;
     /// Offers the sample of the preview too. `previews` must outlive the dialog.

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A channel is tried on a set of samples while it is edited, and before it is deployed.
+#include "engine/authoring/samples/sample_format.h"
+#include "engine/authoring/samples/shape_census.h"
+#include "tests/stories/preview_user.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
+#include "ui/core/command_registry.h"
+#include "ui/document/channel_document.h"
+#include "ui/document/table_edits.h"
+#include "ui/messages/send/send_dialog.h"
+#include "ui/preview/preview_session.h"
+#include "ui/preview/previews.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QClipboard>
+#include <QRandomGenerator>
+
+namespace tst_try_all_samples {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+const QByteArray needsVisit = "var name = msg['PID']['PID.5'][0]['PID.5.1'].toString();\n"
+                              "if (msg['PV1'].length() == 0) throw 'No visit for ' + name;";
+
+class tst_TryAllSamples : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<PreviewUser> m_user;
+    ChannelId m_channel;
+
+    Engine &engine() { return m_workspace->engine(); }
+    PreviewSession &session() { return m_user->window()->previews().session(m_channel); }
+    ChannelDocument &document() { return *m_user->window()->previews().document(m_channel); }
+    static QByteArray withoutVisit() { return admission("Novisit").replace("PV1|1|I\r", ""); }
+    static PropertyTree channelWith(std::vector<PropertyTree> steps)
+    {
+        PropertyTree tree = previewChannel(std::move(steps));
+        tree.find("sourceConnector/filter/elements")->children.clear();
+        tree.child("destinationConnectors")->children.resize(1);
+        connectorElement(tree, 1)->set("properties/script", "return;");
+        return tree;
+    }
+    void openEditor()
+    {
+        m_user.reset();
+        m_user = std::make_unique<PreviewUser>(engine());
+        m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
+        QVERIFY(waitForIdle());
+    }
+    void start(const PropertyTree &tree)
+    {
+        m_channel = savePreviewChannel(engine(), tree);
+        QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, m_channel)).ok());
+        openEditor();
+    }
+    void setScript(const QByteArray &script)
+    {
+        QVERIFY(document()
+                    .edit(u"Edit"_s,
+                          [&](PropertyTree &tree) {
+                              stepElement(tree, {}, {0})->set("script", script);
+                          })
+                    .ok());
+        QVERIFY(waitForIdle());
+    }
+    bool paste(const QByteArray &content)
+    {
+        QGuiApplication::clipboard()->setText(QString::fromUtf8(content));
+        return m_user->click("previewSample") && m_user->click("samplePaste") && waitForIdle();
+    }
+    QString summary() { return m_user->see<QAbstractButton>("sampleStatus")->text(); }
+    bool chooseRow(const QString &name)
+    {
+        auto *table = m_user->see<QTreeWidget>("sampleTable");
+        return m_user->clickItem(table, SimulatedUser::row(table, name)) && waitForIdle();
+    }
+    // Returns the question that deploying raises, if any.
+    QString deploy()
+    {
+        m_user->window()->registry()->run(u"channel.deploy"_s);
+        waitForIdle();
+        const auto *bar = m_user->find<MessageBar>("question");
+        return bar ? bar->text() : QString();
+    }
+    bool isDeployed()
+    {
+        return waitForIdle() && !engine().channels().snapshots().front().isChangedSinceDeployed();
+    }
+
+private Q_SLOTS:
+    void init() { m_workspace = std::make_unique<Workspace>(); }
+    void cleanup()
+    {
+        m_user.reset();
+        m_workspace.reset();
+    }
+
+    void storedShapesShowWhatAnEditBreaks()
+    {
+        start(channelWith({scriptStep("Visit", "")}));
+        for (const QByteArray &content :
+             {admission("One"), withoutVisit(), admission("Two").replace("^MR", "^MR~99^^^SSA^SS"),
+              admission("Three"), admission("Four")}) {
+            RawMessage message;
+            message.content = content;
+            QVERIFY(await(engine().messages().send(m_channel, message)).ok());
+        }
+        QVERIFY(m_user->click("previewSample") && m_user->click("sampleStored"));
+        QCOMPARE(
+            m_user->rows("sampleTable"),
+            u"A01, like 2 others|Message 5|Ran|\nA01, no PV1|Message 2|Ran|\nA01, PID-3 repeats|Message 3|Ran|\n"_s);
+        QVERIFY(chooseRow(u"A01, like 2 others"_s));
+
+        setScript(needsVisit
+                  + "\nmsg['PID']['PID.2']['PID.2.1'] = "
+                    "msg['PID']['PID.3']['PID.3.1'].toString().replace(/\\n/g, '');");
+        QCOMPARE(summary(), u"1 of 3 fails, 1 warns"_s);
+        QVERIFY(m_user->click("sampleStatus") && m_user->click("sampleVariations"));
+        VERIFY_CONTAINS(m_user->rows("sampleTable"), u"line 2: No visit for Novisit"_s);
+        VERIFY_CONTAINS(m_user->rows("sampleTable"), u"PID-3 repeats|Variation|"_s);
+        m_user->window()->registry()->run(u"view.mask"_s);
+        QVERIFY(!m_user->rows("sampleTable").contains(u"Novisit"));
+        m_user->window()->registry()->run(u"view.mask"_s);
+        QVERIFY(chooseRow(u"A01, no PV1"_s));
+        QCOMPARE(m_user->editor()->line(), 2);
+        VERIFY_CONTAINS(m_user->status(), u"No visit"_s);
+
+        QVERIFY(await(engine().messages().deleteAllMessages(
+                          {m_channel, DeleteAllRequest::WhenRunning::StopAndRestart}))
+                    .ok());
+        QVERIFY(await(engine().services().tests.samples(m_channel))->empty());
+    }
+
+    void aPastedTextIsKeptApartFromTheChannel()
+    {
+        start(channelWith({}));
+        QVERIFY(paste(withoutVisit()));
+        QVERIFY(!document().isModified());
+        openEditor();
+        QCOMPARE(session().sample().content, withoutVisit());
+        QVERIFY(m_user->click("editorSend"));
+        QCOMPARE(m_user->see<SendDialog>("sendDialog")->content(), withoutVisit());
+        QVERIFY(m_user->click("sendClose"));
+
+        QVERIFY(m_user->click("previewSample"));
+        QTest::keyClick(m_user->see("sampleTable"), Qt::Key_Delete);
+        QVERIFY(!m_user->rows("sampleTable").contains(u"Pasted"));
+        session().samples().addText(withoutVisit());
+        QVERIFY(waitForIdle());
+        QVERIFY(await(engine().channels().removeChannel(m_channel)).ok());
+        QVERIFY(await(engine().services().tests.samples(m_channel))->empty());
+    }
+
+    void onlyTheShownSampleHasSideEffects()
+    {
+        const QTemporaryDir folder;
+        start(channelWith({scriptStep("Write",
+                                      "FileUtil.write('" + folder.path().toUtf8()
+                                          + "/' + msg['PID']['PID.5']['PID.5.1'], true, 'x');")}));
+        QVERIFY(paste(admission("Other")) && paste(admission("Shown")));
+        session().setAllowed(SideEffect::Files);
+        session().samples().invalidate();
+        session().run();
+        QVERIFY(m_user->click("previewSample") && m_user->click("sampleVariations"));
+        QCOMPARE(summary(), u"2 of 2 ran"_s);
+        QCOMPARE(QDir(folder.path()).entryList(QDir::Files), QStringList{u"Shown"_s});
+        QCOMPARE(QFileInfo(folder.filePath(u"Shown"_s)).size(), 1);
+    }
+
+    void aNewFailureIsNotDeployedUnasked()
+    {
+        start(channelWith({scriptStep("Visit", "")}));
+        setScript("if (");
+        VERIFY_CONTAINS(deploy(), u"Not deployed yet"_s);
+        QVERIFY(m_user->clickLink(u"Cancel"_s));
+
+        QVERIFY(paste(withoutVisit()) && paste(admission("Fine")));
+        setScript("FileUtil.read('/no/such/file');");
+        QCOMPARE(deploy(), QString());
+        QVERIFY(isDeployed());
+
+        setScript(needsVisit);
+        VERIFY_CONTAINS(deploy(), u"No visit"_s);
+        m_user->keepScreen("samples-question");
+        QVERIFY(!isDeployed());
+        QVERIFY(m_user->clickLink(u"Deploy anyway"_s) && isDeployed());
+
+        // Neither a failure that is already deployed nor that of a variation asks.
+        setScript(needsVisit + "\nif (msg['NK1'].length() == 0) throw 'No kin';");
+        QVERIFY(m_user->click("previewSample") && m_user->click("sampleVariations"));
+        QVERIFY(chooseRow(u"no NK1"_s));
+        VERIFY_CONTAINS(m_user->status(), u"No kin"_s);
+        QCOMPARE(deploy(), QString());
+        QVERIFY(isDeployed());
+    }
+
+    void theFirstSampleSetsTheChannelUp()
+    {
+        start(channelWith({}));
+        const QByteArray csv = "id;name;born;value\n1;Doe, Jo;11.02.1944;5,9\n";
+        session().samples().addFiles({m_workspace->file(u"results.csv"_s, csv)});
+        VERIFY_CONTAINS(m_user->see<MessageBar>("previewBar")->text(),
+                        u"CSV with header, separated by “;”"_s);
+        m_user->keepScreen("samples-offer");
+        QVERIFY(m_user->clickLink(u"Read it so"_s) && waitForIdle());
+        QVERIFY(!m_user->find("previewBar"));
+        QVERIFY(formatsOf(document().tree(), {}).inbound.hasHeader);
+        QVERIFY(formatsOf(document().tree(), {1}).inbound.hasHeader);
+        QCOMPARE(session().lastRun()->messages().front().connectorMessages.back().encoded->data,
+                 csv);
+
+        const auto skipFirstRow = [](PropertyTree &tree) {
+            PropertyTree &source = *connectorElement(tree, sourceMetaDataId);
+            source.set("properties/sourceConnectorProperties/processBatch", "true");
+            source.set("transformer/inboundProperties/batchProperties/batchSkipRecords", "1");
+            setMessageTemplate(tree, {}, TemplateSide::Inbound, "1;Doe;;5\n");
+        };
+        QVERIFY(document().edit(u"Edit"_s, skipFirstRow).ok());
+        session().setSample({});
+        VERIFY_CONTAINS(m_user->content(), u"1;Doe;;5"_s);
+    }
+
+    void formatsAreRecognized()
+    {
+        const std::pair<QByteArray, QByteArray> cases[] = {
+            {"\xEF\xBB\xBF\"id\",\"a;b\"\r\n1,\"x\ny\"\r\n", "DELIMITED, header"},
+            {"MRN|Name\n1|Doe\n", "DELIMITED| header"},
+            {"1\tDoe, Jo\n2\tRoe, Al\n", "DELIMITED\\t"},
+            {"1;5,9\n2;6,1\n", "DELIMITED;"},
+            {"FHS|^~\\&\r", "HL7V2"},
+            {" [{\"a\":1,\"b\":2}]", "JSON"},
+            {"<a/>", "XML"},
+            {"ISA*00*", "EDI/X12"},
+            {"Hello, world", ""},
+            {"", ""}};
+        for (const auto &[content, expected] : cases) {
+            const auto format = authoring::guessSampleFormat(content).value_or(
+                authoring::SampleFormat());
+            QCOMPARE(QByteArray(format.dataType.toUtf8() + format.delimiter
+                                + (format.hasHeader ? " header" : "")),
+                     expected);
+        }
+    }
+
+    // Each oddity occurs once in 1,000 messages of four types, whose optional fields vary at
+    // random.
+    void rareShapesAreChosen()
+    {
+        const std::pair<QByteArray, QByteArray> oddities[] = {
+            {"^MR", "^MR~9"},   {"PV1|1|I\r", ""}, {"19440211", ""}, {"19440211", "1944"},
+            {"Doe", "A\\T\\B"}, {"^Robin", ""},    {"|M\r", "|U\r"}, {"|5.4", "|<5"}};
+        for (quint32 seed = 1; seed <= 3; ++seed) {
+            QRandomGenerator random(seed);
+            authoring::ShapeCensus census({u"HL7V2"_s, {}});
+            for (size_t id = 0; id < 1000; ++id) {
+                QByteArray content =
+                    admission("Doe").replace(
+                        "A01", QByteArray("A0" + QByteArray::number(random.bounded(1, 5))))
+                    + "OBX|1|NM|A||5.4\rZXX|1";
+                for (int field = 0; field < 20; ++field)
+                    content += random.bounded(3) == 0 ? "|x" : "|";
+                if (id < std::size(oddities))
+                    content.replace(oddities[id].first, oddities[id].second);
+                census.add(MessageId(id), 0, content);
+            }
+            const std::vector<KeptSample> chosen = std::move(census).choose(20);
+            QVERIFY(chosen.size() <= 20);
+            QCOMPARE(std::ranges::count_if(chosen,
+                                           [&](const KeptSample &one) {
+                                               return one.messageId < std::ssize(oddities);
+                                           }),
+                     std::ssize(oddities));
+        }
+    }
+};
+
+MILLRACE_GUI_TEST(tst_TryAllSamples)
+
+} // namespace tst_try_all_samples
+
+#include "tst_try_all_samples.moc"

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/preview/sample_runner.h"
+
+#include <QTimer>
+
+namespace millrace::ui {
+
+class PreviewSession;
+
+/// All samples of a channel, with what the edited channel makes of each, and the variations of one
+/// of them. See docs/reference/preview.md.
+///
+/// While a view is shown, the samples run one after another whenever the session is idle, so they
+/// never delay the shown one. They run only if the session needs no consent, and never with side
+/// effects. What goes wrong in changing the set becomes its notice(). UI thread only.
+class SampleSet : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// The variations of one sample, as far as they have run.
+    struct Variations
+    {
+        PreviewSample original;
+        std::vector<authoring::Hl7Variation> all = {};
+        size_t done = 0;
+        std::optional<authoring::VariationTally> tally = {}; ///< Set once the original has run.
+        std::vector<SampleEntry> problems = {}; ///< One for each cause.
+    };
+
+    /// `session` must outlive the set.
+    explicit SampleSet(PreviewSession &session);
+
+    /// Each call must be paired with a call of removeView().
+    void addView();
+    void removeView();
+    bool hasView() const { return m_views > 0; }
+    /// Says whether the list is open. Variations run only then.
+    void setListed(bool isListed);
+    /// Reports that the code or the tests may have changed.
+    void invalidate();
+    /// Reports that the samples may have changed, but not the code.
+    void reload();
+    /// Interrupts the sample that is running, and goes on after a pause if the session is idle
+    /// then.
+    void schedule();
+
+    const std::vector<SampleEntry> &entries() const { return m_entries; }
+    const std::optional<Variations> &variations() const { return m_variations; }
+    /// Returns why something was not loaded, added or run, or an empty string.
+    QString notice() const;
+    /// Returns the shown sample as an entry. For a variation, that is its original.
+    SampleEntry shownEntry() const;
+
+    /// Adds files, and shows the first.
+    void addFiles(const QStringList &paths);
+    /// Adds a pasted or typed text, and shows it.
+    void addText(const QByteArray &content);
+    /// Adds one of the syntheticSamples(), and shows it.
+    void addBuiltIn(const QString &name, const QByteArray &content);
+    /// Replaces the stored messages in the set by a new choice.
+    void addStoredMessages();
+    /// `entry` must be removable. A file or a message itself is not deleted.
+    void remove(const SampleEntry &entry);
+    /// Starts on the variations of the shownEntry().
+    void tryVariations();
+    /// Makes `entry` the shown sample, and opens the place of its problem, if it has one.
+    void show(const SampleEntry &entry);
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    void keep(KeptSample sample);
+    void setNotice(const QString &text);
+    void proceed();
+    void take(std::vector<SampleEntry> entries);
+    void runNextVariation();
+
+    PreviewSession &m_session;
+    SampleRunner m_runner;
+    QTimer m_timer{this};
+    int m_views = 0;
+    bool m_isListed = false;
+    bool m_isLoaded = false;
+    std::vector<SampleEntry> m_entries;
+    std::optional<Variations> m_variations;
+    QString m_notice;
+    QString m_loadError;
+};
+
+} // namespace millrace::ui
