@@ -38,4 +38,5 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         steps_page.cpp
         table_editor.cpp
         template_choices.cpp
+        template_commands.cpp
 )

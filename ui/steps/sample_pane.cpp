@@ -3,18 +3,14 @@
 
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/fhir_output.h"
-#include "engine/authoring/mapping/csv_rows.h"
 #include "engine/authoring/mapping/hl7_messages.h"
-#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
-#include "ui/document/data_type_edits.h"
 #include "ui/preview/preview_input.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/sample_menu.h"
 #include "ui/preview/script_marks.h"
-#include "ui/steps/template_choices.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/viewer/code_spans.h"
@@ -140,10 +136,11 @@ QString asInTheTree(QString filter)
 
 SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &document,
                        QWidget *parent)
-    : QWidget(parent), m_side(side), m_previews(previews), m_document(document),
-      m_model(new SampleTreeModel(this)), m_proxy(new FieldFilter(side, this)),
-      m_text(new QPlainTextEdit(this)), m_splitter(new QSplitter(Qt::Vertical, this)),
-      m_notice(new MessageBar(this)), m_treeWarning(new MessageBar(this))
+    : QWidget(parent), m_side(side), m_document(document), m_model(new SampleTreeModel(this)),
+      m_proxy(new FieldFilter(side, this)), m_text(new QPlainTextEdit(this)),
+      m_splitter(new QSplitter(Qt::Vertical, this)), m_notice(new MessageBar(this)),
+      m_treeWarning(new MessageBar(this)),
+      m_commands(new TemplateCommands(side, previews, document, *m_notice, this))
 {
     m_pool.setMaxThreadCount(1);
     setObjectName(nameOf("Pane"));
@@ -200,21 +197,25 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     m_textTimer.setInterval(textDelay);
     m_parseTimer.setSingleShot(true);
     m_parseTimer.setInterval(parseDelay);
+    connect(m_commands, &TemplateCommands::dataTypesRequested, this,
+            &SamplePane::dataTypesRequested);
+    connect(m_commands, &TemplateCommands::inboundEdited, this, &SamplePane::inboundEdited);
     connect(&m_textTimer, &QTimer::timeout, this, &SamplePane::flush);
     connect(&m_parseTimer, &QTimer::timeout, this, &SamplePane::parse);
     connect(m_text, &QPlainTextEdit::textChanged, this, &SamplePane::textEdited);
     connect(&m_document, &ChannelDocument::changed, this, &SamplePane::refresh);
     connect(&previews, &Previews::optionsChanged, this, &SamplePane::refresh);
-    connect(m_showText, &QAction::toggled, textPart, &QWidget::setVisible);
-    connect(m_showText, &QAction::toggled, this, [this](bool isShown) {
+    connect(m_commands->showText(), &QAction::toggled, textPart, &QWidget::setVisible);
+    connect(m_commands->showText(), &QAction::toggled, this, [this](bool isShown) {
         updateEmpty();
         if (isShown && !isOpen())
             Q_EMIT collapseClicked();
     });
     connect(m_addTemplate, &LinkButton::clicked, this, [this] {
-        m_menu->popup(m_addTemplate->mapToGlobal(QPoint(0, m_addTemplate->height())));
+        m_commands->templateMenu()->popup(
+            m_addTemplate->mapToGlobal(QPoint(0, m_addTemplate->height())));
     });
-    connect(m_showText, &QAction::triggered, m_text, qOverload<>(&QWidget::setFocus));
+    connect(m_commands->showText(), &QAction::triggered, m_text, qOverload<>(&QWidget::setFocus));
 }
 
 QString SamplePane::nameOf(const char *part) const
@@ -229,10 +230,8 @@ QWidget *SamplePane::makeHeader()
     header->title()->setToolTip(isInbound ? tr("The inbound message: msg in scripts")
                                           : tr("The outbound message template: tmp in scripts"));
     m_type = new DropDownButton(isInbound ? tr("Inbound data type") : tr("Outbound data type"),
-                                new QMenu(this), header);
+                                m_commands->menu(), header);
     m_type->setObjectName(nameOf("Type"));
-    fillTypeMenu(m_type->menu());
-    fillTemplateMenu();
     m_collapse = new QToolButton(header);
     m_collapse->setObjectName(nameOf("Collapse"));
     m_collapse->setFocusPolicy(Qt::TabFocus);
@@ -261,102 +260,25 @@ void SamplePane::setOpen(bool isOpen)
 
 void SamplePane::updateEmpty()
 {
-    const bool isEmpty = m_side == TemplateSide::Outbound && content().trimmed().isEmpty()
-        && !m_showText->isChecked();
+    const bool isEmpty = m_side == TemplateSide::Outbound
+        && m_commands->content().trimmed().isEmpty() && !m_commands->showText()->isChecked();
     if (std::exchange(m_isEmpty, isEmpty) != isEmpty)
         Q_EMIT emptyChanged();
 }
 
-void SamplePane::fillTypeMenu(QMenu *menu)
-{
-    for (const DataTypeDescription &type : authoring::dataTypes()) {
-        menu->addAction(type.label, this, [this, &type] { setDataType(type, CsvHeader::No); });
-        if (type.name == u"DELIMITED")
-            menu->addAction(tr("CSV with header"), this,
-                            [this, &type] { setDataType(type, CsvHeader::Yes); });
-    }
-    menu->addSeparator();
-    QAction *split = menu->addAction(tr("One message for each row"), this, [this] {
-        Result<void> done;
-        edit(tr("One message for each row"),
-             [&](PropertyTree &tree) { done = rowSplitter()(tree); });
-        if (!done)
-            m_notice->show(MessageBar::Kind::Error, {}, done.error().message);
-    });
-    connect(menu, &QMenu::aboutToShow, split, [this, split] { split->setVisible(maySplitRows()); });
-    menu->addAction(tr("Properties…"), this, &SamplePane::dataTypesRequested);
-}
-
-void SamplePane::setDataType(const DataTypeDescription &type, CsvHeader header)
-{
-    Result<void> done;
-    edit(tr("Change data type"), [&](PropertyTree &tree) {
-        const PropertyTree before = tree;
-        setTransformerDataType(tree, m_list, m_side, type);
-        followFormatChanges(before, tree);
-        const bool isSplit = m_side == TemplateSide::Inbound
-            && m_list.part != StepPart::ResponseTransformer
-            && formatsOf(tree, {}).arrival == mapping::Arrival::Split
-            && mapping::maySplitIntoRows(tree, m_list.connector);
-        done = isSplit && header == CsvHeader::Yes
-            ? splitRows(tree, header)
-            : setCsvHeader(tree, m_list, m_side, header == CsvHeader::Yes);
-    });
-    if (!done)
-        m_notice->show(MessageBar::Kind::Error, {}, done.error().message);
-    // The header of outbound CSV is the template.
-    if (header == CsvHeader::Yes && m_isEmpty)
-        m_showText->trigger();
-}
-
-bool SamplePane::maySplitRows() const
-{
-    return m_side == TemplateSide::Inbound && m_list.part != StepPart::ResponseTransformer
-        && transformer() && dataType().name == u"DELIMITED"
-        && mapping::maySplitIntoRows(m_document.tree(), m_list.connector);
-}
-
-std::function<Result<void>(PropertyTree &)> SamplePane::rowSplitter() const
-{
-    const bool hasHeader = treeOptions().format.hasHeader
-        || dataType().properties.number("batchProperties/batchSkipRecords", 0) == 1;
-    return [this, header = hasHeader ? CsvHeader::Yes : CsvHeader::No](PropertyTree &document) {
-        return splitRows(document, header);
-    };
-}
-
-Result<void> SamplePane::splitRows(PropertyTree &document, CsvHeader header) const
-{
-    if (header == CsvHeader::No)
-        return mapping::splitIntoRows(document, {});
-    const bool isSplit = formatsOf(document, {}).arrival == mapping::Arrival::Split;
-    const PropertyTree *properties =
-        transformerElement(document, m_list)->child("inboundProperties");
-    const Result<QByteArray> serialized = authoring::serialize(
-        {u"DELIMITED"_s, properties ? *properties : PropertyTree()},
-        isSplit ? m_unsplitSample : treeContent());
-    const SampleTree tree = serialized ? sampleTree(*serialized) : SampleTree();
-    if (tree.nodes.size() < 2)
-        return Error{ErrorCode::Invalid,
-                     tr("Choose a sample that begins with the header row first.")};
-    QStringList titles;
-    for (const int cell : tree.nodes[size_t(tree.nodes.front().children.front())].children)
-        titles << tree.nodes[size_t(cell)].value.trimmed();
-    return mapping::splitIntoRows(document, titles);
-}
-
 QString SamplePane::typeLabel() const
 {
-    const QString &type = dataType().name;
+    const QString &type = m_commands->dataType().name;
     if (treeOptions().format.hasHeader
         || (m_side == TemplateSide::Inbound && !treeOptions().format.columnNames.isEmpty()
-            && dataType().properties.number("batchProperties/batchSkipRecords", 0) == 1))
+            && m_commands->dataType().properties.number("batchProperties/batchSkipRecords", 0)
+                == 1))
         return tr("CSV with header");
     QString label;
     if (m_side == TemplateSide::Outbound && type == u"HL7V2")
-        label = mapping::hl7TypeOf(content());
+        label = mapping::hl7TypeOf(m_commands->content());
     else if (m_side == TemplateSide::Outbound && type == u"JSON")
-        label = fhir::resourceTypeOf(content());
+        label = fhir::resourceTypeOf(m_commands->content());
     return label.isEmpty() ? dataTypeLabel(type) : label;
 }
 
@@ -367,7 +289,7 @@ TreeOptions SamplePane::treeOptions() const
         return {formats.inbound, TreeOptions::Absent::Fields, m_csvRow};
     TreeOptions options{formats.outbound, TreeOptions::Absent::All, m_csvRow};
     if (options.format.kind == mapping::Format::Kind::Hl7)
-        options.format.structure = mapping::hl7StructureOf(content());
+        options.format.structure = mapping::hl7StructureOf(m_commands->content());
     // Only the items matter, so that most new rows leave the tree as it is.
     for (mapping::Path path : m_rowFields) {
         while (!path.empty() && path.back().index < 0)
@@ -377,70 +299,6 @@ TreeOptions SamplePane::treeOptions() const
             options.targets.push_back(path);
     }
     return options;
-}
-
-// A sample is not part of the channel file, unless the user makes it a template.
-void SamplePane::fillTemplateMenu()
-{
-    QMenu *menu = m_type->menu();
-    menu->addSeparator();
-    if (m_side == TemplateSide::Inbound) {
-        QAction *keep = menu->addAction(
-            tr("Save the sample as the inbound template"), this,
-            [this] { takeMessage(m_previewed, tr("Save the sample as the inbound template")); });
-        connect(menu, &QMenu::aboutToShow, keep, [this, keep] {
-            keep->setEnabled(!m_previewed.isEmpty() && m_previewed != content());
-        });
-    } else {
-        m_menu = new SampleMenu(m_previews, this);
-        m_menu->setTitle(tr("Template"));
-        menu->addMenu(m_menu);
-        menu = m_menu;
-        auto *message = new QAction(tr("An HL7 v2 message type…"), this);
-        auto *resource = new QAction(tr("A FHIR R4 resource…"), this);
-        auto *entry = new QAction(tr("Add a resource to the Bundle…"), this);
-        m_menu->insertActions(m_menu->actions().front(), {message, resource, entry});
-        connect(message, &QAction::triggered, this, [this] {
-            askForHl7Type(this, [this](const QString &version, const QString &type) {
-                edit(tr("Load %1 as the template").arg(type),
-                     [&](PropertyTree &tree) { setHl7Template(tree, m_list, version, type); });
-            });
-        });
-        connect(resource, &QAction::triggered, this, &SamplePane::chooseFhirResource);
-        connect(entry, &QAction::triggered, this, &SamplePane::addBundleEntry);
-        connect(m_menu, &QMenu::aboutToShow, entry,
-                [this, entry] { entry->setVisible(fhir::resourceTypeOf(content()) == u"Bundle"); });
-        connect(m_menu, &SampleMenu::messageChosen, this, &SamplePane::takeStored);
-        connect(m_menu, &SampleMenu::contentChosen, this, [this](const PreviewSample &sample) {
-            takeMessage(sample.content, tr("Load %1 as the template").arg(sample.name));
-        });
-        connect(m_menu, &SampleMenu::readFailed, this,
-                [this](const QString &fileName, const QString &reason) {
-                    m_notice->show(MessageBar::Kind::Error, tr("%1 can't be read.").arg(fileName),
-                                   reason);
-                });
-    }
-    m_showText = menu->addAction(tr("Edit the template as text"));
-    m_showText->setCheckable(true);
-}
-
-void SamplePane::chooseFhirResource()
-{
-    askForFhirResource(this, tr("The resource that this transformer writes:"),
-                       [this](const QString &name) {
-                           edit(tr("Load %1 as the template").arg(name),
-                                [&](PropertyTree &tree) { setFhirResource(tree, m_list, name); });
-                           if (name == u"Bundle") // Queued, so that the first dialog has closed.
-                               QTimer::singleShot(0, this, &SamplePane::addBundleEntry);
-                       });
-}
-
-void SamplePane::addBundleEntry()
-{
-    askForFhirResource(
-        this, tr("A resource in the entries of the Bundle:"), [this](const QString &name) {
-            take(authoring::withBundleEntry(content(), name), tr("Add %1 to the Bundle").arg(name));
-        });
 }
 
 QWidget *SamplePane::makeTree()
@@ -544,15 +402,17 @@ void SamplePane::setList(const StepList &list)
 {
     flush();
     m_list = list;
-    m_previewed.clear();
+    m_commands->setList(list);
+    m_commands->setPreviewed({});
     m_csvRow = 0;
     refresh();
 }
 
 void SamplePane::setPreviewed(const QByteArray &content)
 {
-    if (std::exchange(m_previewed, content) == content)
+    if (m_commands->previewed() == content)
         return;
+    m_commands->setPreviewed(content);
     refresh();
     showValues();
 }
@@ -560,7 +420,7 @@ void SamplePane::setPreviewed(const QByteArray &content)
 void SamplePane::setDebugging(bool isDebugging)
 {
     if (std::exchange(m_isDebugging, isDebugging) != isDebugging
-        && treeContent().trimmed().isEmpty())
+        && m_commands->treeContent().trimmed().isEmpty())
         parse();
 }
 
@@ -576,48 +436,21 @@ void SamplePane::setVariables(const QMap<QString, QString> &variables)
         showTree();
 }
 
-const TransformerConfig *SamplePane::transformer() const
-{
-    const ConnectorConfig *connector = m_document.channel().connector(m_list.connector);
-    if (!connector)
-        return nullptr;
-    if (m_list.part != StepPart::ResponseTransformer)
-        return &connector->transformer;
-    return connector->responseTransformer ? &*connector->responseTransformer : nullptr;
-}
-
-QByteArray SamplePane::content() const
-{
-    const TransformerConfig *config = transformer();
-    return !config                        ? QByteArray()
-        : m_side == TemplateSide::Inbound ? config->inboundTemplate
-                                          : config->outboundTemplate;
-}
-
-const DataTypeConfig &SamplePane::dataType() const
-{
-    return m_side == TemplateSide::Inbound ? transformer()->inbound : transformer()->outbound;
-}
-
-QByteArray SamplePane::treeContent() const
-{
-    return m_side == TemplateSide::Inbound && !m_previewed.isEmpty() ? m_previewed : content();
-}
-
 void SamplePane::refresh()
 {
-    if (m_isTextWaiting || !transformer())
+    if (m_isTextWaiting || !m_commands->transformer())
         return; // Do not overwrite pending typing.
-    const QString text = editableText(content());
-    const QString &type = dataType().name;
+    const QString text = editableText(m_commands->content());
+    const QString &type = m_commands->dataType().name;
     const bool isInbound = m_side == TemplateSide::Inbound;
-    if (m_menu)
-        m_menu->setChannel(m_document.id(), type);
+    if (m_commands->templateMenu())
+        m_commands->templateMenu()->setChannel(m_document.id(), type);
     m_type->setChoice(typeLabel());
     updateEmpty();
     m_model->setMapped({m_rowFields, fieldsInScripts(m_document.tree(), m_list)});
-    m_model->setTargets(m_list.part != StepPart::Filter
-                        && (!isInbound || transformer()->outboundTemplate.trimmed().isEmpty()));
+    m_model->setTargets(
+        m_list.part != StepPart::Filter
+        && (!isInbound || m_commands->transformer()->outboundTemplate.trimmed().isEmpty()));
     m_textTitle->setText(isInbound ? tr("Inbound message template")
                                    : tr("Outbound message template"));
     m_text->setAccessibleName(m_textTitle->text());
@@ -625,7 +458,7 @@ void SamplePane::refresh()
     m_isReading = true;
     if (m_text->toPlainText() != text)
         m_text->setPlainText(text);
-    m_highlighter->setKind(authoring::textKindOf(content(), type), text.left(200));
+    m_highlighter->setKind(authoring::textKindOf(m_commands->content(), type), text.left(200));
     m_isReading = false;
     const TreeOptions options = treeOptions();
     const QString by = u"%1/%2/%3/%4/%5/"_s.arg(type)
@@ -633,12 +466,13 @@ void SamplePane::refresh()
                            .arg(m_list.connector)
                            .arg(m_list.part == StepPart::ResponseTransformer)
                            .arg(isMaskOn())
-        + QString::fromUtf8(writeProperties(dataType().properties));
-    if (treeContent() == m_shownContent && by == m_shownType && options == m_shownOptions)
+        + QString::fromUtf8(writeProperties(m_commands->dataType().properties));
+    if (m_commands->treeContent() == m_shownContent && by == m_shownType
+        && options == m_shownOptions)
         return;
     m_shownOptions = options;
     const bool isAnother = by != m_shownType; // The old fields must not be dragged.
-    m_shownContent = treeContent();
+    m_shownContent = m_commands->treeContent();
     m_shownType = by;
     if (isAnother) {
         m_parsed.reset();
@@ -654,7 +488,8 @@ void SamplePane::refresh()
 // Highlighting also emits the change signal, so the text is compared.
 void SamplePane::textEdited()
 {
-    if (m_isReading || (!m_isTextWaiting && m_text->toPlainText() == editableText(content())))
+    if (m_isReading
+        || (!m_isTextWaiting && m_text->toPlainText() == editableText(m_commands->content())))
         return;
     const bool isFirst = !m_textTimer.isActive();
     m_isTextWaiting = true;
@@ -666,43 +501,13 @@ void SamplePane::textEdited()
 void SamplePane::flush()
 {
     m_textTimer.stop();
-    if (!std::exchange(m_isTextWaiting, false) || !transformer())
+    if (!std::exchange(m_isTextWaiting, false) || !m_commands->transformer())
         return;
-    const QByteArray bytes = editedContent(m_text->toPlainText(), content(), dataType().name);
+    const QByteArray bytes = editedContent(m_text->toPlainText(), m_commands->content(),
+                                           m_commands->dataType().name);
     const QString key =
         u"template/%1/%2/%3"_s.arg(m_list.connector).arg(int(m_list.part)).arg(int(m_side));
-    take(bytes, tr("Edit message template"), key);
-}
-
-void SamplePane::edit(const QString &undoText, const ChannelDocument::Change &change,
-                      const QString &mergeKey)
-{
-    m_notice->dismiss();
-    if (mergeKey.isEmpty()) {
-        m_document.flush();
-        m_document.endMerging();
-    }
-    // Changing a template or a data type cannot make the channel unreadable.
-    const Result<void> done = m_document.edit(undoText, change, mergeKey);
-    MILLRACE_CHECK(done.ok());
-}
-
-void SamplePane::take(const QByteArray &content, const QString &undoText, const QString &mergeKey)
-{
-    const auto change = [&](PropertyTree &tree) {
-        if (m_side == TemplateSide::Inbound)
-            return setMessageTemplate(tree, m_list, m_side, content);
-        // While it is typed, the template may be malformed, or lack an item that has been cut.
-        if (const PropertyTree &now = *transformerElement(tree, m_list);
-            mergeKey.isEmpty() || now != m_afterTyping)
-            m_beforeTyping = now;
-        setOutboundTemplate(tree, m_list, content, m_beforeTyping);
-    };
-    edit(undoText, change, mergeKey);
-    if (m_side == TemplateSide::Inbound)
-        Q_EMIT inboundEdited();
-    else if (const PropertyTree *now = stepHolder(m_document.tree(), m_list))
-        m_afterTyping = mergeKey.isEmpty() ? PropertyTree() : *now;
+    m_commands->take(bytes, tr("Edit message template"), key);
 }
 
 bool SamplePane::eventFilter(QObject *watched, QEvent *event)
@@ -759,9 +564,9 @@ void SamplePane::hideEvent(QHideEvent *event)
 
 void SamplePane::parse()
 {
-    if (!transformer())
+    if (!m_commands->transformer())
         return;
-    const QByteArray bytes = treeContent();
+    const QByteArray bytes = m_commands->treeContent();
     const int round = ++m_round;
     if (bytes.trimmed().isEmpty()) {
         m_treeWarning->dismiss();
@@ -777,7 +582,8 @@ void SamplePane::parse()
         Result<QByteArray> serialized;
         SampleTree tree;
     };
-    auto work = [type = dataType(), bytes, options = treeOptions(), isMasked = isMaskOn()] {
+    auto work = [type = m_commands->dataType(), bytes, options = treeOptions(),
+                 isMasked = isMaskOn()] {
         Parsed parsed{authoring::serialize(type, bytes), {}};
         if (parsed.serialized)
             parsed.tree = sampleTree(*parsed.serialized);
@@ -795,10 +601,11 @@ void SamplePane::parse()
 
 void SamplePane::showValues()
 {
-    if (m_side == TemplateSide::Inbound || !transformer())
+    if (m_side == TemplateSide::Inbound || !m_commands->transformer())
         return;
-    auto work = [type = dataType(), bytes = isMaskOn() ? QByteArray() : m_previewed,
-                 format = treeOptions().format, outboundTemplate = content()] {
+    auto work = [type = m_commands->dataType(),
+                 bytes = isMaskOn() ? QByteArray() : m_commands->previewed(),
+                 format = treeOptions().format, outboundTemplate = m_commands->content()] {
         const Result<QByteArray> serialized = authoring::serialize(type, bytes);
         SampleTree tree = serialized ? sampleTree(*serialized) : SampleTree();
         describeFormat(tree, bytes, {format});
@@ -825,7 +632,7 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
     else
         m_treeWarning->dismiss();
     if (!serialized || !tree.error.isEmpty())
-        offerOtherDataType();
+        m_commands->offerOtherDataType(*m_treeWarning);
     if (!serialized) {
         showState(
             tr("The message can't be read: %1").arg(mask.sentence(serialized.error().message)));
@@ -885,26 +692,6 @@ void SamplePane::showTree()
     m_tree->doItemsLayout();
     m_tree->verticalScrollBar()->setValue(scrolled);
     Q_EMIT fieldChanged();
-}
-
-// Only for a template, because a sample follows from the data types before it.
-void SamplePane::offerOtherDataType()
-{
-    const QByteArray start = content().trimmed().left(3);
-    const QString name = start.startsWith('{') || start.startsWith('[') ? u"JSON"_s
-        : start.startsWith('<')                                         ? u"XML"_s
-        : start == "MSH"                                                ? u"HL7V2"_s
-                                                                        : QString();
-    const auto type = std::ranges::find(authoring::dataTypes(), name, &DataTypeDescription::name);
-    if (type == authoring::dataTypes().end() || name == dataType().name)
-        return;
-    const auto change = [this, type] {
-        edit(tr("Change data type"),
-             [&](PropertyTree &tree) { setTransformerDataType(tree, m_list, m_side, *type); });
-    };
-    m_treeWarning->show(MessageBar::Kind::Warning,
-                        tr("The template is not %1.").arg(dataTypeLabel(dataType().name)), {},
-                        {{tr("Change the data type to %1").arg(dataTypeLabel(name)), change}});
 }
 
 // The parts that only the format has stay folded if the filter has found their field itself.
@@ -1042,65 +829,6 @@ void SamplePane::showTreeMenu(const QPoint &position)
         QApplication::clipboard()->setText(field.isText ? field.expression() : field.path);
     });
     menu.exec(m_tree->viewport()->mapToGlobal(position));
-}
-
-QByteArray SamplePane::contentFor(const Message &message, const StepList &list, TemplateSide side)
-{
-    const auto at = [&](MetaDataId id) {
-        const auto found = std::find_if(
-            message.connectorMessages.begin(), message.connectorMessages.end(),
-            [&](const ConnectorMessage &one) { return one.metaDataId == id; });
-        return found == message.connectorMessages.end() ? nullptr : &*found;
-    };
-    const auto first = [](std::initializer_list<const std::optional<Content> *> contents) {
-        for (const auto *content : contents) {
-            if (content->has_value())
-                return (*content)->data;
-        }
-        return QByteArray();
-    };
-    const ConnectorMessage *own = at(list.connector);
-    const ConnectorMessage *source = at(sourceMetaDataId);
-    if (!own)
-        return {};
-    if (list.part == StepPart::ResponseTransformer) {
-        if (side == TemplateSide::Outbound)
-            return own->processedResponse ? own->processedResponse->message : QByteArray();
-        return own->response ? own->response->message : QByteArray();
-    }
-    if (side == TemplateSide::Outbound)
-        return first({&own->encoded});
-    // A destination's input is the source's Encoded content.
-    return own->isSource() || !source ? first({&own->processedRaw, &own->raw})
-                                      : first({&own->raw, &source->encoded});
-}
-
-void SamplePane::takeStored(MessageId messageId)
-{
-    whenReady(this, m_previews.services().messages.loadMessage(m_document.id(), messageId),
-              [this, messageId, list = m_list](const Result<Message> &message) {
-                  if (list != m_list)
-                      return; // The user has switched to another template.
-                  const QByteArray bytes = message ? contentFor(*message, m_list, m_side)
-                                                   : QByteArray();
-                  if (bytes.isEmpty()) {
-                      m_notice->show(MessageBar::Kind::Warning,
-                                     tr("Message %1 could not be loaded.").arg(grouped(messageId)),
-                                     message ? tr("The connector did not receive the message, or "
-                                                  "its content was not stored.")
-                                             : message.error().message);
-                      return;
-                  }
-                  takeMessage(bytes, tr("Load message %1 as the template").arg(grouped(messageId)));
-              });
-}
-
-void SamplePane::takeMessage(const QByteArray &content, const QString &undoText)
-{
-    take(content, undoText);
-    m_notice->show(MessageBar::Kind::Warning, {},
-                   tr("The template is saved and exported with the channel. Remove any patient "
-                      "data from it."));
 }
 
 } // namespace millrace::ui

@@ -6,6 +6,7 @@
 #include "ui/document/step_edits.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/format_tree.h"
+#include "ui/steps/template_commands.h"
 
 #include <QThreadPool>
 #include <QTimer>
@@ -27,10 +28,9 @@ class LinkButton;
 class MessageBar;
 class SampleHighlighter;
 class Previews;
-class SampleMenu;
 
 /// Shows the inbound or the outbound message of a filter or transformer as a tree, from which
-/// fields can be dragged, and edits its data type and message template. A filter uses its
+/// fields can be dragged, and offers the TemplateCommands of that side. A filter uses its
 /// transformer's inbound template. The inbound tree is that of the channel's sample, and the
 /// outbound one that of the template. Both also have the fields that only their format knows.
 ///
@@ -51,11 +51,14 @@ public:
     /// tree takes only the values from it.
     void setPreviewed(const QByteArray &content);
     /// Sets the sample as the source receives it, before a batch splits it. It may be empty.
-    void setUnsplitSample(const QByteArray &content) { m_unsplitSample = content; }
+    void setUnsplitSample(const QByteArray &content) { m_commands->setUnsplitSample(content); }
     /// Returns whether the user can choose one message for each row.
-    bool maySplitRows() const;
+    bool maySplitRows() const { return m_commands->maySplitRows(); }
     /// Returns the edit that does so, with the titles in the sample.
-    std::function<Result<void>(PropertyTree &)> rowSplitter() const;
+    std::function<Result<void>(PropertyTree &)> rowSplitter() const
+    {
+        return m_commands->rowSplitter();
+    }
     /// Returns whether this is the outbound side, and it has no template to show or edit.
     bool isEmpty() const { return m_isEmpty; }
     /// A pane that is not open shows only its header and, if it is empty, a link to add a template.
@@ -97,10 +100,6 @@ public:
     /// While the debugger runs, a missing message does not mean that none arrives.
     void setDebugging(bool isDebugging);
 
-    /// Returns the content of `message` that suits the given template, or an empty array if it has
-    /// none.
-    static QByteArray contentFor(const Message &message, const StepList &list, TemplateSide side);
-
 Q_SIGNALS:
     /// The user wants `field` inserted at the caret of the step being edited.
     void insertRequested(const millrace::ui::FieldDrag &field);
@@ -125,16 +124,8 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    enum class CsvHeader { No, Yes };
-
     QWidget *makeHeader();
     QWidget *makeTree();
-    void fillTemplateMenu();
-    void fillTypeMenu(QMenu *menu);
-    void chooseFhirResource();
-    void addBundleEntry();
-    void setDataType(const DataTypeDescription &type, CsvHeader header);
-    Result<void> splitRows(PropertyTree &document, CsvHeader header) const;
     QString typeLabel() const;
     TreeOptions treeOptions() const;
     bool turnPage(const QModelIndex &row, int direction);
@@ -142,35 +133,19 @@ private:
     void showTree();
     void expandMatches(const QModelIndex &parent);
     QString nameOf(const char *part) const;
-    const TransformerConfig *transformer() const;
-    const DataTypeConfig &dataType() const;
-    QByteArray content() const;
-    QByteArray treeContent() const;
     void refresh();
     void updateEmpty();
     void textEdited();
-    void edit(const QString &undoText, const ChannelDocument::Change &change,
-              const QString &mergeKey = {});
-    void take(const QByteArray &content, const QString &undoText, const QString &mergeKey = {});
-    void takeMessage(const QByteArray &content, const QString &undoText);
     void parse();
-    void offerOtherDataType();
     void showValues();
     void show(const Result<QByteArray> &serialized, SampleTree tree);
     void restoreRows(const QModelIndex &parent, const std::optional<QString> &current);
     void showState(const QString &sentence);
-    void takeStored(MessageId messageId);
     void showTreeMenu(const QPoint &position);
 
     const TemplateSide m_side;
-    QByteArray m_unsplitSample;
-    // The transformer when the user began to type the template, and after the last key.
-    PropertyTree m_beforeTyping;
-    PropertyTree m_afterTyping;
-    Previews &m_previews;
     ChannelDocument &m_document;
     StepList m_list;
-    QByteArray m_previewed;
     QList<QAction *> m_fieldCommands;
     QSet<QString> m_expanded; ///< The paths of the rows that are expanded, also in the next tree.
     QSet<QString> m_opened; ///< Those that expandNewRows() has expanded.
@@ -184,8 +159,6 @@ private:
     DropDownButton *m_type = nullptr;
     QToolButton *m_collapse = nullptr;
     LinkButton *m_addTemplate = nullptr;
-    SampleMenu *m_menu = nullptr; ///< The choice of a template. Null on the inbound side.
-    QAction *m_showText = nullptr;
     FilterEdit *m_filter = nullptr;
     QTreeView *m_tree = nullptr;
     SampleTreeModel *m_model;
@@ -198,6 +171,7 @@ private:
     QSplitter *m_splitter;
     MessageBar *m_notice;
     MessageBar *m_treeWarning;
+    TemplateCommands *m_commands;
     QTimer m_textTimer{this};
     QTimer m_parseTimer{this};
     bool m_isReading = false;

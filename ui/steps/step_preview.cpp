@@ -181,7 +181,7 @@ void StepPreview::offerFields()
     const PreviewRun *run = m_session.lastRun().get();
     const auto previewed = [&](TemplateSide side) {
         return run && !run->messages().empty()
-            ? SamplePane::contentFor(run->messages().front(), list, side)
+            ? TemplateCommands::contentFor(run->messages().front(), list, side)
             : QByteArray();
     };
     QByteArray input = previewed(TemplateSide::Inbound);

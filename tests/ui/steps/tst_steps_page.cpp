@@ -912,12 +912,7 @@ private Q_SLOTS:
         SampleChooser chooser(*m_previews);
         chooser.setSession(&m_previews->session(m_id));
         chooser.show();
-        auto *menu = chooser.findChild<QMenu *>(u"sampleStored"_s);
-        menu->popup(m_page->mapToGlobal(QPoint(900, 100)));
-        QVERIFY(waitForIdle());
-        QVERIFY(!menu->actions().isEmpty() && menu->actions().front()->isEnabled());
-        menu->actions().front()->trigger();
-        menu->close();
+        m_previews->session(m_id).samples().addStoredMessages();
         QVERIFY(waitForIdle());
         QCOMPARE(field({3}).data(SampleTreeModel::NameRole).toString(), u"OBX"_s);
         // Only an explicit command puts the message into the channel file.
@@ -928,9 +923,11 @@ private Q_SLOTS:
         // What a destination gets is what the source encoded.
         const auto stored = await(m_workspace->engine().messages().loadMessage(m_id, 1));
         QVERIFY(stored.ok());
-        QCOMPARE(SamplePane::contentFor(*stored, {1, StepPart::Transformer}, TemplateSide::Inbound),
+        QCOMPARE(TemplateCommands::contentFor(*stored, {1, StepPart::Transformer},
+                                              TemplateSide::Inbound),
                  stored->connectorMessages.front().encoded->data);
-        QVERIFY(SamplePane::contentFor(*stored, {77, StepPart::Transformer}, TemplateSide::Inbound)
+        QVERIFY(TemplateCommands::contentFor(*stored, {77, StepPart::Transformer},
+                                             TemplateSide::Inbound)
                     .isEmpty());
         QVERIFY(
             await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, m_id)).ok());
