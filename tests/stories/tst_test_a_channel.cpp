@@ -142,10 +142,10 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     QCOMPARE(summary(), u"4 passed, 0 failed"_s);
     m_user->keepScreen("tests-3-passed");
 
-    // Only "Probanda" is short enough.
+    // Only "Probanda" is short enough. The fifth sample is the shown message.
     breakTheStep();
     QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("sampleStatus")->text(),
-                              u"3 of 4 fail"_s, pollTimeoutMs);
+                              u"3 of 5 fail"_s, pollTimeoutMs);
     m_user->press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(summary(), u"1 passed, 3 failed"_s);
     auto *list = m_user->see<QTreeWidget>("testList");

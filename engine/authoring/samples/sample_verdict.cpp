@@ -187,8 +187,9 @@ SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict)
         std::erase_if(verdict, [](const SampleProblem &problem) { return !problem.isWarning(); });
         return verdict;
     }
-    // A new error explains the differences better than the first of them does.
-    if (!verdict.empty() && verdict.front().isFailure())
+    // A new error explains the differences better than the first of them does. So does a blocked
+    // call.
+    if (!verdict.empty() && (verdict.front().isFailure() || verdict.front().kind == Kind::Blocked))
         return verdict;
     if (!outcome.obstacle.text.isEmpty())
         return {{outcome.obstacle.blocked ? Kind::Blocked : Kind::Difference,

@@ -228,7 +228,8 @@ const ShapeCensus::Shape &ShapeCensus::usualShape(const Type &type)
 
 int ShapeCensus::gainOf(const Type &type, int feature) const
 {
-    constexpr int factorIfNewInAllTypes = 8;
+    // One value that no sample has outweighs dozens of parts that only another type has.
+    constexpr int factorIfNewInAllTypes = 128;
     if (type.covered.contains(feature))
         return 0;
     return m_features[size_t(feature)].weight
