@@ -7,6 +7,7 @@
 
 namespace tst_hl7_names {
 
+using namespace millrace;
 using namespace millrace::ui;
 
 class TestHl7Names : public QObject
