@@ -670,6 +670,7 @@ void tst_MessageActions::exportsOneContentByteForByte()
 {
     send(1, 2);
     open();
+    m_browser->setFilterText(u"MSH"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     select({0, 1});
@@ -697,6 +698,7 @@ void tst_MessageActions::exportsOneContentByteForByte()
     click("jobStart");
     QVERIFY(waitForIdle());
     QVERIFY2(barText().startsWith(u"2 messages exported"_s), qPrintable(barText()));
+    QCOMPARE(m_browser->table()->selectionModel()->selectedRows().size(), 2);
     for (const int number : {1, 2}) {
         QFile file(folder + u"/m%1.hl7"_s.arg(number));
         QVERIFY(file.open(QIODevice::ReadOnly));

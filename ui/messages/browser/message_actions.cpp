@@ -172,7 +172,8 @@ void MessageActions::browse(JobPanel::Job job, bool isFolder)
 
 template<typename T>
 void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
-                         std::function<void(const T &)> succeeded, std::function<void()> canceled)
+                         std::function<void(const T &)> succeeded, std::function<void()> canceled,
+                         Effect effect)
 {
     m_bar->show(MessageBar::Kind::Info, running, tr("The job continues if you close this page."),
                 {{tr("Cancel"), [job] { QFuture<Result<T>>(job).cancel(); }}});
@@ -186,19 +187,21 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
             });
     connect(progress, &QFutureWatcherBase::finished, progress, &QObject::deleteLater);
     progress->setFuture(job);
-    const auto ended = [this, succeeded = std::move(succeeded)](const Result<T> &result) {
+    const auto ended = [this, effect, succeeded = std::move(succeeded)](const Result<T> &result) {
         if (result)
             succeeded(*result);
         else
             showFailure(result.error());
-        Q_EMIT done();
+        if (effect == Effect::ChangesMessages)
+            Q_EMIT done();
     };
-    const auto cancelled = [this, canceled = std::move(canceled)] {
+    const auto cancelled = [this, effect, canceled = std::move(canceled)] {
         m_bar->show(MessageBar::Kind::Info, tr("Canceled."),
                     tr("Completed changes are not undone."));
         if (canceled)
             canceled();
-        Q_EMIT done();
+        if (effect == Effect::ChangesMessages)
+            Q_EMIT done();
     };
     whenReady(this, job, ended, cancelled);
 }
@@ -489,7 +492,8 @@ void MessageActions::exportMessages(const ExportRequest &request)
             m_bar->show(MessageBar::Kind::Info, tr("Canceled."),
                         isFolder ? tr("Files already written are kept.")
                                  : tr("The file was not written."));
-        });
+        },
+        Effect::OnlyReads);
 }
 
 void MessageActions::importMessages(const QStringList &files, const QString &password)

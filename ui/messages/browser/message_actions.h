@@ -84,6 +84,9 @@ Q_SIGNALS:
     void filterRequested(const QString &terms);
 
 private:
+    /// After a job that only reads, the list and its selection stay as they are.
+    enum class Effect { ChangesMessages, OnlyReads };
+
     void addAction(Command command, const QString &text, const QString &iconName,
                    const QKeySequence &key, const QString &what);
     void trigger(Command command);
@@ -91,7 +94,8 @@ private:
     /// Shows the progress and result of `job`.
     template<typename T>
     void run(const QString &running, const QFuture<Result<T>> &job,
-             std::function<void(const T &)> succeeded, std::function<void()> canceled = {});
+             std::function<void(const T &)> succeeded, std::function<void()> canceled = {},
+             Effect effect = Effect::ChangesMessages);
     JobScope currentScope() const;
     void reprocess(const std::vector<ReprocessRequest> &requests);
     void resolve(const std::vector<ResolveRequest> &requests);

@@ -333,7 +333,7 @@ QStringList MessageListModel::outcomeParts(int row) const
         : hasFailedToSend && failed->sendResult == SendResult::MayHaveArrived
         ? tr("%1 may have it: %2")
         : u"%1: %2"_s;
-    return parts << form.arg(failed->connectorName, reason);
+    return parts << form.arg(nameInNote(failed->connectorName), reason);
 }
 
 QString MessageListModel::noteText(int row) const
@@ -418,6 +418,12 @@ QVariant MessageListModel::headerData(int section, Qt::Orientation orientation, 
     case Column::Note: return tr("Note");
     }
     return {};
+}
+
+QString nameInNote(const QString &name)
+{
+    constexpr qsizetype kept = 12; // At each end.
+    return name.size() <= 2 * kept + 4 ? name : QString(name.first(kept) + u'…' + name.last(kept));
 }
 
 } // namespace millrace::ui

@@ -164,4 +164,7 @@ private:
     PatientMask m_mask;
 };
 
+/// Returns a destination's name, shortened in the middle if it would leave a reason no room.
+QString nameInNote(const QString &name);
+
 } // namespace millrace::ui

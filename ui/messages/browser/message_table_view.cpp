@@ -390,8 +390,9 @@ int MessageTableView::leastNoteWidth() const
             continue;
         const QString text = note.data().toString();
         const ConnectorSummary *failed = m_messages->notedConnector(note);
-        const qsizetype start = failed && text.startsWith(failed->connectorName)
-            ? text.indexOf(u": ", failed->connectorName.size()) + 2
+        const QString name = failed ? nameInNote(failed->connectorName) : QString();
+        const qsizetype start = failed && text.startsWith(name)
+            ? text.indexOf(u": ", name.size()) + 2
             : 0;
         widest = std::max(widest,
                           fontMetrics().horizontalAdvance(text.left(start + reasonLength))
