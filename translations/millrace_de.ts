@@ -127,6 +127,29 @@
     </message>
 </context>
 <context>
+    <name>ContentChanges</name>
+    <message>
+        <source>Too many differences to pair by content</source>
+        <translation>Zu viele Unterschiede für eine Zuordnung nach Inhalt</translation>
+    </message>
+    <message>
+        <source>added</source>
+        <translation>hinzugefügt</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>entfernt</translation>
+    </message>
+    <message>
+        <source>moved</source>
+        <translation>verschoben</translation>
+    </message>
+    <message>
+        <source>renumbered</source>
+        <translation>neu nummeriert</translation>
+    </message>
+</context>
+<context>
     <name>ContentMenu</name>
     <message>
         <source>Copy content as</source>
@@ -488,6 +511,42 @@
     <message>
         <source>%1 or %2</source>
         <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>%1 of revision %2</source>
+        <translation>%1 von Revision %2</translation>
+    </message>
+    <message>
+        <source>Added: %1</source>
+        <translation>Hinzugefügt: %1</translation>
+    </message>
+    <message>
+        <source>Added</source>
+        <translation>Hinzugefügt</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>Entfernt</translation>
+    </message>
+    <message>
+        <source>Moved</source>
+        <translation>Verschoben</translation>
+    </message>
+    <message>
+        <source>%1 renumbered</source>
+        <translation>%1 neu nummeriert</translation>
+    </message>
+    <message>
+        <source>Constant</source>
+        <translation>Konstante</translation>
+    </message>
+    <message>
+        <source>From %1</source>
+        <translation>Aus %1</translation>
+    </message>
+    <message>
+        <source>Equal to %1</source>
+        <translation>Gleich %1</translation>
     </message>
 </context>
 <context>
@@ -7690,6 +7749,10 @@
         <source>No field has changed between %1 and %2.</source>
         <translation>Zwischen %1 und %2 hat sich kein Feld geändert.</translation>
     </message>
+    <message>
+        <source>Too much differs to pair everything by content, so more changes may be listed than were made.</source>
+        <translation>Zu viel weicht ab, um alles nach Inhalt zuzuordnen. Die Liste kann daher mehr Änderungen enthalten, als es gab.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChangesView</name>
@@ -9569,6 +9632,10 @@
         <source>%1: views and other content</source>
         <translation>%1: Ansichten und andere Inhalte</translation>
     </message>
+    <message>
+        <source>received %1</source>
+        <translation>empfangen %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ContentList</name>
@@ -9665,6 +9732,17 @@
     <message>
         <source>Error</source>
         <translation>Fehler</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ContentText</name>
+    <message>
+        <source>Undecodable character; Hex shows the stored bytes</source>
+        <translation>Nicht dekodierbares Zeichen; Hex zeigt die gespeicherten Bytes</translation>
+    </message>
+    <message>
+        <source>Invisible character %1</source>
+        <translation>Unsichtbares Zeichen %1</translation>
     </message>
 </context>
 <context>
@@ -12800,10 +12878,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Alle Treffer</translation>
     </message>
     <message>
-        <source>Run the scripts again</source>
-        <translation>Skripte erneut ausführen</translation>
-    </message>
-    <message>
         <source>Makes the content anew, even where the stored one could be sent. Use it after a change to data that scripts read.</source>
         <translation>Erzeugt den Inhalt neu, auch wenn der gespeicherte gesendet werden könnte. Sinnvoll nach einer Änderung an Daten, die Skripte lesen.</translation>
     </message>
@@ -12838,6 +12912,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Nothing is sent. These failures are no longer counted, and a repair leaves them out. Statuses and statistics stay as they are.</source>
         <translation>Es wird nichts gesendet. Diese Fehler werden nicht mehr gezählt, und eine Reparatur lässt sie aus. Status und Statistik bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Always run all scripts again</source>
+        <translation>Immer alle Skripte erneut ausführen</translation>
     </message>
 </context>
 <context>
@@ -14718,22 +14796,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::MessagePanes</name>
     <message>
-        <source>“%1”, 1 character</source>
-        <translation>„%1“, 1 Zeichen</translation>
-    </message>
-    <message>
-        <source>“%1”, %2 characters</source>
-        <translation>„%1“, %2 Zeichen</translation>
-    </message>
-    <message>
-        <source>not in this pane</source>
-        <translation>nicht in diesem Bereich</translation>
-    </message>
-    <message>
-        <source>Line %1, column %2</source>
-        <translation>Zeile %1, Spalte %2</translation>
-    </message>
-    <message>
         <source>The content of pane %1 has no fields.</source>
         <translation>Der Inhalt von Bereich %1 hat keine Felder.</translation>
     </message>
@@ -14776,6 +14838,34 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Revision %1</source>
         <translation>Revision %1</translation>
+    </message>
+    <message>
+        <source>Raw and Sent</source>
+        <translation>Raw und Sent</translation>
+    </message>
+    <message>
+        <source>Show Raw beside Sent, line by line</source>
+        <translation>Raw und Sent zeilenweise nebeneinander anzeigen</translation>
+    </message>
+    <message>
+        <source>Five stages</source>
+        <translation>Fünf Stufen</translation>
+    </message>
+    <message>
+        <source>Next change</source>
+        <translation>Nächste Änderung</translation>
+    </message>
+    <message>
+        <source>Go to the next change</source>
+        <translation>Zur nächsten Änderung gehen</translation>
+    </message>
+    <message>
+        <source>Previous change</source>
+        <translation>Vorherige Änderung</translation>
+    </message>
+    <message>
+        <source>Go to the previous change</source>
+        <translation>Zur vorherigen Änderung gehen</translation>
     </message>
 </context>
 <context>
@@ -15349,6 +15439,69 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 hits</source>
         <translation>%1 Treffer</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PaneLinks</name>
+    <message>
+        <source>Refused</source>
+        <translation>Abgelehnt</translation>
+    </message>
+    <message>
+        <source>Named in the response</source>
+        <translation>In der Antwort genannt</translation>
+    </message>
+    <message>
+        <source>Tested by rule %1</source>
+        <translation>Von Regel %1 geprüft</translation>
+    </message>
+    <message>
+        <source>Rule %1 now tests this</source>
+        <translation>Regel %1 prüft jetzt dies</translation>
+    </message>
+    <message>
+        <source>A constant of the mapping</source>
+        <translation>Eine Konstante der Zuordnung</translation>
+    </message>
+    <message>
+        <source>Mapped from %1</source>
+        <translation>Übernommen aus %1</translation>
+    </message>
+    <message>
+        <source>Mapped to %1</source>
+        <translation>Übernommen nach %1</translation>
+    </message>
+    <message>
+        <source>Equal value in %1: %2</source>
+        <translation>Gleicher Wert in %1: %2</translation>
+    </message>
+    <message>
+        <source>In %1: %2</source>
+        <translation>In %1: %2</translation>
+    </message>
+    <message>
+        <source>“%1”, 1 character</source>
+        <translation>„%1“, 1 Zeichen</translation>
+    </message>
+    <message>
+        <source>“%1”, %2 characters</source>
+        <translation>„%1“, %2 Zeichen</translation>
+    </message>
+    <message>
+        <source>not in this pane</source>
+        <translation>nicht in diesem Bereich</translation>
+    </message>
+    <message>
+        <source>That change is beyond the part that is shown. Choose Show all.</source>
+        <translation>Diese Änderung liegt hinter dem angezeigten Teil. Wählen Sie „Alles anzeigen“.</translation>
+    </message>
+    <message>
+        <source>too large to compare with the other panes</source>
+        <translation>zu groß für einen Vergleich mit den anderen Bereichen</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2</source>
+        <translation>Zeile %1, Spalte %2</translation>
     </message>
 </context>
 <context>

@@ -24,10 +24,14 @@ millrace_add_module(millrace_authoring
         connector_element.cpp
         connector_forms.cpp
         connector_types.cpp
+        content/common_subsequence.cpp
+        content/content_alignment.cpp
+        content/content_structure.cpp
         content/dicom_view.cpp
         content/field_comparison.cpp
         content/http_head.cpp
         content/indentation.cpp
+        content/item_pairing.cpp
         content/outline.cpp
         content/syntax_spans.cpp
         data_types.cpp
@@ -77,7 +81,7 @@ target_include_directories(millrace_authoring SYSTEM PRIVATE "${DTL_INCLUDE_DIR}
 # dtl 1.20 has an error in a method that we do not call. Clang 19 rejects it, unless it parses only
 # the templates that are used.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    set_source_files_properties(line_diff.cpp PROPERTIES
+    set_source_files_properties(content/common_subsequence.cpp line_diff.cpp PROPERTIES
         COMPILE_OPTIONS "-fdelayed-template-parsing;-Wno-delayed-template-parsing-in-cxx20"
         SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 endif()

@@ -8,7 +8,7 @@ namespace {
 QString rulePattern(const QString &rule)
 {
     const QString pattern = QRegularExpression::escape(rule)
-                                .replace(uR"(\[\*\])"_s, uR"((?:\[\d+\])?)"_s)
+                                .replace(uR"(\[\*\])"_s, uR"((?:\[[\d*]+\])?)"_s)
                                 .replace(uR"(\*)"_s, u".*"_s);
     // A rule covers what is below it: "PID-3" covers "PID-3[2].1", but not "PID-30".
     return uR"(\A%1(?:\z|[/\[]|[-.]\d))"_s.arg(pattern);

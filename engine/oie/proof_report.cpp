@@ -86,7 +86,7 @@ void removePatientData(HistoryCheckReport &report, const QByteArray &code)
     static const QRegularExpression separator(uR"([^\p{L}\p{N}_]+)"_s);
     const QStringList words = QString::fromUtf8(
                                   code
-                                  + " source status error encoded sent settings "
+                                  + " source status error encoded sent settings order pairing "
                                     "response processedResponse channelMap refused "
                                     "connectorMap responseMap metaData deploy call content "
                                     "MSH MSA ERR EVN SFT PID PD1 NK1 PV1 PV2 MRG ROL AL1 "

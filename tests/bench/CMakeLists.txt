@@ -2,6 +2,7 @@
 # These are built only on request: by their names, or all as the target "benchmarks".
 unset(MILLRACE_PCH)
 
+millrace_add_test_tool(bench_comparison HOT DEPENDS millrace_authoring SOURCES bench_comparison.cpp)
 millrace_add_test_tool(bench_datatypes HOT DEPENDS millrace_datatype SOURCES bench_datatypes.cpp)
 millrace_add_test_tool(bench_history_check HOT
     DEPENDS millrace_authoring millrace_services

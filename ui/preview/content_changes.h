@@ -10,7 +10,7 @@ namespace millrace::ui {
 struct ContentChange
 {
     QString name; ///< For example "PID-5.1" or "patient/name[2]".
-    QString label; ///< The HL7 name; may be empty.
+    QString label; ///< The HL7 name, or a word such as "added". May be empty.
     QString before;
     QString after;
     std::optional<TextRange> range = {}; ///< In the later text. Unset if the field was removed.

@@ -43,7 +43,7 @@ PreparedStage prepareStage(Content content, ContentType type, const std::optiona
     content.data = startOfText(content.data, maxStageBytes).toByteArray();
     if (size == 0)
         stage.notice = StageView::tr("The content is empty.");
-    else if (!isReadableText(content.data))
+    else if (!isMostlyText(content.data))
         stage.notice = StageView::tr("Binary content, %1.").arg(byteCount(size));
     if (!stage.notice.isEmpty())
         return stage;

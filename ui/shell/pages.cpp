@@ -126,7 +126,7 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
     page->browser()->messageActions()->setUnsavedWork(
         {context.hasUnsavedEdits, context.saveAndDeploy});
     connectSaveAsTest(context, page);
-    page->browser()->setPreviewService(context.services.preview);
+    page->browser()->setPreviewService(context.services.preview, context.services.history);
     MessagePanes *panes = page->browser()->panes();
     new PathFeed(context.services, *panes);
     QObject::connect(panes->path(), &MessagePath::navigationRequested, page,

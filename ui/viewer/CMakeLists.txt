@@ -8,16 +8,20 @@ millrace_add_module(millrace_ui_viewer_content AUTOMOC
         millrace_ui_core
     SOURCES
         base64_fold.cpp
+        change_history.cpp
         content_search.cpp
         content_tree.cpp
         display_text.cpp
         field_differences.cpp
         field_map.cpp
+        level_lines.cpp
         message_changes.cpp
         named_fields.cpp
+        named_places.cpp
         patient_mask.cpp
         sent_properties.cpp
         stage_content.cpp
+        value_origins.cpp
         x12_names.cpp
 )
 
@@ -52,6 +56,7 @@ millrace_add_module(millrace_ui_viewer AUTOMOC COLD
         notice_page.cpp
         pane_find_bar.cpp
         pane_grid.cpp
+        pane_links.cpp
         pane_panels.cpp
         pane_tools.cpp
         pdf_view.cpp

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/viewer/changes_page.h"
 
+#include "engine/api/history_service.h"
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
@@ -8,6 +10,7 @@
 #include "ui/theme/tokens.h"
 #include "ui/viewer/name_value_tree.h"
 #include "ui/viewer/stage_content.h"
+#include "ui/widgets/small_rows.h"
 #include "ui/widgets/text.h"
 
 #include <QHeaderView>
@@ -19,6 +22,25 @@
 
 namespace millrace::ui {
 
+namespace {
+
+// Long paths begin alike, and differ at their ends.
+class PathEndDelegate : public SmallRowDelegate
+{
+public:
+    using SmallRowDelegate::SmallRowDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        SmallRowDelegate::initStyleOption(option, index);
+        if (option->text.section(u' ', 0, 0).contains(u'/'))
+            option->textElideMode = Qt::ElideLeft;
+    }
+};
+
+} // namespace
+
 ChangesPage::ChangesPage(QWidget *parent)
     : QWidget(parent), m_table(createNameValueTree(By + 1, tr("Changed fields"), this, Sent)),
       m_notice(new QLabel), m_pause(new QTimer(this))
@@ -26,6 +48,7 @@ ChangesPage::ChangesPage(QWidget *parent)
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     m_table->setObjectName(u"changedFields"_s);
+    m_table->setItemDelegateForColumn(Field, new PathEndDelegate(m_table));
     m_table->setRootIsDecorated(false);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->header()->setFixedHeight(scaled(24, this));
@@ -45,11 +68,13 @@ ChangesPage::ChangesPage(QWidget *parent)
 
     m_pause->setSingleShot(true);
     m_pause->setInterval(150);
-    connect(m_pause, &QTimer::timeout, this, &ChangesPage::startReplay);
+    connect(m_pause, &QTimer::timeout, this, [this] {
+        if (isVisible())
+            startReplay();
+    });
     connect(m_table, &QTreeWidget::itemSelectionChanged, this, [this] {
         if (const QList<QTreeWidgetItem *> rows = m_table->selectedItems(); !rows.isEmpty())
-            Q_EMIT fieldChosen(
-                m_changes.fields[size_t(m_table->indexOfTopLevelItem(rows[0]))].path);
+            Q_EMIT fieldChosen(m_changes.fields[size_t(m_table->indexOfTopLevelItem(rows[0]))]);
     });
     connect(m_table, &QTreeWidget::clicked, this, [this](const QModelIndex &index) {
         if (index.column() == By)
@@ -71,6 +96,7 @@ void ChangesPage::setMessage(const Message *message, const ChannelConfig &channe
         || identity(*message, channel) != identity(m_subject->message, m_subject->channel))
         m_replayed.reset();
     m_running.cancel();
+    m_hasStartedReplay = false;
     m_pause->stop();
     m_subject = message
         ? std::make_shared<const Subject>(Subject{*message, channel, destination, std::move(mask)})
@@ -88,8 +114,8 @@ void ChangesPage::setMessage(const Message *message, const ChannelConfig &channe
 void ChangesPage::compare()
 {
     qsizetype bytes = contentSize(m_subject->message);
-    for (size_t at = 0; m_replayed && at < m_replayed->elements.size(); ++at)
-        bytes += m_replayed->elements[at].after.size();
+    for (size_t at = 0; m_replayed && at < m_replayed->result.elements.size(); ++at)
+        bytes += m_replayed->result.elements[at].after.size();
     runInlineOrAsync(
         this, bytes,
         [subject = m_subject, replayed = m_replayed] {
@@ -112,19 +138,74 @@ void ChangesPage::showEvent(QShowEvent *)
 
 void ChangesPage::startReplay()
 {
-    if (!m_replay || !m_changes.wantsReplay || m_replayed || !isVisible())
+    if (!m_replay || !m_changes.wantsReplay || m_replayed
+        || std::exchange(m_hasStartedReplay, true))
         return;
-    const auto started = m_replay(m_subject->message, m_subject->channel);
+
+    const ConnectorMessage *source = findConnector(m_subject->message, sourceMetaDataId);
+    if (source->revision == 0 || source->revision == m_subject->channel.revision)
+        replay(m_subject->channel);
+    else if (m_history && !m_subject->message.importId)
+        replayRevision(source->revision, source->receivedDate);
+}
+
+// A revision that has processed a message here was deployed here, so its code is trusted.
+void ChangesPage::replayRevision(qint64 revision, Timestamp received)
+{
+    const HistorySubject subject{HistorySubject::Kind::Channel, m_subject->channel.id};
+    const auto run = [this, generation = m_generation](const Result<PropertyTree> &document) {
+        if (generation != m_generation || !document)
+            return;
+        if (const Result<ChannelConfig> channel = authoring::readChannel(*document))
+            replay(*channel);
+    };
+    // One that was saved after the message only has the same number.
+    const auto hasRun = [=](const Revision &each) {
+        return each.number == revision && each.time <= received;
+    };
+    whenReady(this, m_history->revisions(subject),
+              [=, this](const Result<std::vector<Revision>> &all) {
+                  if (all && std::ranges::any_of(*all, hasRun))
+                      whenReady(this, m_history->document(subject, revision), run);
+              });
+}
+
+void ChangesPage::replay(const ChannelConfig &channel)
+{
+    const auto started = m_replay(m_subject->message, channel);
     if (!started)
         return;
+
     std::exchange(m_running, *started).cancel();
     whenReady(this, m_running,
-              [this, generation = ++m_generation](const Result<PreviewResult> &result) {
+              [this, channel, generation = m_generation](const Result<PreviewResult> &result) {
                   if (generation != m_generation || !result)
                       return;
-                  m_replayed = std::make_shared<const PreviewResult>(*result);
+                  m_replayed = std::make_shared<const MessageReplay>(
+                      MessageReplay{channel, *result});
                   compare();
               });
+}
+
+void ChangesPage::markRow(int row)
+{
+    const QSignalBlocker blocker(this);
+    m_table->setCurrentItem(m_table->topLevelItem(row));
+    if (row < 0)
+        m_table->clearSelection();
+}
+
+void ChangesPage::chooseNext(int step)
+{
+    const int count = m_table->topLevelItemCount();
+    if (count == 0)
+        return;
+
+    int row = step > 0 ? 0 : count - 1;
+    if (const QList<QTreeWidgetItem *> chosen = m_table->selectedItems(); !chosen.isEmpty())
+        row = (m_table->indexOfTopLevelItem(chosen[0]) + step + count) % count;
+    markRow(row);
+    Q_EMIT fieldChosen(m_changes.fields[size_t(row)]);
 }
 
 // Existing rows are reused, so that the selection stays when the replay names the steps.
@@ -133,6 +214,9 @@ void ChangesPage::fill()
     m_table->setHeaderLabels(
         {tr("Field"), tr("Received"), contentLabel(m_changes.lastStage), tr("By")});
     const Tokens &tokens = Tokens::of(palette());
+    if (size_t(m_table->topLevelItemCount()) > m_changes.fields.size())
+        m_table->clear();
+
     int row = 0;
     for (const ChangedField &field : m_changes.fields) {
         QTreeWidgetItem *item = m_table->topLevelItem(row++);
@@ -141,13 +225,20 @@ void ChangesPage::fill()
         setFullValue(item, Field, field.name);
         setFullValue(item, By, field.authorsText());
         item->setForeground(By, tokens[Token::Accent]);
+        const bool isValue = field.kind == authoring::PartChange::Kind::Changed;
         for (const auto &[column, value] :
              {std::pair(Received, field.before), {Sent, field.after}}) {
             setFullValue(item, column, value);
             item->setFont(column, editorFont());
             item->setForeground(column, tokens[value.isEmpty() ? Token::Text2 : Token::Text]);
-            if (value.isEmpty())
+            if (value.isEmpty() && isValue)
                 item->setText(column, u"–"_s);
+        }
+        if (!isValue)
+            item->setFont(Sent, m_table->font());
+        if (!field.origin.isEmpty()) {
+            setFullValue(item, Received, field.origin);
+            item->setFont(Received, m_table->font());
         }
     }
     QString notice;
@@ -160,6 +251,10 @@ void ChangesPage::fill()
     else if (m_changes.count == 0 && m_subject)
         notice = tr("No field has changed between %1 and %2.")
                      .arg(contentLabel(ContentType::Raw), contentLabel(m_changes.lastStage));
+    if (m_changes.isApproximate)
+        notice = tr("Too much differs to pair everything by content, so more changes may be listed "
+                    "than were made.")
+            + u' ' + notice;
     m_notice->setText(notice);
     m_notice->setVisible(row == 0 || !notice.isEmpty());
     m_table->setVisible(row > 0);
@@ -170,7 +265,7 @@ void ChangesPage::fill()
 // Each column gets the width of its title. Those that want more share the rest.
 void ChangesPage::fitColumns()
 {
-    constexpr int shares[] = {30, 8, 17, 45}; // In percent, by column.
+    constexpr int shares[] = {30, 18, 17, 35}; // In percent, by column.
     QHeaderView *header = m_table->header();
     int rest = m_table->viewport()->width();
     std::vector<std::pair<int, int>> wishes;

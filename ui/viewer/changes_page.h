@@ -13,6 +13,10 @@ class QLabel;
 class QTimer;
 class QTreeWidget;
 
+namespace millrace {
+class HistoryService;
+}
+
 namespace millrace::ui {
 
 /// Shows the table of messageChanges(), with links to what made each change.
@@ -35,6 +39,14 @@ public:
     ~ChangesPage() override { m_running.cancel(); }
 
     void setReplay(Replay replay) { m_replay = std::move(replay); }
+    /// Lets it replay a message with an earlier revision. `history` must outlive the page.
+    void setHistory(HistoryService &history) { m_history = &history; }
+    /// Starts the replay even if the page is hidden, unless it has been started for this message.
+    void startReplay();
+    /// Selects a row, or none for -1, without emitting fieldChosen().
+    void markRow(int row);
+    /// Chooses the next change for a `step` of 1, or the previous one for -1. It wraps around.
+    void chooseNext(int step);
     /// Shows the changes of `message` on the way to `destination`, or nothing if it is null.
     /// Patient data is hidden if `mask` is not null.
     void setMessage(const Message *message, const ChannelConfig &channel, MetaDataId destination,
@@ -46,7 +58,7 @@ public:
 Q_SIGNALS:
     /// changes() has been replaced.
     void compared();
-    void fieldChosen(const millrace::FieldPath &path);
+    void fieldChosen(const millrace::ui::ChangedField &field);
     /// The user has followed the link to a step, script or template.
     void editorRequested(const millrace::ui::NavigationTarget &target);
 
@@ -64,16 +76,19 @@ private:
     };
 
     void compare();
-    void startReplay();
+    void replayRevision(qint64 revision, Timestamp received);
+    void replay(const ChannelConfig &channel);
     void fill();
     void fitColumns();
     void openAuthor(const QModelIndex &index);
 
     Replay m_replay;
+    HistoryService *m_history = nullptr;
+    bool m_hasStartedReplay = false;
     std::shared_ptr<const Subject> m_subject;
     MessageChanges m_changes;
     QFuture<Result<PreviewResult>> m_running;
-    std::shared_ptr<const PreviewResult> m_replayed; ///< Of the message of m_subject, or null.
+    std::shared_ptr<const MessageReplay> m_replayed; ///< Of the message of m_subject, or null.
     int m_generation = 0; ///< Identifies stale background results.
     QTreeWidget *m_table;
     QLabel *m_notice;

@@ -72,6 +72,12 @@ void ContentHeader::setConnectorName(const QString &name)
     showTitle();
 }
 
+void ContentHeader::setTime(Timestamp time)
+{
+    m_time = time;
+    showTitle();
+}
+
 void ContentHeader::showTitle()
 {
     const bool isStage = m_ownTitle.isEmpty();
@@ -80,8 +86,12 @@ void ContentHeader::showTitle()
                              : m_ownTitle);
     title()->setToolTip(isStage ? tr("Pane %1 (Ctrl+%1)").arg(m_number) : QString());
     const QString name = m_connectorName.isEmpty() && config ? config->name : m_connectorName;
-    m_owner->setText(m_stage == StageKey() ? tr("as received")
-                                           : connectorLabel(m_stage.connector, name));
+    const QString time = shortTime(m_time).section(u'.', 0, 0);
+    const QString connector = connectorLabel(m_stage.connector, name);
+    if (m_stage == StageKey())
+        m_owner->setText(time.isEmpty() ? tr("as received") : tr("received %1").arg(time));
+    else
+        m_owner->setText(time.isEmpty() ? connector : u"%1, %2"_s.arg(time, connector));
     m_owner->setVisible(isStage);
     m_menu->setToolTip(tr("%1: views and other content").arg(fullTitle()));
     m_menu->setAccessibleName(m_menu->toolTip());

@@ -36,6 +36,9 @@ public:
     /// Sets the name that the stage's connector had for this message. If empty, its present name is
     /// used.
     void setConnectorName(const QString &name);
+    /// Shows when the content was received or sent, with the date unless that is today. 0 clears
+    /// it.
+    void setTime(Timestamp time);
     /// Returns the stage's title, such as "D2 Lab · Sent".
     QString fullTitle() const;
 
@@ -73,6 +76,7 @@ private:
     std::optional<ChannelConfig> m_channel;
     QString m_ownTitle;
     QString m_connectorName;
+    Timestamp m_time = 0;
     StageKey m_stage;
     int m_number = 1;
     bool m_keepsToPlace = false;

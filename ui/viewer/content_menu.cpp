@@ -139,11 +139,11 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
                     const std::function<void(const QString &)> &chosen)
 {
     const FieldRange *field = text.fieldAtCaret();
-    QString value = text.textCursor().selectedText();
+    QString value = text.selectedLine();
     if (value.isEmpty() && field)
         value = text.content().text.mid(field->start, field->end - field->start);
     // A text is searched as it is written, and a field by its decoded value.
-    const QString written = value.section(QChar::ParagraphSeparator, 0, 0).trimmed();
+    const QString written = value.trimmed();
     value = text.kind() == TextKind::Xml ? authoring::plainXmlText(written) : written;
     if (value.isEmpty())
         return;

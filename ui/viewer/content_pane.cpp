@@ -76,7 +76,10 @@ void ContentPane::buildBody()
     });
     connect(m_header, &ContentHeader::maximizeRequested, this, &ContentPane::maximizeRequested);
     connect(m_showsSettings, &QAction::toggled, m_settings, &QWidget::setVisible);
-    connect(m_showsXml, &QAction::toggled, this, &ContentPane::showSource);
+    connect(m_showsXml, &QAction::toggled, this, [this] {
+        showSource();
+        Q_EMIT contentArrived();
+    });
     const NoticePage *noticePage = m_views->noticePage();
     connect(noticePage, &NoticePage::storageRequested, this, &ContentPane::storageRequested);
     connect(noticePage, &NoticePage::ruleRequested, this, &ContentPane::ruleRequested);
@@ -164,6 +167,7 @@ void ContentPane::updateHeader()
 void ContentPane::clearDetails()
 {
     m_header->setDetail({});
+    m_header->setTime(0);
     m_showsSettings->setVisible(false);
     m_showsXml->setVisible(false);
     m_settings->hide();
@@ -231,6 +235,7 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
 void ContentPane::showContent(const StageContent &stage, std::optional<SentProperties> sent)
 {
     clearDetails();
+    m_header->setTime(stage.time);
     m_source = {*stage.content,
                 m_stage,
                 stage.dataType,

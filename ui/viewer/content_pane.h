@@ -64,12 +64,16 @@ public:
     void setView(View view) { m_views->setView(view); }
     View view() const { return m_views->view(); }
 
-    /// Highlights an HL7 field in the text and in the tree, if visible. nullopt clears the
-    /// highlight.
-    void markField(const std::optional<FieldPath> &path, ContentText::FieldMark mark)
+    /// Highlights sorted `ranges` in the text, and the first in the tree if that is visible.
+    void setMarks(std::vector<TextRange> ranges, ContentText::FieldMark mark)
     {
-        m_views->markField(path, mark);
+        m_views->setMarks(std::move(ranges), mark);
     }
+    /// Returns the text of the content, without the fillers of showLevelText().
+    const PreparedText &ownText() const { return m_views->ownText(); }
+    /// Shows ownText() as it is, or with fillers; see levelLines(). It lasts until the content
+    /// changes.
+    void showLevelText(const PreparedText &text) { m_views->showLevelText(text); }
     /// Highlights the hits of `search`. Null clears them.
     void setSearch(std::shared_ptr<const ContentSearch> search)
     {
@@ -104,7 +108,7 @@ Q_SIGNALS:
     void storageRequested();
     /// The user wants `terms` added to the filter.
     void filterRequested(const QString &terms);
-    /// Content that was prepared in the background is now shown.
+    /// The text has changed later than setContent(), as when it was prepared in the background.
     void contentArrived();
     void hitsChanged();
     /// The user wants to see the DICOM image that is stored in attachments.

@@ -131,9 +131,24 @@ QString lineEndMark(LineEnd end)
     case LineEnd::Broken: return u"↩"_s;
     case LineEnd::Layout:
     case LineEnd::Segment:
+    case LineEnd::Filler:
     case LineEnd::None: break;
     }
     return {};
+}
+
+struct LineLook
+{
+    Token fill;
+    QChar sign;
+};
+
+LineLook lookOf(LineChange change)
+{
+    if (change == LineChange::Moved)
+        return {Token::QuietSelection, u'↕'};
+    return change == LineChange::Added ? LineLook{Token::GoodFill, u'+'}
+                                       : LineLook{Token::ErrorFill, u'−'};
 }
 
 } // namespace
@@ -190,7 +205,7 @@ void ContentText::setContent(PreparedText text)
     m_states = std::move(text.states);
     auto *wrapping = static_cast<SpacedLayout *>(document()->documentLayout());
     wrapping->kind = kind();
-    wrapping->delimiters = valueDelimiters(m_content, m_format);
+    wrapping->delimiters = withStandIns(valueDelimiters(m_content, m_format));
     m_delimiters = kind() == TextKind::Records
         ? Hl7Delimiters{wrapping->delimiters}
         : Hl7Delimiters::of(QStringView(m_content.text).left(65536));
@@ -200,12 +215,14 @@ void ContentText::setContent(PreparedText text)
     int number = 0;
     LineEnd before = LineEnd::Lf;
     for (const LineEnd end : m_content.ends) {
-        m_numbers.push_back(before == LineEnd::Broken ? 0 : ++number);
+        m_numbers.push_back(before == LineEnd::Broken || end == LineEnd::Filler ? 0 : ++number);
         before = end;
     }
     if (m_content.ends.size() > 1 && m_content.text.endsWith(QLatin1Char('\n')))
         m_numbers.back() = 0; // The empty block after the last line ending has no number.
-    m_markStart = m_markEnd = -1;
+    m_marks.clear();
+    m_lineChanges.clear();
+    m_note.clear();
     m_differences.clear();
     m_hits.clear();
     m_toBeSeen.reset();
@@ -228,7 +245,7 @@ void ContentText::appendSlice()
         const qsizetype newLine = m_content.text.indexOf(QLatin1Char('\n'), end);
         end = newLine < 0 ? m_content.text.size() : newLine + 1;
     }
-    const QString slice = m_content.text.mid(m_nextSlice, end - m_nextSlice);
+    const QString slice = withStandIns(m_content.text.mid(m_nextSlice, end - m_nextSlice));
     const bool wasFilling = std::exchange(m_isFilling, true);
     if (m_nextSlice == 0) {
         setPlainText(slice);
@@ -282,24 +299,68 @@ Hl7Element ContentText::elementAt(const FieldRange &range) const
                  range.hasSubcomponents ? path.subcomponent : 0, valueType);
 }
 
-void ContentText::markField(const std::optional<FieldPath> &path, FieldMark mark)
+void ContentText::setMarks(std::vector<TextRange> ranges, FieldMark mark)
 {
-    markRange(path ? fields().find(*path) : nullptr, mark);
-}
-
-void ContentText::markRange(const FieldRange *range, FieldMark mark)
-{
-    m_markStart = range ? range->start : -1;
-    m_markEnd = range ? range->end : -1;
+    const bool isNew = ranges != m_marks;
+    m_marks = std::move(ranges);
     m_mark = mark;
     updateSelections();
-    if (range && mark == FieldMark::Linked)
-        bringIntoView(range->start);
+    if (isNew && hasMark() && mark != FieldMark::Own)
+        bringIntoView(m_marks.front().start);
     viewport()->update();
+}
+
+void ContentText::setLineChanges(std::vector<LineChange> changes)
+{
+    m_lineChanges = std::move(changes);
+    setLineNumbers(m_lineNumbers);
+    m_gutter->update();
+    viewport()->update();
+}
+
+void ContentText::setNote(TextRange range, const QString &note)
+{
+    m_noted = range;
+    m_note = note;
+    setAccessibleDescription(note);
+    viewport()->update();
+}
+
+int ContentText::lineNumberAt(int position) const
+{
+    const int line = std::max(0, document()->findBlock(position).blockNumber());
+    const auto end = m_content.ends.begin() + std::min(line, int(m_content.ends.size()));
+    return line + 1 - int(std::count(m_content.ends.begin(), end, LineEnd::Filler));
+}
+
+QString ContentText::oddCharacterAt(int position) const
+{
+    for (const QChar character : QStringView(m_content.text).mid(position - 1, 2)) {
+        if (character == QChar::ReplacementCharacter)
+            return tr("Undecodable character; Hex shows the stored bytes");
+        if (!standInFor(character).isNull())
+            return tr("Invisible character %1")
+                .arg(QString::asprintf("U+%04X", character.unicode()));
+    }
+    return {};
+}
+
+QString ContentText::selectedLine() const
+{
+    const QTextCursor cursor = textCursor();
+    return m_content.lineFrom(cursor.selectionStart())
+        .left(cursor.selectionEnd() - cursor.selectionStart())
+        .toString();
 }
 
 void ContentText::bringIntoView(int position)
 {
+    m_toBeSeen.reset();
+    if (position >= document()->characterCount() && !isComplete()) {
+        m_toBeSeen = TextRange{position, position};
+        return;
+    }
+
     QTextCursor cursor(document());
     cursor.setPosition(std::min(position, int(document()->characterCount()) - 1));
     const QTextBlock block = cursor.block();
@@ -355,11 +416,14 @@ void ContentText::updateSelections()
 {
     const Tokens &tokens = Tokens::of(palette());
     QList<QTextEdit::ExtraSelection> selections;
-    if (hasMark() && m_markEnd > m_markStart && m_markEnd < document()->characterCount()) {
+    for (const TextRange &range : m_marks) {
+        const bool isNoted = !m_note.isEmpty() && range == m_noted && m_mark != FieldMark::Own;
+        if (range.end <= range.start || range.end >= document()->characterCount() || isNoted)
+            continue;
         QTextEdit::ExtraSelection field;
         field.cursor = QTextCursor(document());
-        field.cursor.setPosition(m_markStart);
-        field.cursor.setPosition(m_markEnd, QTextCursor::KeepAnchor);
+        field.cursor.setPosition(range.start);
+        field.cursor.setPosition(range.end, QTextCursor::KeepAnchor);
         field.format.setBackground(
             tokens[m_mark == FieldMark::Own ? Token::Accent : Token::Selection]);
         if (m_mark == FieldMark::Own)
@@ -450,10 +514,15 @@ QMimeData *ContentText::createMimeDataFromSelection() const
     return new SelectedText(m_content, textCursor().selectionStart(), textCursor().selectionEnd());
 }
 
+int ContentText::signWidth() const
+{
+    return m_lineChanges.empty() ? 0 : scaled(14, this);
+}
+
 int ContentText::gutterWidth() const
 {
     if (m_lineNumbers == LineNumbers::Hidden)
-        return 0;
+        return signWidth();
     int last = 1;
     for (size_t i = m_numbers.size(); i-- > 0;) {
         if (m_numbers[i] > 0) {
@@ -462,23 +531,31 @@ int ContentText::gutterWidth() const
         }
     }
     const qsizetype digits = QString::number(last).size();
-    return fontMetrics().horizontalAdvance(QLatin1Char('9')) * int(digits) + scaled(10, this);
+    return fontMetrics().horizontalAdvance(QLatin1Char('9')) * int(digits) + scaled(10, this)
+        + signWidth();
 }
 
 void ContentText::paintGutter(QPaintEvent *event)
 {
     QPainter painter(m_gutter);
     const Tokens &tokens = Tokens::of(palette());
-    painter.fillRect(event->rect(), tokens[Token::Alternate]);
+    const bool hasNumbers = m_lineNumbers == LineNumbers::Shown;
+    painter.fillRect(event->rect(), tokens[hasNumbers ? Token::Alternate : Token::Base]);
+    paintLineChanges(painter, m_gutter->width());
     painter.setFont(font());
     painter.setPen(tokens[Token::Text2]);
-    const int right = m_gutter->width() - scaled(5, this);
+    const int right = m_gutter->width() - signWidth() - scaled(5, this);
     for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
         const QRectF rect = blockBoundingGeometry(block).translated(contentOffset());
         if (rect.top() > event->rect().bottom())
             break;
         const auto number = size_t(block.blockNumber());
-        if (number < m_numbers.size() && m_numbers[number] > 0)
+        if (number < m_lineChanges.size() && m_lineChanges[number] != LineChange::None
+            && !m_content.isFiller(number))
+            painter.drawText(
+                QRectF(0, rect.top(), m_gutter->width() - scaled(2, this), fontMetrics().height()),
+                Qt::AlignRight | Qt::AlignVCenter, lookOf(m_lineChanges[number]).sign);
+        if (hasNumbers && number < m_numbers.size() && m_numbers[number] > 0)
             painter.drawText(QRectF(0, rect.top(), right, fontMetrics().height()),
                              Qt::AlignRight | Qt::AlignVCenter, QString::number(m_numbers[number]));
     }
@@ -502,6 +579,7 @@ void ContentText::paintEvent(QPaintEvent *event)
         if (m_content.ends.size() > 1)
             below.fillRect(line.translated(0, -lineGap() / 2),
                            Tokens::of(palette())[Token::CurrentLine]);
+        paintLineChanges(below, viewport()->width());
         paintDifferences(below, Layer::BelowText);
         paintHits(below, Layer::BelowText);
     }
@@ -512,8 +590,9 @@ void ContentText::paintEvent(QPaintEvent *event)
     paintHits(painter, Layer::AboveText);
     paintLineEnds(painter);
     paintFolds(painter);
-    if (hasMark())
-        paintMark(painter);
+    paintOddCharacters(painter);
+    paintMark(painter);
+    paintNote(painter);
 }
 
 // Draws a button-like frame around each placeholder.
@@ -647,14 +726,6 @@ void ContentText::setHits(std::vector<TextRange> hits)
     viewport()->update();
 }
 
-void ContentText::showDifference(int position)
-{
-    if (!m_hits.empty() || hasMark())
-        return;
-    m_toBeSeen = TextRange{position, position};
-    bringPendingIntoView();
-}
-
 void ContentText::bringPendingIntoView()
 {
     if (!m_toBeSeen || m_toBeSeen->end >= document()->characterCount())
@@ -671,13 +742,75 @@ void ContentText::setDifferences(std::vector<TextRange> differences)
 void ContentText::paintMark(QPainter &painter)
 {
     // An empty field gets a narrow frame.
-    painter.setPen(Tokens::of(palette())[Token::Accent]);
+    painter.setPen(QPen(Tokens::of(palette())[Token::Accent], 1,
+                        m_mark == FieldMark::Equal ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(Qt::NoBrush);
-    for (QTextBlock block = document()->findBlock(m_markStart);
-         block.isValid() && block.position() <= m_markEnd; block = block.next()) {
-        for (const QRectF &rect : rangeInLine(block, {m_markStart, m_markEnd}))
-            painter.drawRect(QRectF(rect.left() - 0.5, rect.top() - 0.5,
-                                    std::max(3.0, rect.width()), rect.height() + 1));
+    for (const QRectF &rect : visibleRects(m_marks))
+        painter.drawRect(QRectF(rect.left() - 0.5, rect.top() - 0.5, std::max(3.0, rect.width()),
+                                rect.height() + 1));
+}
+
+void ContentText::paintLineChanges(QPainter &painter, int width)
+{
+    const Tokens &tokens = Tokens::of(palette());
+    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        const QRectF rect = blockBoundingGeometry(block).translated(contentOffset());
+        if (rect.top() > viewport()->height())
+            return;
+
+        const auto line = size_t(block.blockNumber());
+        const QRectF band(0, rect.top() - lineGap() / 2, width, rect.height());
+        if (m_content.isFiller(line))
+            painter.fillRect(band, tokens[Token::Window]);
+        else if (line < m_lineChanges.size() && m_lineChanges[line] != LineChange::None)
+            painter.fillRect(band, tokens[lookOf(m_lineChanges[line]).fill]);
+    }
+}
+
+void ContentText::paintOddCharacters(QPainter &painter)
+{
+    const QString &delimiters =
+        static_cast<SpacedLayout *>(document()->documentLayout())->delimiters;
+    const int end = std::min(int(m_content.text.size()),
+                             cursorForPosition(viewport()->rect().bottomRight()).position() + 1);
+    std::vector<TextRange> odd;
+    for (int at = topPosition(); at < end; ++at) {
+        const QChar standIn = standInFor(m_content.text.at(at));
+        if (!standIn.isNull() && !delimiters.contains(standIn))
+            odd.push_back({at, at + 1});
+    }
+
+    painter.setPen(Tokens::of(palette())[Token::Error]);
+    painter.setBrush(Qt::NoBrush);
+    for (const QRectF &rect : visibleRects(odd))
+        painter.drawRect(rect.adjusted(0, 1, -1, -1));
+}
+
+void ContentText::paintNote(QPainter &painter)
+{
+    const std::vector<QRectF> rects = visibleRects({m_noted});
+    if (m_note.isEmpty() || rects.empty())
+        return;
+
+    QRectF frame;
+    for (const QRectF &rect : rects)
+        frame |= rect.adjusted(-1.5, -0.5, 1.5, 0.5);
+    painter.setPen(QPen(Tokens::of(palette())[Token::Error], 1.5));
+    painter.setBrush(Qt::NoBrush);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.drawRoundedRect(frame, 3, 3);
+
+    const QTextBlock block = document()->findBlock(m_noted.start);
+    const int lineEnd = block.position() + block.length() - 1;
+    painter.setFont(secondaryFont(QApplication::font()));
+    for (QRectF rest : visibleRects({{lineEnd, lineEnd}})) {
+        rest.setLeft(std::max(rest.left(), rects.size() > 1 ? frame.right() : 0)
+                     + scaled(24, this));
+        rest.setRight(viewport()->width());
+        if (rest.width() > scaled(48, this))
+            painter.drawText(
+                rest, Qt::AlignVCenter,
+                painter.fontMetrics().elidedText(m_note, Qt::ElideRight, int(rest.width())));
     }
 }
 
@@ -704,8 +837,11 @@ bool ContentText::viewportEvent(QEvent *event)
                                                        fontMetrics().maxWidth(), 0);
     const FieldRange *range = character.contains(help->pos()) ? fields().at(under.position())
                                                               : nullptr;
-    const QString description = range ? elementAt(*range).description()
-                                      : segmentNameOf(under.block());
+    QString description = range ? elementAt(*range).description() : segmentNameOf(under.block());
+    if (!m_note.isEmpty() && under.block().contains(m_noted.start) && !range)
+        description = Qt::convertFromPlainText(m_note, Qt::WhiteSpaceNormal);
+    if (const QString odd = oddCharacterAt(under.position()); !odd.isEmpty())
+        description = odd;
     if (description.isEmpty())
         QToolTip::hideText();
     else

@@ -27,9 +27,9 @@ struct PreparedText
 /// A read-only text view for message content, with line numbers, syntax highlighting, optional line
 /// ending marks and HL7 field highlighting.
 ///
-/// Copying yields the original characters and line endings. Large text is inserted in slices to
-/// keep the UI responsive. Positions are UTF-16 offsets into content().text. Malformed content is
-/// shown as it is; nothing can fail. UI thread only.
+/// Copying yields the original characters and line endings. Invisible ones get a stand-in. Large
+/// text is inserted in slices to keep the UI responsive. Positions are UTF-16 offsets into
+/// content().text. Malformed content is shown as it is; nothing can fail. UI thread only.
 class ContentText : public QPlainTextEdit
 {
     Q_OBJECT
@@ -41,8 +41,9 @@ public:
     enum class Wrap { Off, On };
     /// Whether each line has its number beside it.
     enum class LineNumbers { Hidden, Shown };
-    /// Whether the highlighted field follows this view's caret (Own) or another pane's (Linked).
-    enum class FieldMark { Own, Linked };
+    /// Whether the highlighted field follows this view's caret (Own) or another pane's (Linked), or
+    /// only has the same value as that (Equal).
+    enum class FieldMark { Own, Linked, Equal };
 
     explicit ContentText(QWidget *parent = nullptr);
 
@@ -67,15 +68,26 @@ public:
     const FieldRange *fieldAtCaret() const;
     /// Returns the field's definition in the message's HL7 version.
     Hl7Element elementAt(const FieldRange &range) const;
-    /// Highlights a field. Clears the highlight if `path` is nullopt or not in this text.
-    void markField(const std::optional<FieldPath> &path, FieldMark mark);
-    /// Highlights the positions of `range`. Null clears the highlight.
-    void markRange(const FieldRange *range, FieldMark mark);
-    bool hasMark() const { return m_markEnd >= m_markStart && m_markStart >= 0; }
+    /// Highlights sorted `ranges`, and scrolls to the first unless it is this view's own.
+    void setMarks(std::vector<TextRange> ranges, FieldMark mark);
+    const std::vector<TextRange> &marks() const { return m_marks; }
+    bool hasMark() const { return !m_marks.empty(); }
+    /// Tints the lines that were added, removed or moved, and puts a sign before them. The signs
+    /// get room unless `changes` is empty.
+    void setLineChanges(std::vector<LineChange> changes);
+    const std::vector<LineChange> &lineChanges() const { return m_lineChanges; }
+    /// Frames `range` as the place of a problem, with `note` behind its line. An empty one clears
+    /// it.
+    void setNote(TextRange range, const QString &note);
+    const QString &note() const { return m_note; }
+    /// Returns the number of the line at `position`, from 1. Fillers do not count.
+    int lineNumberAt(int position) const;
+    /// Says which invisible or undecodable character touches `position`, if any does.
+    QString oddCharacterAt(int position) const;
+    /// Returns the first line of the selection, with its true characters.
+    QString selectedLine() const;
     /// Underlines fields that differ from another pane. The ranges must be sorted.
     void setDifferences(std::vector<TextRange> differences);
-    /// Scrolls to the position of a difference, unless a hit or a marked field is to be seen.
-    void showDifference(int position);
     const std::vector<TextRange> &differences() const { return m_differences; }
     /// Outlines search hits and scrolls to the first. The ranges must be sorted.
     void setHits(std::vector<TextRange> hits);
@@ -120,6 +132,10 @@ private:
     double lineGap() const;
     void paintLineEnds(QPainter &painter);
     QString segmentNameOf(const QTextBlock &block) const;
+    void paintLineChanges(QPainter &painter, int width);
+    void paintOddCharacters(QPainter &painter);
+    void paintNote(QPainter &painter);
+    int signWidth() const;
     void paintMark(QPainter &painter);
     void paintFolds(QPainter &painter);
     int foldAt(int position) const; ///< Returns -1 if there is none.
@@ -142,8 +158,10 @@ private:
     std::vector<bool> m_highlighted;
     qsizetype m_nextSlice = 0;
     std::shared_ptr<const FieldMap> m_fields = std::make_shared<const FieldMap>();
-    int m_markStart = -1;
-    int m_markEnd = -1;
+    std::vector<TextRange> m_marks;
+    std::vector<LineChange> m_lineChanges;
+    TextRange m_noted;
+    QString m_note;
     FieldMark m_mark = FieldMark::Linked;
     std::vector<TextRange> m_differences;
     std::vector<TextRange> m_hits;

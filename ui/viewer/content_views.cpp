@@ -28,8 +28,19 @@ DisplayText shownText(const FoldedContent &content, const TextFormat &format, In
                       const PatientMask *mask)
 {
     DisplayText text = displayText(content, format, indent);
-    if (mask)
+    if (mask) {
+        text.unmasked = text.text;
         mask->hide(text, format.kind);
+    }
+
+    // Decoding drops a byte order mark, but it is a common reason for a refusal.
+    if (content.bytes.startsWith("\xef\xbb\xbf")) {
+        text.text.prepend(QChar(QChar::ByteOrderMark));
+        if (mask)
+            text.unmasked.prepend(QChar(QChar::ByteOrderMark));
+        for (TextFold &fold : text.folds)
+            fold = {fold.start + 1, fold.end + 1, fold.hidden};
+    }
     return text;
 }
 
@@ -89,7 +100,7 @@ void ContentViews::clear(const QString &notice)
     m_isReading = m_isDicom = false;
     m_source = {};
     m_folded = {};
-    m_text->setEmpty();
+    clearText();
     findHits();
     m_hex->setData({});
     m_treeModel->setNodes(ContentNodes(1));
@@ -111,7 +122,8 @@ void ContentViews::setSource(Source source)
     m_isDicom = (dataType == authoring::dicomTypeName && !bytes.isEmpty()
                  && authoring::textKindOf(bytes, {}) != TextKind::Xml)
         || authoring::hasDicomPreamble(bytes);
-    m_isText = isReadableText(startOfText(bytes, initialDisplayBytes));
+    m_isText = isMostlyText(startOfText(bytes, initialDisplayBytes))
+        && !authoring::hasDicomPreamble(bytes);
     m_format = formatOf({m_isText ? bytes : QByteArray(), dataType}, m_source.configuredType,
                         m_source.stage.type);
     if (!m_isText)
@@ -121,7 +133,7 @@ void ContentViews::setSource(Source source)
     } else {
         ++m_textGeneration; // An earlier text may still be on its way.
         m_isReading = false;
-        m_text->setEmpty();
+        clearText();
         findHits();
     }
     updateView();
@@ -162,6 +174,23 @@ void ContentViews::updateView()
         fillTree();
     else if (view == View::Tree)
         showInTree(m_text->textCursor().position());
+}
+
+void ContentViews::clearText()
+{
+    m_ownText = {};
+    m_text->setEmpty();
+}
+
+void ContentViews::showLevelText(const PreparedText &text)
+{
+    if (text.text.text == m_text->content().text)
+        return;
+
+    m_text->setContent(text);
+    m_treeIsFilled = false;
+    updateView();
+    findHits();
 }
 
 void ContentViews::clearTables()
@@ -228,7 +257,7 @@ void ContentViews::showText()
     const bool isLater = std::max(m_shown, json.size()) > maxInlineBytes;
     m_isReading = isLater;
     if (isLater && !m_showAll) // Do not show the previous message under this title.
-        m_text->setEmpty();
+        clearText();
     runInlineOrAsync(
         this, std::max(m_shown, json.size()),
         [shown, json, format = m_format, indent = m_indent, mask = m_source.mask] {
@@ -240,7 +269,9 @@ void ContentViews::showText()
             if (generation != m_textGeneration)
                 return;
             m_isReading = false;
-            m_text->setContent(prepared.first);
+            m_ownText = prepared.first;
+            m_ownText.text.isCut = m_shown < m_folded.bytes.size();
+            m_text->setContent(m_ownText);
             m_hasObservations = hasObservations(m_text->fields());
             m_fhir = prepared.second;
             m_treeIsFilled = m_tablesAreFilled = false;
@@ -324,6 +355,8 @@ void ContentViews::offerFold(int fold)
     offerEmbedded(m_text->content().folds[size_t(fold)].hidden, *m_bar, [this] {
         m_unfolds = true;
         showText();
+        if (!m_isReading)
+            Q_EMIT contentArrived();
     });
 }
 
@@ -365,12 +398,11 @@ void ContentViews::fillTree()
         });
 }
 
-void ContentViews::markField(const std::optional<FieldPath> &path, ContentText::FieldMark mark)
+void ContentViews::setMarks(std::vector<TextRange> ranges, ContentText::FieldMark mark)
 {
-    m_text->markField(path, mark);
-    const FieldRange *range = path && view() == View::Tree ? m_text->fields().find(*path) : nullptr;
-    if (range)
-        showInTree(range->start);
+    m_text->setMarks(std::move(ranges), mark);
+    if (m_text->hasMark() && view() == View::Tree)
+        showInTree(m_text->marks().front().start);
 }
 
 void ContentViews::showInTree(int position)

@@ -70,7 +70,9 @@ public:
     void setIndent(Indent indent);
     void setView(View view);
     View view() const { return m_view; }
-    void markField(const std::optional<FieldPath> &path, ContentText::FieldMark mark);
+    void setMarks(std::vector<TextRange> ranges, ContentText::FieldMark mark);
+    const PreparedText &ownText() const { return m_ownText; }
+    void showLevelText(const PreparedText &text);
     void setSearch(std::shared_ptr<const ContentSearch> search);
     void showHit(size_t number);
     size_t hitsInRemainder() const { return m_hitsInRemainder; }
@@ -91,6 +93,7 @@ Q_SIGNALS:
 private:
     View usualView() const;
     void updateView();
+    void clearText();
     void clearTables();
     void fillTables();
     void showNoticePage(const QString &text);
@@ -105,6 +108,7 @@ private:
 
     Source m_source;
     TextFormat m_format;
+    PreparedText m_ownText;
     Indent m_indent = Indent::On;
     bool m_isCleared = true;
     bool m_showAll = false;

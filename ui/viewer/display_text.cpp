@@ -80,6 +80,18 @@ QStringView DisplayText::lineFrom(qsizetype start) const
     return QStringView(text).mid(start, end < 0 ? -1 : end - start);
 }
 
+bool DisplayText::isMasked(int start, int end) const
+{
+    return !unmasked.isEmpty()
+        && QStringView(text).mid(start, end - start)
+        != QStringView(unmasked).mid(start, end - start);
+}
+
+bool DisplayText::isFiller(size_t line) const
+{
+    return line < ends.size() && ends[line] == LineEnd::Filler;
+}
+
 OutlineSource::OutlineSource(const DisplayText &text, TextKind kind)
 {
     DisplayText source = text;
@@ -91,7 +103,8 @@ OutlineSource::OutlineSource(const DisplayText &text, TextKind kind)
     }
     m_bytes.reserve(text.text.size());
     m_positions.reserve(size_t(text.text.size()) + text.ends.size());
-    int position = 0;
+    int contentEnd = 0; // Fillers may follow.
+    int position = text.text.startsWith(QChar(QChar::ByteOrderMark)) ? 1 : 0;
     for (const LineEnd end : text.ends) {
         const QByteArray line = source.lineFrom(position).toUtf8();
         for (const char byte : line) {
@@ -101,9 +114,11 @@ OutlineSource::OutlineSource(const DisplayText &text, TextKind kind)
         }
         const QLatin1String ending = originalLineEnd(end);
         m_bytes.append(line).append(ending.data(), ending.size());
+        if (!line.isEmpty() || !ending.isEmpty())
+            contentEnd = ending.isEmpty() ? position : position + 1;
         m_positions.resize(size_t(m_bytes.size()), position++);
     }
-    m_positions.push_back(int(text.text.size()));
+    m_positions.push_back(contentEnd);
 }
 
 bool isReadableText(QByteArrayView data)
@@ -113,6 +128,44 @@ bool isReadableText(QByteArrayView data)
             return false;
     }
     return data.isValidUtf8();
+}
+
+bool isMostlyText(QByteArrayView data)
+{
+    const auto controls = std::ranges::count_if(
+        data, [](char c) { return uchar(c) < ' ' && !isTextControl(c); });
+    if (controls * 20 > data.size())
+        return false;
+    if (data.isValidUtf8())
+        return true;
+    const qsizetype undecodable = QString::fromUtf8(data).count(QChar(QChar::ReplacementCharacter));
+    return undecodable * 4 <= data.size() && !data.startsWith("%PDF");
+}
+
+QChar standInFor(QChar character)
+{
+    constexpr char16_t controlPictures = 0x2400;
+    const char16_t code = character.unicode();
+    if ((code >= u' ' && code <= u'~') || code == u'\n' || code == u'\t')
+        return {};
+    if (code < u' ')
+        return QChar(controlPictures + code);
+    if (code == QChar::ReplacementCharacter)
+        return character;
+
+    const bool isInvisible = character.isSpace() || character.isNonCharacter()
+        || character.category() == QChar::Other_Control
+        || character.category() == QChar::Other_Format;
+    return isInvisible ? QChar(u'·') : QChar();
+}
+
+QString withStandIns(QString text)
+{
+    for (QChar &character : text) {
+        if (const QChar standIn = standInFor(character); !standIn.isNull())
+            character = standIn;
+    }
+    return text;
 }
 
 QByteArrayView startOfText(QByteArrayView data, qsizetype limit)
@@ -169,6 +222,7 @@ QLatin1String originalLineEnd(LineEnd end)
     case LineEnd::Layout: return QLatin1String("\n");
     case LineEnd::Broken:
     case LineEnd::Segment:
+    case LineEnd::Filler:
     case LineEnd::None: break;
     }
     return {};

@@ -22,6 +22,7 @@ enum class LineEnd : char {
     Broken, ///< The line continues; it was wrapped because it is too long to draw.
     Layout, ///< A line feed in indented text.
     Segment, ///< The next segment follows without a line ending.
+    Filler, ///< The line is blank and not part of the content; see levelLines().
 };
 
 /// The placeholder of a folded Base64 run.
@@ -38,9 +39,16 @@ struct DisplayText
     QString text; ///< Lines are separated by '\n'.
     std::vector<LineEnd> ends; ///< One per line.
     std::vector<TextFold> folds = {}; ///< In text order.
+    /// The text before masking, or empty. It serves to find what corresponds, and is never shown.
+    QString unmasked = {};
+    bool isCut = false; ///< Whether the content continues beyond the text.
 
     /// Returns the text from `start` to the end of its line.
     QStringView lineFrom(qsizetype start) const;
+    /// Returns whether masking has hidden anything in [start, end).
+    bool isMasked(int start, int end) const;
+    /// Returns whether a line is blank, and only keeps the others level with those of another text.
+    bool isFiller(size_t line) const;
 };
 
 /// A DisplayText as input for the engine's outline functions: UTF-8 with the original line endings.
@@ -62,6 +70,12 @@ private:
 /// Returns whether `data` is valid UTF-8 without control characters other than whitespace and the
 /// separators of MLLP and NCPDP.
 bool isReadableText(QByteArrayView data);
+/// Returns whether `data` is text apart from a few control characters or bytes of another charset.
+bool isMostlyText(QByteArrayView data);
+/// Returns what to draw for a character that is invisible or undecodable, or else a null character.
+QChar standInFor(QChar character);
+/// Returns `text` with each standInFor() in place, which keeps all positions.
+QString withStandIns(QString text);
 /// Returns the longest prefix of at most `limit` bytes that does not split a character.
 QByteArrayView startOfText(QByteArrayView data, qsizetype limit);
 

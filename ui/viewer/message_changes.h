@@ -10,11 +10,13 @@
 ///
 /// The functions are thread-safe and cannot fail. Large messages belong on a worker thread.
 
+#include "engine/authoring/content/content_alignment.h"
 #include "engine/model/channel_state.h"
 #include "engine/model/content_type.h"
 #include "engine/model/outline.h"
 #include "engine/model/preview.h"
 #include "ui/core/navigation_target.h"
+#include "ui/viewer/named_fields.h"
 
 namespace millrace::ui {
 
@@ -28,14 +30,18 @@ struct ChangeAuthor
     bool isAlternative = false; ///< Whether it was either this one or the one before it.
 };
 
-/// A field whose value has changed. An empty value stands for a missing field too.
+/// A value that has changed, or a part that was added, removed or moved. An empty value stands for
+/// a missing field too.
 struct ChangedField
 {
-    FieldPath path;
-    QString name; ///< Such as "OBX[2]-6 Units".
+    QString name; ///< Such as "OBX[2]-6 Units, Potassium".
     QString before;
-    QString after;
+    QString after; ///< Or else what has happened, such as "Removed".
     std::vector<ChangeAuthor> authors = {}; ///< In the order in which they ran.
+    authoring::PartChange::Kind kind = authoring::PartChange::Kind::Changed;
+    std::optional<PartAddress> inRaw = {};
+    std::optional<PartAddress> inResult = {};
+    QString origin = {}; ///< Such as "From PID-5.1" or "Equal to PID-5.1", if `before` is empty.
 
     /// Returns the labels of the authors as one text.
     QString authorsText() const;
@@ -53,16 +59,34 @@ struct MessageChanges
     size_t count = 0; ///< Includes those beyond maxFields.
     std::vector<ChangedField> fields = {};
     bool wantsReplay = false; ///< Whether a replay could name steps.
+    MetaDataId lastConnector = sourceMetaDataId; ///< The one that `lastStage` belongs to.
+    bool isApproximate = false; ///< See authoring::ContentAlignment::isApproximate().
+    /// The fields of Raw that mapping rows have read, by the field of the result. Needs a replay.
+    QHash<FieldPath, std::vector<FieldPath>> mapped = {};
 };
+
+/// A replay, with the revision of the channel that has run.
+struct MessageReplay
+{
+    ChannelConfig channel;
+    PreviewResult result;
+};
+
+/// Returns the name of a part of `fields`, without patient data unless `mask` is null.
+QString shownPartName(const NamedFields &fields, int part, const PatientMask *mask);
+/// Returns the first few names of `parts` likewise.
+QString shownPartNames(const NamedFields &fields, const std::vector<int> &parts,
+                       const PatientMask *mask);
 
 /// Returns the changes on the way to `destination`. If the data type has changed, that comes first,
 /// and all fields of the result count as added. `mask` and `replay` may be null.
 MessageChanges messageChanges(const Message &message, const ChannelConfig &channel,
                               MetaDataId destination, const PatientMask *mask,
-                              const PreviewResult *replay);
+                              const MessageReplay *replay);
 
 /// Returns the preview that replays `message`, in which no side effect is allowed. Returns nothing
-/// if the channel is not trusted, or may differ from the one that processed the message.
+/// if the channel is not trusted, or `channel` may differ from the revision that processed the
+/// message.
 std::optional<PreviewRequest> replayRequest(const Message &message, const ChannelConfig &channel,
                                             const ChannelSnapshot &snapshot);
 

@@ -11,11 +11,12 @@
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_path.h"
 #include "ui/viewer/pane_find_bar.h"
-#include "ui/viewer/pane_grid.h"
+#include "ui/viewer/pane_links.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/viewer/tree_page.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QApplication>
@@ -23,7 +24,6 @@
 #include <QIODevice>
 #include <QMenu>
 #include <QShortcut>
-#include <QTextBlock>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -34,7 +34,6 @@ namespace millrace::ui {
 namespace {
 
 constexpr int stateVersion = 5;
-constexpr size_t maxComparedFields = 50000; // Comparing more is noticeably slow.
 
 // Returns the type of StageContent::earlier for Encoded or Sent.
 ContentType earlierType(ContentType type)
@@ -74,7 +73,7 @@ QWidget *createRevisionLink(MessagePanes *panes)
 MessagePanes::MessagePanes(QWidget *parent)
     : QWidget(parent), m_grid(new PaneGrid), m_details(new MessageDetails),
       m_tools(new PaneTools(this)), m_path(new MessagePath), m_findBar(new PaneFindBar(this)),
-      m_patience(new QTimer(this))
+      m_patience(new QTimer(this)), m_views(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive))
 {
     // The find bar comes and goes, so it gets no row of its own.
     auto *line = new QWidget;
@@ -88,6 +87,8 @@ MessagePanes::MessagePanes(QWidget *parent)
         each->setSpacing(0);
     }
     lineLayout->addWidget(m_path, 1);
+    lineLayout->addWidget(m_views, 0, Qt::AlignVCenter);
+    lineLayout->addSpacing(scaled(8, this));
     lineLayout->addWidget(createRevisionLink(this));
     lineLayout->addWidget(m_findBar);
     layout->addWidget(line);
@@ -96,7 +97,9 @@ MessagePanes::MessagePanes(QWidget *parent)
                                    ContentType::Sent, ContentType::Response})
         addPane(type);
     m_grid->addCell(m_details);
+    m_links = new PaneLinks(*this);
     addCommands();
+    addViews();
     connectTools();
 
     m_patience->setSingleShot(true);
@@ -117,6 +120,7 @@ MessagePanes::~MessagePanes()
 {
     // Destroying the panes moves the focus, after m_panes is already gone.
     disconnect(qApp, nullptr, this, nullptr);
+    delete m_links;
 }
 
 void MessagePanes::addCommands()
@@ -126,8 +130,7 @@ void MessagePanes::addCommands()
     connect(find, &QAction::triggered, this, [this] {
         const QTextCursor cursor = pane(m_active)->text()->textCursor();
         const bool isShort = cursor.selectionEnd() - cursor.selectionStart() <= 200;
-        m_findBar->open(isShort ? cursor.selectedText().section(QChar::ParagraphSeparator, 0, 0)
-                                : QString());
+        m_findBar->open(isShort ? pane(m_active)->text()->selectedLine() : QString());
     });
 
     m_maximize = createCommand("messages.maximizePane", tr("Maximize pane"), {}, Qt::Key_F4,
@@ -148,6 +151,58 @@ void MessagePanes::addCommands()
     addAction(m_maximize);
     for (int toggle = 0; toggle < PaneTools::toggleCount; ++toggle)
         addAction(m_tools->action(PaneTools::Toggle(toggle)));
+}
+
+void MessagePanes::addViews()
+{
+    QAction *pair = createCommand("messages.rawAndSent", tr("Raw and Sent"), {},
+                                  Qt::SHIFT | Qt::Key_F4, tr("Show Raw beside Sent, line by line"),
+                                  this);
+    pair->setCheckable(true);
+    m_views->setObjectName(u"stageViews"_s);
+    m_views->addSegment(tr("Five stages"));
+    m_views->addSegment(pair->text(), {}, pair->toolTip());
+    m_views->setFixedHeight(scaled(24, this));
+    connect(pair, &QAction::triggered, this, [this](bool isOn) {
+        setView(isOn ? PaneGrid::View::RawAndSent : PaneGrid::View::FiveStages);
+    });
+    connect(m_views, &SegmentedSwitch::currentChanged, this, [this, pair](int index) {
+        applyView(PaneGrid::View(index));
+        pair->setChecked(view() == PaneGrid::View::RawAndSent);
+    });
+
+    QAction *next = createCommand("messages.nextChange", tr("Next change"), {}, Qt::Key_F8,
+                                  tr("Go to the next change"), this);
+    QAction *previous = createCommand("messages.previousChange", tr("Previous change"), {},
+                                      Qt::SHIFT | Qt::Key_F8, tr("Go to the previous change"),
+                                      this);
+    connect(next, &QAction::triggered, this, [this] { m_details->changes()->chooseNext(1); });
+    connect(previous, &QAction::triggered, this, [this] { m_details->changes()->chooseNext(-1); });
+    m_tools->viewMenu()->addActions({pair, next, previous});
+    addActions({pair, next, previous});
+}
+
+void MessagePanes::setView(PaneGrid::View view)
+{
+    m_views->setCurrent(int(view));
+}
+
+void MessagePanes::applyView(PaneGrid::View view)
+{
+    m_maximize->setChecked(false);
+    m_grid->setView(view);
+    if (!isInView(m_active))
+        setActive(1);
+    m_links->reopen();
+    m_links->compare();
+    updateHits();
+    updateTree();
+}
+
+bool MessagePanes::isInView(int number) const
+{
+    return view() == PaneGrid::View::FiveStages || number == 1
+        || number >= paneOf(ContentType::Sent);
 }
 
 bool MessagePanes::isPaneMaximized() const
@@ -233,7 +288,6 @@ void MessagePanes::connectTools()
         pane(m_active)->focusContent();
         setSearch({});
     });
-    connect(m_details->changes(), &ChangesPage::fieldChosen, this, &MessagePanes::showField);
     connect(m_details, &MessageDetails::pageChanged, this, &MessagePanes::updateTree);
     connect(m_details, &MessageDetails::scriptRequested, this, &MessagePanes::scriptRequested);
     connect(m_details->attachments(), &AttachmentsPage::contentRequested, this,
@@ -245,15 +299,14 @@ void MessagePanes::connectTools()
 void MessagePanes::toolToggled(PaneTools::Toggle toggle)
 {
     switch (toggle) {
-    case PaneTools::Toggle::Selection: updateLinks(); return;
-    case PaneTools::Toggle::Differences: updateDifferences(); return;
+    case PaneTools::Toggle::Selection: m_links->updateMarks(); return;
+    case PaneTools::Toggle::Differences: m_links->compare(); return;
     case PaneTools::Toggle::LineEnds:
     case PaneTools::Toggle::Wrap:
     case PaneTools::Toggle::Indent:
         for (ContentPane *pane : m_panes)
             applyOptions(pane);
-        updateLinks();
-        updateDifferences();
+        m_links->compare();
         updateTree();
     }
 }
@@ -364,17 +417,15 @@ void MessagePanes::updateMask()
 
 void MessagePanes::showMessage()
 {
+    m_links->reopen();
     m_details->setMessage(m_message && !m_awaitsMask ? &*m_message : nullptr, m_mask);
     for (const StageKey stage : stagesFor(destination())) {
         pane(paneOf(stage.type))->setStage(stage);
         fillPane(pane(paneOf(stage.type)));
     }
     m_details->setConnector(pane(m_active)->stage().connector);
-    m_opensAtFirstChange = true;
     updateChanges();
-    // The field stays selected so that the user can compare it across messages.
-    updateLinks();
-    updateDifferences();
+    m_links->compare();
     updateTree();
 }
 
@@ -415,8 +466,7 @@ void MessagePanes::addPane(ContentType type)
         Q_EMIT scriptRequested(pane->stage().connector, rule);
     });
     connect(pane, &ContentPane::contentArrived, this, [this, pane] {
-        updateLinks();
-        updateDifferences();
+        m_links->compare();
         if (pane == this->pane(m_active))
             updateTree();
     });
@@ -427,9 +477,6 @@ void MessagePanes::addPane(ContentType type)
     connect(pane, &ContentPane::storageRequested, this, &MessagePanes::storageRequested);
     connect(pane, &ContentPane::filterRequested, this, &MessagePanes::filterRequested);
     connect(pane, &ContentPane::caretMoved, this, [this, pane] { caretMoved(pane); });
-    connect(pane->text(), &ContentText::scrolled, this, [this, pane] {
-        alignPanes(pane, pane->text()->topPosition(), &ContentText::scrollToTop);
-    });
     pane->setSearch(m_search);
     connect(pane, &ContentPane::hitsChanged, this, &MessagePanes::updateHits);
     m_panes.push_back(pane);
@@ -458,16 +505,15 @@ void MessagePanes::follow(MetaDataId destination)
                 fillPane(place);
             continue;
         }
+        m_links->reopen();
         place->setStage(stage);
         fillPane(place);
-        m_opensAtFirstChange = true;
     }
     m_path->setShownConnector(destination);
     if (isAnother)
         updateChanges();
     setActive(m_active);
-    updateLinks();
-    updateDifferences();
+    m_links->compare();
     updateHits();
 }
 
@@ -529,6 +575,8 @@ void MessagePanes::focusPane(int number)
 {
     if (number < 1 || number > paneCount())
         return;
+    if (!isInView(number))
+        setView(PaneGrid::View::FiveStages);
     m_areDetailsActive = false;
     setActive(number);
     pane(number)->focusContent();
@@ -577,10 +625,8 @@ void MessagePanes::focusMoved(QWidget *now)
     if (now && m_grid->isAncestorOf(now))
         m_areDetailsActive = m_details->isAncestorOf(now);
     for (size_t i = 0; now && i < m_panes.size(); ++i) {
-        if (m_panes[i]->isAncestorOf(now) && m_active != int(i) + 1) {
+        if (m_panes[i]->isAncestorOf(now) && m_active != int(i) + 1)
             setActive(int(i) + 1);
-            updateLinks();
-        }
     }
 }
 
@@ -588,142 +634,19 @@ void MessagePanes::caretMoved(ContentPane *moved)
 {
     if (pane(m_active) != moved)
         setActive(int(std::find(m_panes.begin(), m_panes.end(), moved) - m_panes.begin()) + 1);
-    const FieldRange *place = moved->text()->fieldAtCaret();
-    m_field = place ? std::optional(place->path) : std::nullopt;
-    m_opensAtFirstChange = false;
-    if (!place && m_tools->isOn(PaneTools::Toggle::Selection))
-        alignPanes(moved, moved->text()->textCursor().position(), &ContentText::bringIntoView);
-    updateLinks();
+    m_links->selectAtCaret(size_t(m_active - 1));
     updateHits();
     m_details->tree()->showPosition(moved->text()->textCursor().position());
 }
 
-void MessagePanes::updateLinks()
-{
-    const bool linked = m_tools->isOn(PaneTools::Toggle::Selection);
-    for (size_t i = 0; i < m_panes.size(); ++i) {
-        const bool own = int(i) + 1 == m_active;
-        m_panes[i]->markField(linked ? m_field : std::nullopt,
-                              own ? ContentText::FieldMark::Own : ContentText::FieldMark::Linked);
-    }
-    Q_EMIT statusTextChanged();
-}
-
 QString MessagePanes::fieldText() const
 {
-    if (!m_field || pane(m_active)->text()->content().text.isEmpty())
-        return {};
-    const FieldRange *place = pane(m_active)->text()->fields().find(*m_field);
-    return place ? place->name()
-                 : FieldRange{*m_field, 0, 0, 0, 0, true, m_field->subcomponent > 1}.name();
+    return m_links->fieldText();
 }
 
 QString MessagePanes::statusText() const
 {
-    const ContentText *text = pane(m_active)->text();
-    if (text->content().text.isEmpty())
-        return {};
-    const FieldRange *place = m_field ? text->fields().find(*m_field) : nullptr;
-    int position = text->textCursor().position();
-    QStringList parts{fieldText()};
-    if (place) {
-        const int size = place->end - place->start;
-        QString value = text->content().text.mid(place->start, std::min(size, 60));
-        parts += text->elementAt(*place).description();
-        parts += size == 1
-            ? tr("“%1”, 1 character").arg(value)
-            : tr("“%1”, %2 characters").arg(value.remove(QLatin1Char('\n')), QString::number(size));
-        // The field stays selected from one message to the next, but the caret does not.
-        if (position < place->outerStart || position > place->outerEnd)
-            position = place->start;
-    } else if (m_field) {
-        parts += tr("not in this pane");
-    }
-    if (place || position > 0) {
-        const QTextBlock line = text->document()->findBlock(position);
-        parts += tr("Line %1, column %2")
-                     .arg(line.blockNumber() + 1)
-                     .arg(position - line.position() + 1);
-    }
-    parts.removeAll(QString());
-    return parts.join(u" · "_s);
-}
-
-// Compares each pane with pane 1, except for the response, which is another message.
-void MessagePanes::updateDifferences()
-{
-    std::vector<ComparedText> texts(m_panes.size());
-    std::vector<std::shared_ptr<const FieldMap>> versions;
-    qsizetype size = 0;
-    for (size_t i = 0; i < m_panes.size(); ++i) {
-        const ContentText *text = m_panes[i]->text();
-        versions.push_back(text->sharedFields());
-        if (text->fields().ranges().size() > maxComparedFields)
-            continue;
-        texts[i] = {text->content(), text->format(), int(i) + 1 == paneOf(ContentType::Response)};
-        size += text->content().text.size();
-    }
-    m_compared.reset();
-    runInlineOrAsync(
-        this, size,
-        [texts, size] {
-            return size > maxInlineBytes
-                ? shareWithAsyncDelete(comparePanes(texts))
-                : std::make_shared<const std::vector<ComparedPane>>(comparePanes(texts));
-        },
-        [this, versions, generation = ++m_differencesGeneration](
-            const std::shared_ptr<const std::vector<ComparedPane>> &compared) {
-            if (generation != m_differencesGeneration)
-                return;
-            m_compared = compared;
-            const bool areMarked = m_tools->isOn(PaneTools::Toggle::Differences);
-            for (size_t i = 0; i < compared->size(); ++i) {
-                const ComparedPane &found = (*compared)[i];
-                ContentText *text = m_panes[i]->text();
-                if (versions[i] != text->sharedFields())
-                    continue; // A text that arrived meanwhile gets its own comparison.
-                text->setDifferences(areMarked ? found.differences : std::vector<TextRange>());
-                if (areMarked && m_opensAtFirstChange && found.firstChange)
-                    text->showDifference(*found.firstChange);
-            }
-        });
-}
-
-// Scrolls the other panes to the field that `leader` has at `position`.
-void MessagePanes::alignPanes(const ContentPane *leader, int position,
-                              void (ContentText::*scroll)(int))
-{
-    m_opensAtFirstChange = false;
-    if (!m_compared)
-        return;
-    const NamedFields &fields = (*m_compared)[size_t(paneOf(leader->stage().type) - 1)].fields;
-    const NamedFields::Field *field = fields.from(position);
-    for (size_t i = 0; field && i < m_panes.size(); ++i) {
-        const NamedFields::Field *same = (*m_compared)[i].fields.counterpart(fields, *field);
-        if (same && m_panes[i] != leader)
-            std::invoke(scroll, m_panes[i]->text(), position == 0 ? 0 : same->range.outerStart);
-    }
-}
-
-void MessagePanes::showField(const FieldPath &path)
-{
-    const auto stageCount = size_t(paneOf(ContentType::Response)
-                                   - 1); // A reply is another message.
-    for (size_t i = m_compared ? stageCount : 0; i-- > 0;) {
-        const NamedFields::Field *field = (*m_compared)[i].fields.find(path);
-        if (!field)
-            continue;
-        const int start = field->range.start;
-        m_field = m_panes[i]->text()->fields().find(path) ? std::optional(path) : std::nullopt;
-        updateLinks();
-        for (size_t each = 0; !m_field && each < stageCount; ++each) { // It is not HL7 v2.
-            const NamedFields::Field *same = (*m_compared)[each].fields.find(path);
-            m_panes[each]->text()->markRange(same ? &same->range : nullptr,
-                                             ContentText::FieldMark::Linked);
-        }
-        m_panes[i]->text()->bringIntoView(start);
-        return alignPanes(m_panes[i], start, &ContentText::bringIntoView);
-    }
+    return m_links->statusText();
 }
 
 void MessagePanes::setSearch(const ContentSearch &search)
@@ -748,6 +671,8 @@ void MessagePanes::updateHits()
     bool isMore = false;
     bool isSearched = false;
     for (ContentPane *each : m_panes) {
+        if (!isInView(paneOf(each->stage().type)))
+            continue;
         const std::vector<TextRange> &hits = each->text()->hits();
         const QTextCursor selected = each->text()->textCursor();
         const auto chosen = std::find(
@@ -789,7 +714,7 @@ void MessagePanes::goToHit(int step)
     for (int away = 1; away <= paneCount(); ++away) {
         const int number = (m_active - 1 + step * away + paneCount()) % paneCount() + 1;
         const std::vector<TextRange> &hits = pane(number)->text()->hits();
-        if (!hits.empty()) {
+        if (!hits.empty() && isInView(number)) {
             goTo(number, step > 0 ? hits.begin() : hits.end() - 1);
             return;
         }
@@ -804,6 +729,7 @@ QByteArray MessagePanes::saveState() const
     for (int toggle = 0; toggle < PaneTools::toggleCount; ++toggle)
         out << m_tools->isOn(PaneTools::Toggle(toggle));
     out << m_pageBeforeErrors.value_or(int(m_details->page()));
+    out << (view() == PaneGrid::View::RawAndSent);
     return state;
 }
 
@@ -825,6 +751,10 @@ void MessagePanes::restoreState(const QByteArray &state)
     for (size_t i = 0; i < toggles.size(); ++i)
         m_tools->setOn(PaneTools::Toggle(i), toggles[i]);
     m_details->setPage(MessageDetails::Page(std::clamp(page, 0, int(MessageDetails::Page::Info))));
+
+    bool isPair = false; // Version 1.2 did not save it.
+    in >> isPair;
+    setView(isPair ? PaneGrid::View::RawAndSent : PaneGrid::View::FiveStages);
 }
 
 } // namespace millrace::ui

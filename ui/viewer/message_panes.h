@@ -4,6 +4,7 @@
 #include "engine/model/source_location.h"
 #include "ui/viewer/content_menu.h"
 #include "ui/viewer/content_pane.h"
+#include "ui/viewer/pane_grid.h"
 #include "ui/viewer/pane_tools.h"
 
 #include <QWidget>
@@ -16,7 +17,8 @@ namespace millrace::ui {
 class MessageDetails;
 class MessagePath;
 class PaneFindBar;
-class PaneGrid;
+class PaneLinks;
+class SegmentedSwitch;
 
 /// The viewer of the Message Browser: the path of one message above five ContentPanes and the
 /// MessageDetails, each in a fixed place. The panes follow one destination and scroll together. It
@@ -68,6 +70,10 @@ public:
     /// Returns sourceMetaDataId if the channel has no destinations.
     MetaDataId destination() const { return pane(paneOf(ContentType::Sent))->stage().connector; }
 
+    /// Shows all five stages, or Raw beside Sent.
+    void setView(PaneGrid::View view);
+    PaneGrid::View view() const { return m_grid->view(); }
+
     int paneCount() const { return int(m_panes.size()); }
     /// Returns a pane. `number` must be in [1, paneCount()].
     ContentPane *pane(int number) const { return m_panes[size_t(number - 1)]; }
@@ -81,12 +87,12 @@ public:
     /// If the message has errors, shows them and the first destination that failed. Otherwise,
     /// returns to the details that were shown before.
     void revealErrors();
-    /// Returns the name of the HL7 field at the active pane's caret, such as "PID-5.1".
+    /// Returns the name of the selected field, such as "PID-5.1" or "name[0]/family".
     QString fieldText() const;
-    /// Describes the caret position and the field there. Empty if that pane has no text.
+    /// Describes that field, its origin and the caret position. Empty if the pane has no text.
     QString statusText() const;
 
-    /// Returns the destination and toggles for restoreState().
+    /// Returns the destination, view and toggles for restoreState().
     QByteArray saveState() const;
     /// Restores a saved state. Does nothing if it is malformed. A destination that no longer
     /// exists is skipped.
@@ -111,6 +117,9 @@ protected:
 
 private:
     void addCommands();
+    void addViews();
+    void applyView(PaneGrid::View view);
+    bool isInView(int number) const;
     void applyChannel(const ChannelConfig &channel);
     bool hasConnector(MetaDataId connector) const;
     std::vector<StageKey> stagesFor(MetaDataId destination) const;
@@ -126,11 +135,7 @@ private:
     void fillPane(ContentPane *pane);
     void setActive(int number);
     void caretMoved(ContentPane *pane);
-    void updateLinks();
-    void updateDifferences();
     void updateChanges();
-    void alignPanes(const ContentPane *leader, int position, void (ContentText::*scroll)(int));
-    void showField(const FieldPath &path);
     void updateHits();
     void goToHit(int step);
     void updateTree();
@@ -147,10 +152,7 @@ private:
     bool m_areDetailsActive = false; ///< Maximizing applies to them instead of the active pane.
     bool m_isDestinationChosen = false;
     std::map<int, StageKey> m_chosenStages; ///< By pane; see showStage().
-    std::shared_ptr<const std::vector<ComparedPane>> m_compared; ///< Null while it is being made.
-    bool m_opensAtFirstChange = true; ///< Until the user scrolls or moves a caret.
     Conversions m_conversions;
-    std::optional<FieldPath> m_field; ///< The field at the active pane's caret.
     /// The page of the details that revealErrors() has left, while messages have errors.
     std::optional<int> m_pageBeforeErrors;
 
@@ -164,11 +166,12 @@ private:
     MessagePath *m_path;
     PaneFindBar *m_findBar;
     QTimer *m_patience; ///< Runs while another message is expected.
+    SegmentedSwitch *m_views;
+    PaneLinks *m_links = nullptr;
     QAction *m_maximize = nullptr;
     std::shared_ptr<const PatientMask> m_mask; ///< Null while masking is off.
     bool m_awaitsMask = false;
     // These identify stale background results.
-    int m_differencesGeneration = 0;
     int m_treeGeneration = 0;
     int m_maskGeneration = 0;
 };

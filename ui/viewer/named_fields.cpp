@@ -29,10 +29,6 @@ std::vector<NamedFields::Field> ediFields(const std::vector<NamedFields::Field> 
         path.field = names.last().section(u'.', 1, 1).toInt();
         path.component = std::max(1, names.last().section(u'.', 2, 2).toInt());
         field.range.hasComponents = kind != TextKind::Xml && names.size() > 2;
-        // The outline has a divided element as a whole, followed by its parts.
-        if (field.range.hasComponents && !fields.empty() && !fields.back().range.hasComponents
-            && fields.back().range.end > field.range.start)
-            fields.pop_back();
         fields.push_back(std::move(field));
     }
     return fields;
@@ -40,62 +36,94 @@ std::vector<NamedFields::Field> ediFields(const std::vector<NamedFields::Field> 
 
 } // namespace
 
-NamedFields::NamedFields(const QByteArray &content, const TextFormat &format)
+NamedFields::NamedFields(const QByteArray &content, const TextFormat &format,
+                         authoring::ContentExtent extent)
+    : m_kind(format.kind)
 {
     const bool isXml = format.kind == TextKind::Xml;
     const QByteArray head = content.left(4096);
     const bool isEdi = isXml
         ? head.contains("<X12Transaction") || head.contains("<EDIMessage")
         : format.kind == TextKind::Records && format.dataType.name == ediTypeName;
+
+    std::vector<Field> hl7;
     if (isXml && !isEdi) {
         for (const FieldRange &range : authoring::hl7Fields(content, format)) {
             const QByteArrayView value(content.data() + range.start, range.end - range.start);
-            m_fields.push_back({range, authoring::plainXmlText(QString::fromUtf8(value))});
+            hl7.push_back({range, authoring::plainXmlText(QString::fromUtf8(value))});
         }
     }
-    const bool isHl7 = !m_fields.empty() || format.kind == TextKind::Hl7;
-    if (m_fields.empty())
-        m_fields = authoring::contentFields(content, format);
-    if (isEdi) {
+    const bool isHl7 = !hl7.empty() || format.kind == TextKind::Hl7;
+    m_structure = hl7.empty() ? authoring::contentStructure(content, format, extent)
+                              : authoring::segmentStructure(std::move(hl7), content);
+
+    if (m_structure.isLines) {
+        m_kind = TextKind::Plain;
+    } else if (isEdi) {
         m_syntax = ediTypeName;
-        m_fields = ediFields(m_fields, format.kind);
+        m_kind = TextKind::Records;
+        m_structure = authoring::segmentStructure(ediFields(all(), format.kind), content);
     } else if (isHl7) {
         m_syntax = hl7Syntax;
+        m_kind = TextKind::Hl7;
         m_head = QString::fromUtf8(head);
-    } else if (isXml && !m_fields.empty() && m_fields.front().name().startsWith(delimitedRoot)) {
+    } else if (isXml && all().front().name().startsWith(delimitedRoot)) {
         m_syntax = delimitedSyntax;
-        for (Field &field : m_fields) {
-            QString &name = field.range.path.segment;
-            name.remove(0, delimitedRoot.size());
-            if (field.value == u"<%1/>"_s.arg(name.section(u'/', -1)))
-                field.value.clear();
-        }
+        m_kind = TextKind::Records;
+        m_structure = authoring::rowStructure(content);
+    } else if (isXml) { // Documents with different roots are different formats.
+        m_syntax = u'<' + m_structure.part(1).name;
     } else {
-        m_syntax = format.kind == TextKind::Records ? format.dataType.name
-                                                    : QString::number(int(format.kind));
-        if (isXml && !m_fields.empty())
-            m_root = m_fields.front().name().section(u'/', 0, 0) + u'/';
+        m_syntax = format.kind == TextKind::Json ? u"JSON"_s : format.dataType.name;
     }
-    m_indexes.reserve(qsizetype(m_fields.size()));
-    for (size_t at = m_fields.size(); at-- > 0;)
-        m_indexes.insert(m_fields[at].range.path, at);
+
+    m_indexes.reserve(qsizetype(all().size()));
+    for (size_t at = all().size(); at-- > 0;)
+        m_indexes.insert(all()[at].range.path, at);
 }
 
 NamedFields::NamedFields(const DisplayText &text, const TextFormat &format)
 {
     const OutlineSource source(text, format.kind);
-    *this = NamedFields(source.bytes(), format);
-    for (Field &field : m_fields) {
+    using enum authoring::ContentExtent;
+    *this = NamedFields(source.bytes(), format, text.isCut ? Start : Whole);
+    for (authoring::ContentPart &part : m_structure.parts) {
+        part.start = source.positionOf(part.start);
+        part.end = source.positionOf(part.end);
+    }
+    for (Field &field : m_structure.fields) {
         FieldRange &range = field.range;
         for (int *offset : {&range.start, &range.end, &range.outerStart, &range.outerEnd})
             *offset = source.positionOf(*offset);
     }
 }
 
+NamedFields NamedFields::unmasked(DisplayText text, const TextFormat &format)
+{
+    if (!text.unmasked.isEmpty())
+        text.text = text.unmasked;
+    return {text, format};
+}
+
+PartAddress NamedFields::addressOf(int part) const
+{
+    const Field &first = m_structure.fieldOf(part);
+    return {first.range.path, m_structure.partOf(first) - part};
+}
+
+int NamedFields::partAt(const PartAddress &address) const
+{
+    const Field *field = find(address.firstField);
+    int part = field ? m_structure.partOf(*field) : -1;
+    for (int level = 0; level < address.levelsUp && part > 0; ++level)
+        part = m_structure.part(part).parent;
+    return part > 0 ? part : -1;
+}
+
 const NamedFields::Field *NamedFields::find(const FieldPath &path) const
 {
     const auto found = m_indexes.constFind(path);
-    return found == m_indexes.constEnd() ? nullptr : &m_fields[*found];
+    return found == m_indexes.constEnd() ? nullptr : &all()[*found];
 }
 
 QString NamedFields::value(const FieldPath &path) const
@@ -106,28 +134,27 @@ QString NamedFields::value(const FieldPath &path) const
 
 const NamedFields::Field *NamedFields::from(int position) const
 {
-    // The ends are not sorted, because an XML attribute has the range of its whole element.
+    // The ends are not sorted, because the text of an XML element can surround other elements.
     auto next = std::ranges::partition_point(
-        m_fields, [position](const Field &field) { return field.range.start <= position; });
-    if (next != m_fields.begin() && (next - 1)->range.end >= position)
+        all(), [position](const Field &field) { return field.range.start <= position; });
+    if (next != all().begin() && (next - 1)->range.end >= position)
         --next;
-    return next == m_fields.end() ? nullptr : &*next;
+    return next == all().end() ? nullptr : &*next;
 }
 
-const NamedFields::Field *NamedFields::counterpart(const NamedFields &other,
-                                                   const Field &field) const
+const NamedFields::Field *NamedFields::at(int position, const DisplayText &text) const
 {
-    constexpr size_t farthest = 200;
-    const auto index = size_t(&field - other.m_fields.data());
-    for (size_t back = 0; back <= std::min(index, farthest); ++back) {
-        // XML can differ from another stage only by its root element.
-        FieldPath path = other.m_fields[index - back].range.path;
-        if (path.field == 0)
-            path.segment = m_root + path.segment.mid(other.m_root.size());
-        if (const Field *found = find(path))
-            return found;
-    }
-    return nullptr;
+    const auto isInLine = [&](int other) {
+        return !QStringView(text.text)
+                    .mid(std::min(position, other), std::abs(position - other))
+                    .contains(u'\n');
+    };
+    const Field *next = from(position);
+    if (next && (next->range.start <= position || isInLine(next->range.start)))
+        return next;
+
+    const size_t before = next ? size_t(next - all().data()) : all().size();
+    return before > 0 && isInLine(all()[before - 1].range.end) ? &all()[before - 1] : nullptr;
 }
 
 QString NamedFields::description(const Field &field) const

@@ -1,12 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/authoring/content/field_comparison.h"
+#include "engine/authoring/content/content_structure.h"
 #include "ui/viewer/display_text.h"
 
 #include <QHash>
 
 namespace millrace::ui {
+
+/// Identifies a part of a content, however that is laid out.
+struct PartAddress
+{
+    FieldPath firstField;
+    int levelsUp = 0; ///< From that field. 0 is the field itself.
+
+    bool operator==(const PartAddress &) const = default;
+};
 
 /// The values of a content of any data type, by path. HL7 v2, EDI and delimited text have the same
 /// paths as the XML that scripts see of them, so a field can be found in every stage.
@@ -19,31 +28,41 @@ public:
 
     NamedFields() = default;
     /// The ranges of the fields are byte offsets into `content`.
-    NamedFields(const QByteArray &content, const TextFormat &format);
+    NamedFields(const QByteArray &content, const TextFormat &format,
+                authoring::ContentExtent extent = authoring::ContentExtent::Whole);
     /// The ranges of the fields are positions in `text`.
     NamedFields(const DisplayText &text, const TextFormat &format);
+    /// Likewise, but with the names and values that `text` had before masking.
+    static NamedFields unmasked(DisplayText text, const TextFormat &format);
 
     /// Returns whether equal paths mean the same in both contents.
     bool isComparableTo(const NamedFields &other) const { return m_syntax == other.m_syntax; }
     /// Returns the fields in document order.
-    const std::vector<Field> &all() const { return m_fields; }
+    const std::vector<Field> &all() const { return m_structure.fields; }
+    const authoring::ContentStructure &structure() const { return m_structure; }
+    /// Returns the syntax of the paths. For HL7 v2 in XML, for example, that is Hl7.
+    TextKind kind() const { return m_kind; }
+    /// Returns the address of a part of structure() other than the root.
+    PartAddress addressOf(int part) const;
+    /// Returns the part of structure() at `address`, or -1.
+    int partAt(const PartAddress &address) const;
     /// Returns the field at `path`, or null.
     const Field *find(const FieldPath &path) const;
     /// Returns the value at `path`, which is empty if there is none.
     QString value(const FieldPath &path) const;
     /// Returns the first field that does not end before `position`, or null.
     const Field *from(int position) const;
-    /// Returns the field that corresponds to `field` of `other`. If there is none, as for an added
-    /// segment, a field shortly before it is used. Returns null if that fails too.
-    const Field *counterpart(const NamedFields &other, const Field &field) const;
+    /// Returns the field that a click at `position` of `text` means, or null. A click on a name or
+    /// a tag means the nearest value in its line.
+    const Field *at(int position, const DisplayText &text) const;
     /// Returns what HL7 v2 calls `field`, or X12 its segment. Empty for anything else.
     QString description(const Field &field) const;
 
 private:
     QString m_syntax;
-    QString m_root; ///< The root element of other XML, with a slash.
+    TextKind m_kind = TextKind::Plain;
     QString m_head; ///< The start of an HL7 v2 message, which has its version.
-    std::vector<Field> m_fields;
+    authoring::ContentStructure m_structure;
     QHash<FieldPath, size_t> m_indexes;
 };
 

@@ -36,18 +36,43 @@ void PaneGrid::resizeEvent(QResizeEvent *)
     arrange();
 }
 
-void PaneGrid::arrange()
+void PaneGrid::setView(View view)
 {
+    m_view = view;
+    arrange();
+}
+
+QRect PaneGrid::placeOf(int cell) const
+{
+    if (m_view == View::RawAndSent) {
+        const int lower = std::max(height() * 3 / 10, std::min(height() / 2, scaled(110, this)));
+        const int upper = height() - lower;
+        const int left = width() / 2;
+        const QRect places[] = {{0, 0, left, upper},
+                                {},
+                                {},
+                                {left, 0, width() - left, upper},
+                                {0, upper, left, lower},
+                                {left, upper, width() - left, lower}};
+        return places[cell];
+    }
+
     const auto corner = [this](int column, int row) {
         return QPoint(width() * column / gridColumns, height() * row / gridRows);
     };
+    const int column = cell % gridColumns;
+    const int row = cell / gridColumns;
+    return {corner(column, row), corner(column + 1, row + 1) - QPoint(1, 1)};
+}
+
+void PaneGrid::arrange()
+{
     for (int at = 0; at < m_cells.size(); ++at) {
         QWidget *cell = m_cells[at];
-        const int column = at % gridColumns;
-        const int row = at / gridColumns;
-        const QRect place(corner(column, row), corner(column + 1, row + 1) - QPoint(1, 1));
-        cell->setGeometry(cell == m_maximized ? rect() : place);
-        cell->setVisible(!m_maximized || cell == m_maximized);
+        const QRect place = cell == m_maximized ? rect() : placeOf(at);
+        if (!place.isNull())
+            cell->setGeometry(place);
+        cell->setVisible(m_maximized ? cell == m_maximized : !place.isNull());
     }
 }
 

@@ -242,7 +242,10 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
         if (range.path.component > 1
             && (type == QLatin1String("CX") || type == QLatin1String("CK")))
             continue;
-        const QString written = QString::fromUtf8(start.mid(range.start, range.end - range.start));
+        const QByteArray bytes = start.mid(range.start, range.end - range.start);
+        const QString written = QString::fromUtf8(bytes);
+        if (!bytes.isValidUtf8() && !known.contains(written)) // Encoding would not restore them.
+            m_utf8 += bytes;
         // Senders use '&' between subcomponents even if the header does not declare it. In XML, a
         // value can span lines, whose endings differ between the content and the display.
         const QString whole = kind == TextKind::Xml ? authoring::plainXmlText(written) : written;

@@ -354,6 +354,10 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
             stage.earlier = connector->encoded;
         else if (key.type == ContentType::Encoded && source)
             stage.earlier = source->raw;
+        if (key.type == ContentType::Sent)
+            stage.time = connector->sendDate;
+        else if (key == StageKey())
+            stage.time = message.receivedDate;
         if (config)
             stage.dataType = dataTypeOf(*connector, *config, key.type);
         return stage;

@@ -36,19 +36,33 @@ private Q_SLOTS:
         hl7("trailing empty fields", "PID|1||7^^~||Doe|||\r", "PID|1||7||Doe^&", "");
         hl7("new component", "PID|1||7\r", "PID|1||7^^^H\r", "PID-3.4:>H");
         hl7("repeats", "OBX|1\rOBX|2|a~b\r", "OBX|1\rOBX|2|a\r", "OBX[2]-2[2]:b>");
-        hl7("removed segment", "NK1|1|Kin\rPV1|1\r", "PV1|1\r", "NK1-1:1> NK1-2:Kin>");
-        hl7("empty segment", "PV1|1\r", "NTE||\rPV1|1\r", "NTE:>NTE");
-        hl7("order", "PID|1\rPV1|1\r", "PV1|1\rPID|1\r", "(order):PID-1>PV1-1");
+        hl7("removed segment", "NK1|1|Kin\rPV1|1\r", "PV1|1\r", "NK1:NK1|1|Kin>");
+        hl7("empty segment", "PV1|1\r", "NTE||\rPV1|1\r", "NTE:>NTE||");
+        hl7("order", "PID|1\rPV1|1\r", "PV1|1\rPID|1\r",
+            "(order):PID at position 2>PID at position 3");
+        hl7("renumbered", "OBX|1|a\rOBX|2|b\rOBX|3|c\r", "OBX|1|b\rOBX|2|c\r",
+            "OBX:OBX|1|a> OBX[*]-1:2, 3>1, 2");
+        hl7("removed, and the rest changed", "OBX||Na|140|x\rOBX||K|4|x\r", "OBX||K|4|y\r",
+            "OBX:OBX||Na|140|x> OBX-4:x>y");
+        hl7("order of repetitions", "PID|||a~b~c\r", "PID|||b~c~a\r",
+            "PID-3[*]/(order):PID-3 at position 1>PID-3[3] at position 3");
+        hl7("empty repetition", "PID|||~a\r", "PID|||a\r", "PID-3:(empty)>");
+        hl7("new IDs stay fields", "ZID|a|b\rZID|c|d\r", "ZID|a|b\rZID|e|f\r",
+            "ZID[2]-1:c>e ZID[2]-2:d>f");
+        row("blank row", "DELIMITED", "a\n\nb\n", "a\nb\n\n", "row[2]:(empty)>");
+        row("equal items", "JSON", "[0,0,0,0,0]", "[0,1,0,1,0]", "[1]:0>1 [3]:0>1");
+        row("array or object", "JSON", R"({"a":[]})", R"({"a":{}})", "a:>{} a:[]>");
+        row("X12 component", "EDI/X12", "SV1*HC:1~", "SV1*HC:2~", "SV1/SV1.01/SV1.01.2:1>2");
         hl7("not a segment", "PID|1\r", "PID|1\rundefined\r", "(text):>undefined");
         row("line ends", "HL7V2", "MSH|^~\\&|A\rPID|1", "MSH|^~\\&|A\nPID|1", "(line ends):CR>LF");
         row("other format", "", "<a/>", "{}", ":<a/>>{}");
         row("XML layout", "XML", "<a x='1' y='2'><b>1</b></a>",
             "<a y=\"2\" x=\"1\">\n  <b>&#49;</b>\n</a>", "");
         row("XML values", "XML", "<a><b>1</b><b u='x'>2</b></a>", "<a><b>1</b><b u='y'>3</b></a>",
-            "a/b[2]:2>3 a/b[2]/@u:x>y");
+            "a/b[2]/@u:x>y a/b[2]:2>3");
         row("XML empty element", "XML", "<a><b>1</b></a>", "<a><b>1</b><c/></a>", "a/c:><c/>");
         row("XML order", "XML", "<a><b>1</b><c>2</c></a>", "<a><c>2</c><b>1</b></a>",
-            "(order):a/b>a/c");
+            "(order):a/b at position 1>a/b at position 2");
         row("malformed XML", "XML", "<a>1</a>", "<a>1", ":<a>1</a>><a>1");
         row("JSON layout", "JSON", R"({"a":"\u0041","b":[1]})", R"({ "b": [ 1 ], "a": "A" })", "");
         row("JSON values", "JSON", R"({"n":[{"f":"x"}],"id":5,"e":[]})",
@@ -57,7 +71,7 @@ private Q_SLOTS:
         row("X12", "EDI/X12", "ST*837*1~NM1*IL*1*DOE**~", "ST*837*1~NM1*IL*1*ROE~",
             "NM1/NM1.03:DOE>ROE");
         row("lines", "RAW", "a\nb\n", "a\nc\n", "line 2:b>c");
-        row("more lines", "RAW", "a", "a\nb", ":a>a\nb");
+        row("more lines", "RAW", "a", "a\nb", "line 2:>b");
         row("last line end", "RAW", "a\n", "a", ":a\n>a");
         row("binary", "RAW", "\xff", "\xfe", ":\ufffd>\ufffd");
     }
@@ -75,6 +89,31 @@ private Q_SLOTS:
         QTEST(found.join(u' '), "expected");
     }
 
+    void saysWhenItGivesUp()
+    {
+        QByteArray rising, falling;
+        for (int number = 0; number < 3000; ++number) {
+            rising += QByteArray::number(number) + '\n';
+            falling.prepend(QByteArray::number(number) + '\n');
+        }
+        QCOMPARE(authoring::compareContents(rising, falling, {}).front().field, u"(pairing)"_s);
+    }
+
+    void pairsLongListsWithoutRareValues()
+    {
+        QByteArray before = "MSH|^~\\&\r";
+        QByteArray after = before;
+        for (int number = 0; number < 1000; ++number) {
+            const QByteArray start = "OBX||" + QByteArray::number(number % 7);
+            before += start + "|mv\r";
+            if (number != 500)
+                after += start + "|uV\r";
+        }
+        const auto found = authoring::compareContents(before, after, {});
+        QCOMPARE(found.size(), 1000u);
+        QCOMPARE(found[500].field, u"OBX[501]"_s);
+    }
+
     void matchesRules_data()
     {
         QTest::addColumn<QString>("field");
@@ -89,6 +128,10 @@ private Q_SLOTS:
         row("OBX-5", "OBX[2]-5", false);
         row("OBX[*]-5", "OBX[2]-5", true);
         row("OBX[*]-5", "OBX-5", true);
+        row("OBX[*]-1", "OBX[*]-1", true);
+        row("OBX-1", "OBX[*]-1", false);
+        row("PID-3", "PID-3[*]/(order)", true);
+        row("(order)", "PID-3[*]/(order)", false);
         row("Z*", "ZPI-1", true);
         row("d1/encoded/MSH-7", "MSH-7", true);
         row("d2/encoded/MSH-7", "MSH-7", false);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the Messages page in the main window: its room, its list, and the steps behind changes.
+#include "engine/authoring/documents.h"
+#include "engine/authoring/mapping/steps.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
@@ -176,7 +178,7 @@ private Q_SLOTS:
         // The replay gives PV1-2 another value, so it proves nothing about that field.
         const QStringList first{u"MSH-3: Source step 1, line 2; Step 1, line 1"_s,
                                 u"PID-5.1: Source step 1, line 1"_s, u"PV1-2: Transformer"_s};
-        const QStringList last{u"ZID-1: Step 3, line 1"_s, u"NTE-1: Step 3"_s, u"NTE-3: Step 3"_s};
+        const QStringList last{u"NTE: Step 3, line 1"_s, u"ZID: Step 3, line 1"_s};
         QCOMPARE(changes(browser), first + units + last);
         QCOMPARE(browser->table()->model()->rowCount(), 1); // The replay has stored nothing.
 
@@ -190,15 +192,110 @@ private Q_SLOTS:
         QCOMPARE(opened.at<StepPlace>()->step, u"2"_s);
     }
 
-    void changedChannelNamesNoStep()
+    void changedChannelReplaysTheOwnRevision()
     {
         start({upperCaseUnits});
         send(resultMessage(1));
         m_window->import(channelWith(m_folder.path(), {"var first;", upperCaseUnits}));
         QVERIFY(await(m_window->engine().deployment().apply(ChannelAction::Deploy, m_id)));
-        QCOMPARE(changes(open(targetForMessages(m_id))),
-                 (QStringList{u"MSH-3: Source transformer"_s, u"PID-5.1: Source transformer"_s,
-                              u"OBX-6: Transformer"_s}));
+        const QStringList rows = changes(open(targetForMessages(m_id)));
+        QCOMPARE(rows.first(), u"MSH-3: Source step 1, line 2"_s);
+        QVERIFY2(rows.last().startsWith(u"OBX-6: Step 1, line 2 of revision "_s),
+                 qPrintable(rows.last()));
+    }
+
+    void rawAndSentHaveRoom_data() { stagesHaveRoom_data(); }
+
+    void rawAndSentHaveRoom()
+    {
+        QFETCH(QSize, size);
+        QFETCH(QString, language);
+        start({"msg.OBX[3]['OBX.6']['OBX.6.1'] = 'MMOL';",
+               "// Not for the EHR.\ndelete msg.OBX[1];",
+               "createSegment('ZSR', msg);\nmsg.ZSR['ZSR.2']['ZSR.2.1'] = 'LAB';"},
+              size, language);
+        QByteArray content = resultMessage(0);
+        int number = 0;
+        for (const char *result :
+             {"2345-7^Glucose||5.4", "0000-0^Internal check||1", "2951-2^Sodium||140",
+              "2823-3^Potassium||4.3", "2075-0^Chloride||101.6", "3094-0^Urea||5.2"})
+            content += "OBX|" + QByteArray::number(++number) + "|NM|" + result + "|mmol/L|||||F\r";
+        send(content, 2);
+        const MessageBrowser *browser = open(targetForMessages(m_id));
+        if (language == u"en")
+            QCOMPARE(changes(browser).mid(2),
+                     (QStringList{u"OBX[2],: Step 2, line 2"_s, u"OBX[3]-6: Step 1, line 1"_s,
+                                  u"ZSR: Step 3, line 1"_s}));
+
+        Message refused = *browser->panes()->message();
+        refused.connectorMessages[1].status = MessageStatus::Error;
+        refused.connectorMessages[1].response = {
+            MessageStatus::Error,
+            "MSH|^~\\&|EHR\rMSA|AE|M7512|Unknown unit\rERR||OBX^3^6|103|E",
+            {},
+            {}};
+        browser->panes()->setMessage(refused);
+        keepScreen(**m_window, u"five-stages-"_s + QLatin1String(QTest::currentDataTag()));
+        browser->panes()->setView(PaneGrid::View::RawAndSent);
+        QVERIFY(waitForIdle());
+        keepScreen(**m_window, u"raw-and-sent-"_s + QLatin1String(QTest::currentDataTag()));
+        for (const int pane : {1, 4}) {
+            const ContentText *text = browser->panes()->pane(pane)->text();
+            const QTextDocument *document = text->document();
+            const double pitch =
+                document->documentLayout()->blockBoundingRect(document->firstBlock()).height();
+            const int lines = int((text->viewport()->height() - document->documentMargin())
+                                  / pitch);
+            qInfo("Pane %d: %d lines", pane, lines);
+            QVERIFY(lines >= 14);
+        }
+        browser->panes()->setView(PaneGrid::View::FiveStages);
+    }
+
+    void mappingRowsNameTheirSources()
+    {
+        using namespace authoring::mapping;
+        start({});
+        PropertyTree channel = *authoring::readElement(channelWith(m_folder.path(), {}));
+        PropertyTree &transformer = *channel.find("destinationConnectors/connector/transformer");
+        transformer.set("outboundDataType", "JSON");
+        *transformer.child("outboundProperties") = *authoring::readElement(
+            "<outboundProperties "
+            "class='com.mirth.connect.plugins.datatypes.json.JSONDataTypeProperties'/>");
+        std::erase_if(transformer.children,
+                      [](const PropertyTree &each) { return each.name == "outboundTemplate"; });
+        transformer.children.push_back(
+            *authoring::readElement("<outboundTemplate encoding='base64'>e30=</outboundTemplate>"));
+
+        const auto field = [](const PathPart &segment, const QString &name) {
+            return Source{Source::Kind::Field, {segment, {name}, {name + u".1"_s}}};
+        };
+        const PathPart obx{u"OBX"_s, PathPart::current};
+        const PathPart item{u"results"_s, PathPart::current};
+        Table table = readTable(transformer);
+        table.rows = {
+            {Assignment{{{u"order"_s}}, {field({u"OBR"_s}, u"OBR.2"_s)}}},
+            {Assignment{{{u"status"_s}}, {{Source::Kind::Constant, {}, u"F"_s}}}},
+            {Assignment{{{u"family"_s}}, {field({u"PID"_s}, u"PID.5"_s)}}},
+            {Loop{{obx}, {item}}, {{Assignment{{item, {u"value"_s}}, {field(obx, u"OBX.5"_s)}}}}}};
+        QVERIFY(writeTable(transformer, table));
+        m_window->import(writeProperties(channel));
+        QVERIFY(await(m_window->engine().deployment().apply(ChannelAction::Deploy, m_id)));
+        send(resultMessage(2));
+
+        MessagePanes *panes = open(targetForMessages(m_id))->panes();
+        QStringList origins;
+        for (const ChangedField &change : panes->details()->changes()->changes().fields)
+            origins += change.origin;
+        // The source has changed the name before the row reads it.
+        QCOMPARE(origins.join(u';'),
+                 u";From OBR-2;Constant;;From OBX-5;From OBX[2]-5"_s);
+
+        const int position = int(panes->pane(4)->text()->content().text.lastIndexOf(u"5.4"));
+        panes->pane(4)->text()->showRange(position, position);
+        keepScreen(**m_window, u"mapped-origin"_s);
+        QVERIFY(panes->statusText().contains(u"Mapped from OBX[2]-5"_s));
+        QCOMPARE(panes->pane(1)->text()->marks().size(), 1u);
     }
 
     void listCountAndPanesAgree_data()

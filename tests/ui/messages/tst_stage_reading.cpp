@@ -194,7 +194,7 @@ private Q_SLOTS:
         m_panes->setMessage(changed({before, u"HL7V2"_s}, {before + "ZZZ|new\r", u"HL7V2"_s}));
         QVERIFY(waitForIdle());
         QVERIFY(shows(1, u"v99v"_s) && shows(4, u"new"_s));
-        QCOMPARE(changes(), QStringList{u"ZZZ-1||new|Transformer"_s});
+        QCOMPARE(changes(), QStringList{u"ZZZ||Added|Transformer"_s});
     }
 
     void x12()

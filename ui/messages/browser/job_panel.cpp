@@ -299,7 +299,7 @@ void JobPanel::addReprocess()
     if (m_job == Job::Resend) {
         addResendChoices();
     } else {
-        m_runsScripts = new QCheckBox(tr("Run the scripts again"));
+        m_runsScripts = new QCheckBox(tr("Always run all scripts again"));
         m_runsScripts->setObjectName(u"runScripts"_s);
         m_runsScripts->setToolTip(tr("Makes the content anew, even where the stored one could be "
                                      "sent. Use it after a change to data that scripts read."));

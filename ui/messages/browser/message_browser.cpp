@@ -184,8 +184,9 @@ void MessageBrowser::addScopeWidget(QWidget *widget)
     m_searchBar->prependWidget(widget);
 }
 
-void MessageBrowser::setPreviewService(PreviewService &service)
+void MessageBrowser::setPreviewService(PreviewService &service, HistoryService &history)
 {
+    m_panes->details()->changes()->setHistory(history);
     m_panes->details()->changes()->setReplay(
         [this,
          &service](const Message &message,

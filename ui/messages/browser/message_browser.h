@@ -3,6 +3,7 @@
 
 #include "engine/api/channel_service.h"
 #include "engine/api/deployment_service.h"
+#include "engine/api/history_service.h"
 #include "engine/api/message_service.h"
 #include "engine/api/preview_service.h"
 #include "engine/base/ids.h"
@@ -68,7 +69,7 @@ public:
     /// Puts `widget` in front of the filter, and takes ownership of it.
     void addScopeWidget(QWidget *widget);
     /// Lets the table of changes name steps, by replaying messages. `service` must outlive this.
-    void setPreviewService(PreviewService &service);
+    void setPreviewService(PreviewService &service, HistoryService &history);
     /// Sets the key that encrypts the saved searches. There are none without it.
     void setSearchKey(const SecretKey &key);
     View view() const;

@@ -1,0 +1,312 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests what ties the panes together: aligned marks, Raw and Sent, origins, and where they open.
+#include "engine/model/code_template.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/panes_fixture.h"
+#include "ui/viewer/changes_page.h"
+#include "ui/viewer/message_details.h"
+#include "ui/viewer/named_places.h"
+#include "ui/viewer/value_origins.h"
+
+#include <QLabel>
+#include <QScrollBar>
+
+namespace tst_linked_panes {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+const QByteArray check = "OBX|2|NM|0^Check||1|x\r";
+const QByteArray results = raw + "OBX|1|NM|G^Glucose||5.4|mmol\r" + check
+    + "OBX|3|NM|K^Potassium||4.3|mmol\rOBX|4|NM|C^Chloride||101.6|mmol\r";
+const QByteArray edited = QByteArray(results).replace(check, "").replace("4.3|mmol", "4.3|MMOL")
+    + "ZSR|1|LAB";
+
+Message sent(const QByteArray &before, const QByteArray &after)
+{
+    Message result = message();
+    result.connectorMessages[0].raw = result.connectorMessages[0].encoded = Content{before, {}};
+    result.connectorMessages[0].transformed.reset();
+    result.connectorMessages[2].encoded = Content{after, {}};
+    result.connectorMessages[2].sent = Content{sentXml(after), {}};
+    return result;
+}
+
+QByteArray longResult()
+{
+    QByteArray all = raw;
+    for (int number = 1; number < 100; ++number)
+        all += QByteArray("OBX|#|NM|c#||v#v|u#u\r").replace('#', QByteArray::number(number));
+    return all;
+}
+
+class tst_LinkedPanes : public PanesFixture
+{
+    Q_OBJECT
+
+    ContentText *text(int pane) const { return m_panes->pane(pane)->text(); }
+
+    void click(int pane, const QString &value) const
+    {
+        const int position = int(text(pane)->content().text.indexOf(value)) + 1;
+        text(pane)->showRange(position, position);
+    }
+
+    QString marked(int pane) const
+    {
+        QStringList values;
+        for (const TextRange &range : text(pane)->marks())
+            values += text(pane)->content().text.mid(range.start, range.end - range.start);
+        return values.join(u' ');
+    }
+
+    QRect placeOf(int pane, const QString &value) const
+    {
+        return text(pane)->cursorRect(text(pane)->document()->find(value));
+    }
+    bool shows(int pane, const QString &value) const
+    {
+        return text(pane)->viewport()->rect().contains(placeOf(pane, value));
+    }
+
+    QString changes() const
+    {
+        QStringList rows;
+        for (const ChangedField &field : m_panes->details()->changes()->changes().fields)
+            rows += field.name + u':' + field.before + field.origin + u'>' + field.after;
+        return rows.join(u"; "_s);
+    }
+
+private Q_SLOTS:
+    void initTestCase() { begin(u"tst_linked_panes"_s); }
+    void init()
+    {
+        openPanes();
+        m_panes->setDestination(2);
+    }
+
+    void aRemovedSegmentIsOneChange()
+    {
+        m_panes->setMessage(sent(results, edited));
+        QCOMPARE(changes(),
+                 u"OBX[2], Check:>Removed; OBX[2]-6 Units, Potassium:mmol>MMOL; ZSR:>Added"_s);
+        click(1, u"4.3"_s);
+        QCOMPARE(marked(4), u"4.3"_s);
+        click(1, u"Check"_s);
+        QCOMPARE(marked(4), QString());
+        QCOMPARE(text(1)->lineChanges().at(3), LineChange::Removed);
+
+        QTest::keyClick(text(1), Qt::Key_F8);
+        QCOMPARE(marked(1) + marked(4), u"mmolMMOL"_s);
+        QTest::keyClick(text(1), Qt::Key_F8, Qt::ShiftModifier);
+        QCOMPARE(marked(1).toUtf8(), check.trimmed());
+    }
+
+    void linesAreLevel_data()
+    {
+        QTest::addColumn<QByteArray>("before");
+        QTest::addColumn<QByteArray>("after");
+        const auto row = [](const char *name, const QByteArray &before, const QByteArray &after) {
+            QTest::newRow(name) << before << after;
+        };
+        row("HL7", results, edited);
+        row("long", longResult() + "NTE|4.3|a", raw + "NTE|4.3|b\r");
+        row("moved", raw + "NTE|1\rPV1|4.3\rPV2|1", raw + "PV1|4.3\rPV2|1\rNTE|1");
+        row("XML", "<a><b><c>1</c></b><b><c>4.3</c></b></a>", "<a><b><c>4.3</c></b><d/></a>");
+        row("JSON", R"({"a":[{"v":4.3}]})", R"({"z":1,"a":[{"v":1},{"v":4.3}]})");
+        row("text", "a\nb\n4.3", "b\n4.3\nc");
+    }
+
+    void linesAreLevel()
+    {
+        QFETCH(QByteArray, before);
+        QFETCH(QByteArray, after);
+        m_panes->setMessage(sent(before, after));
+        const auto copied = [this](int pane) {
+            return originalText(text(pane)->content(), 0, text(pane)->content().text.size());
+        };
+        const QString both = copied(1) + copied(4);
+        const int lines = text(4)->blockCount();
+
+        QTest::keyClick(text(1), Qt::Key_F4, Qt::ShiftModifier);
+        QVERIFY(!m_panes->pane(2)->isVisible());
+        click(1, u"4.3"_s);
+        QCOMPARE(marked(4), u"4.3"_s);
+        QCOMPARE(placeOf(1, u"4.3"_s).top(), placeOf(4, u"4.3"_s).top());
+        QCOMPARE(text(1)->blockCount(), text(4)->blockCount());
+        QCOMPARE(copied(1) + copied(4), both);
+
+        const QByteArray state = m_panes->saveState();
+        m_panes->focusPane(2);
+        QCOMPARE(text(4)->blockCount(), lines);
+        m_panes->restoreState(state);
+        QCOMPARE(m_panes->view(), PaneGrid::View::RawAndSent);
+    }
+
+    void maskingDoesNotChangeThePairs()
+    {
+        toggleMask();
+        m_panes->setMessage(sent("<a><b>Ann</b><b>Bob</b></a>", "<a><b>Bob</b></a>"));
+        QCOMPARE(text(1)->lineChanges().at(1), LineChange::Removed);
+        QCOMPARE(changes(), u"a/b:•••>Removed"_s);
+    }
+
+    void equalValuesAreCalledThat()
+    {
+        m_panes->setMessage(sent(
+            raw, R"({"name":[{"family":"Testfamily"}],"at":"2026-03-02T10:14:58Z","id":"MSG42"})"));
+        QVERIFY(changes().contains(u"at:Equal to MSH-7"_s));
+        click(4, u"family"_s);
+        QCOMPARE(marked(1), u"TESTFAMILY"_s);
+        QVERIFY(
+            m_panes->statusText().startsWith(u"name[0]/family · Equal value in Raw: PID-5.1"_s));
+
+        toggleMask();
+        QVERIFY(!changes().contains(u"MSH-10"_s)); // It is visible, and "id" is not.
+        click(4, u"\"id"_s);
+        QCOMPARE(marked(1), QString());
+    }
+
+    void anAttributeIsAField()
+    {
+        m_panes->setMessage(sent("<a z='>' b=\"old\"><c/></a>", "<a b='new' z='>'><c/></a>"));
+        click(1, u"old"_s);
+        QCOMPARE(m_panes->fieldText() + marked(4), u"a/@bnew"_s);
+    }
+
+    void aLoopGivesTheExactSource()
+    {
+        using namespace authoring::mapping;
+        const PathPart obx{u"OBX"_s, PathPart::current};
+        const PathPart item{u"r"_s, PathPart::current};
+        const auto field = [&](const QString &name) {
+            return Source{Source::Kind::Field, {obx, {name}, {name + u".1"_s}}};
+        };
+        const Row loop{
+            Loop{
+                {obx}, {item}, {}, Condition{field(u"OBX.3"_s), Condition::Test::NoneOf, {u"0"_s}}},
+            {Row{Assignment{{item, {u"u"_s}}, {field(u"OBX.6"_s)}}}}};
+        const NamedFields input(results, TextKind::Hl7);
+        const NamedFields output(QByteArray(R"({"r":[{"u":"mmol"},{"u":"mmol"},{"u":"mmol"}]})"),
+                                 TextKind::Json);
+        std::vector<int> written;
+        for (const NamedFields::Field &each : output.all())
+            written.push_back(output.structure().partOf(each));
+
+        auto sources = mappedSources({{Format::Kind::Hl7}, {Format::Kind::Json}}, loop, input,
+                                     output, written);
+        QCOMPARE(shownPartNames(input, sources[written[1]], nullptr), u"OBX[3]-6"_s);
+    }
+
+    void responsesNamePlaces_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        QTest::addColumn<QByteArray>("response");
+        const auto row = [](const char *place, const QByteArray &content,
+                            const QByteArray &response) {
+            QTest::newRow(place) << content << response;
+        };
+        const auto outcome = [](const QByteArray &path) {
+            return QByteArray("{\"issue\":[{\"expression\":[\"" + path + "\"]}]}");
+        };
+        const QByteArray bundle =
+            R"({"entry":[{"resource":{"id":1,"a":2}},{"resource":{"id":2,"valueQuantity":{"value":1,"unit":"x"}}}]})";
+        const QByteArray isa = "ISA*00*          *00*          *ZZ*SENDER         *ZZ*RECEIVER     "
+                               "  *260302*0941*^*00501*000000001*0*P*:~";
+        row("OBX[3]-6", results, ack + "ERR||PID^1^3||W\rERR||OBX^3^6||E");
+        row("PID-5", results, ack + "ERR|PID^1^5^101&Missing");
+        row("PID", results, ack + "ERR||PID^1^19");
+        row("PID-3.4", results, "MSH|^~\\&\rMSA|AE|1|Bad PID-3.4");
+        row("none", results, "MSH|^~\\&\rMSA|AE|1|Bad OBX-5");
+        row("entry[1]/resource/valueQuantity/unit", bundle,
+            outcome("Bundle.entry[1].resource/*Observation/2*/.value.ofType(Quantity).unit"));
+        row("entry[0]/resource", bundle, outcome("Bundle.entry[0].resource.status"));
+        row("entry[1]/resource/id", bundle,
+            R"({"errors":[{"source":{"pointer":"/entry/1/resource/id"}}]})");
+        row("Patient/name[2]/@use", "<Patient><name/><name use='x'/></Patient>",
+            "<O><issue><location value='/f:Patient/f:name[2]'/></issue></O>");
+        row("NM1[2]-2", isa + "ST*837*1~NM1*a*b~ST*837*2~NM1*c*d~",
+            isa + "AK2*837*2~IK3*NM1*2~IK4*2~");
+    }
+
+    void responsesNamePlaces()
+    {
+        QFETCH(QByteArray, content);
+        QFETCH(QByteArray, response);
+        const auto fieldsOf = [](const QByteArray &bytes) {
+            return NamedFields(bytes, formatOf({bytes, {}}, {}, ContentType::Raw));
+        };
+        const NamedFields fields = fieldsOf(content);
+        const auto place = refusedPlace(fieldsOf(response), fields);
+        QCOMPARE(place ? fields.structure().nameOf(place->part) : u"none"_s,
+                 QLatin1String(QTest::currentDataTag()));
+    }
+
+    void opensAtTheRefusedField()
+    {
+        Message refused = sent(longResult(), longResult().replace("OBX|2|NM|c2||v2v|u2u\r", ""));
+        refused.connectorMessages[2].response->message = ack + "ERR||OBX^80^6";
+        m_panes->setMessage(refused);
+        QVERIFY(waitForIdle());
+        for (const int pane : {1, 3, 4})
+            QVERIFY(marked(pane) == u"u81u" && shows(pane, u"u81u"_s));
+        QCOMPARE(text(4)->note(), u"Refused: Unknown patient"_s);
+
+        toggleMask();
+        QCOMPARE(text(4)->note(), u"Refused"_s);
+        m_panes->setMessage(sent(longResult(), longResult()));
+        QVERIFY(marked(1).isEmpty() && text(4)->note().isEmpty());
+    }
+
+    void opensAtTheTestedField()
+    {
+        ChannelConfig config = channel();
+        config.source.filter.rules.emplace_back().properties.set(
+            "field", "msg['OBX'][69]['OBX.5']['OBX.5.1'].toString()");
+        m_panes->setChannel(config);
+        Message filtered = sent(longResult(), {});
+        filtered.connectorMessages.resize(1);
+        filtered.connectorMessages[0].filteredBy = {{{}, SourceLocation::Kind::Rule}};
+        m_panes->setMessage(filtered);
+        QVERIFY(waitForIdle() && marked(1) == u"v70v" && shows(1, u"v70v"_s));
+    }
+
+    void opensAtTheHitInAllPanes()
+    {
+        m_panes->setSearch(searchFor(u"v60v"_s));
+        m_panes->setMessage(
+            sent(longResult(), longResult().replace("v60v", "new").replace("ADT", "X")));
+        QVERIFY(waitForIdle() && shows(1, u"v60v"_s) && shows(4, u"new"_s));
+    }
+
+    void oddCharactersAreShown()
+    {
+        m_panes->setMessage(
+            sent(raw + "NTE|M\xfcller|x\u200by\x01", raw + "NTE|Müller|x\u200by\x01"));
+        QCOMPARE(m_panes->pane(1)->view(), ContentPane::View::Text);
+        QVERIFY(text(1)->toPlainText().endsWith(u"M\ufffdller|x·y␁"_s));
+        QCOMPARE(m_panes->details()->changes()->changes().count, 1u);
+        click(1, u"x\u200b"_s);
+        QVERIFY(m_panes->statusText().contains(u"U+200B"_s));
+    }
+
+    void sentHasItsTime()
+    {
+        Message late = message();
+        late.connectorMessages[2].sendDate =
+            QDateTime({2020, 3, 2}, {0, 11, 5}).toMSecsSinceEpoch();
+        m_panes->setMessage(late);
+        QVERIFY(m_panes->pane(4)
+                    ->findChild<QLabel *>(u"stageOwner"_s)
+                    ->text()
+                    .contains(u"03-02 00:11"_s));
+    }
+};
+
+MILLRACE_GUI_TEST(tst_LinkedPanes)
+
+} // namespace tst_linked_panes
+
+#include "tst_linked_panes.moc"
