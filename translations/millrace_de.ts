@@ -17818,6 +17818,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>While the debugger runs, the message is among its values.</source>
         <translation>Solange der Debugger läuft, steht die Nachricht bei seinen Werten.</translation>
     </message>
+    <message>
+        <source>The message is not %1.</source>
+        <translation>Die Nachricht ist nicht %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SampleSet</name>

@@ -89,6 +89,7 @@ bool PreviewBar::offerFormat(PreviewSession &session)
                          }});
     }
     setDismissable(true);
+    setRole(Role::Content); // The warning of the tree about the same sample must not cover it.
     present(session, Kind::Info, tr("The sample looks like %1.").arg(sampleFormatText(*format)), {},
             std::move(links));
     return true;
@@ -106,6 +107,7 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
         dismiss();
         return;
     }
+    setRole(Role::Banner);
     // Only the question about a blocked call can be left unanswered.
     setDismissable(false);
     if (session->obstacle() == Untrusted) {

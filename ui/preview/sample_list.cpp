@@ -9,6 +9,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/small_rows.h"
 
 #include <QBoxLayout>
 #include <QClipboard>
@@ -57,6 +58,7 @@ SampleList::SampleList(PreviewSession &session, QWidget *anchor)
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setRootIsDecorated(false);
     m_table->setUniformRowHeights(true);
+    m_table->setItemDelegate(new SmallRowDelegate(m_table));
     m_table->setAllColumnsShowFocus(true);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->header()->setStretchLastSection(false);
@@ -187,6 +189,7 @@ void SampleList::refresh()
     if (firstHeading - m_rows.begin() != std::ssize(set.entries()))
         m_table->clear(); // The selection would move to another sample.
 
+    const size_t rowsBefore = m_rows.size();
     m_rows.clear();
     for (const SampleEntry &entry : set.entries())
         addRow(entry, edited);
@@ -208,6 +211,9 @@ void SampleList::refresh()
     m_notice->setText(set.notice());
     m_notice->setVisible(!m_notice->text().isEmpty());
     place();
+    // Below twenty samples, what the variations find would be out of sight.
+    if (set.variations() && rowsBefore > 0 && m_rows.size() > rowsBefore)
+        m_table->scrollToBottom();
 }
 
 // Stays within the window, on the side of the anchor that has more room.

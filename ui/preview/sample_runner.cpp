@@ -145,8 +145,10 @@ QString SampleEntry::resultText(const ChannelConfig &channel) const
     ScriptPosition position = problem.position;
     if (position.location.kind != SourceLocation::Kind::CodeTemplate)
         position.location.name.clear();
-    if (problem.kind == authoring::SampleProblem::Kind::Filtered)
+    if (problem.kind == authoring::SampleProblem::Kind::Filtered) {
+        position.location.line = 0;
         return tr("Filtered by %1").arg(positionText(channel, position));
+    }
     return position == ScriptPosition() ? text
                                         : QString(positionText(channel, position) + u": "_s + text);
 }

@@ -145,14 +145,17 @@ private:
                 {{tr("Show the failure"), answer(m_showFirst)},
                  {tr("Deploy anyway"), answer(m_deploy)},
                  {tr("Cancel"), answer({})}});
+        m_bar->setFocus(Qt::OtherFocusReason);
         // The question may quote a message, and would outlast turning Mask on.
         onMaskChanged(this, [this] { end(); });
     }
 
     std::function<void()> answer(const std::function<void()> &action)
     {
-        return [self = QPointer(this), action] {
+        return [self = QPointer(this), focused = QPointer(QApplication::focusWidget()), action] {
             const std::function<void()> next = action; // Closing the bar destroys this function.
+            if (focused)
+                focused->setFocus(Qt::OtherFocusReason);
             if (self)
                 self->end();
             if (next)

@@ -623,7 +623,15 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
 {
     const PreviewMask mask(isMaskOn(),
                            nullptr); // A parser's error may quote the message.
-    if (!tree.error.isEmpty())
+    const auto format = tree.error.isEmpty() || m_side == TemplateSide::Outbound
+            || !m_commands->transformer()
+        ? std::nullopt
+        : authoring::guessSampleFormat(m_shownContent);
+    if (format && format->dataType != m_commands->dataType().name)
+        m_treeWarning->show(
+            MessageBar::Kind::Warning, {},
+            tr("The message is not %1.").arg(dataTypeLabel(m_commands->dataType().name)));
+    else if (!tree.error.isEmpty())
         m_treeWarning->show(MessageBar::Kind::Warning, tr("The message is malformed."),
                             mask.sentence(tree.error));
     else if (tree.isCut)
