@@ -9,6 +9,7 @@
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/script_splitter.h"
 #include "engine/channel/spi/decoded_text.h"
+#include "engine/datatype/delimited/delimited_batch.h"
 #include "engine/events/event_bus.h"
 #include "engine/text/byte_order_mark.h"
 
@@ -50,6 +51,22 @@ public:
         if (error.code == ErrorCode::Timeout) // Sources would try that again and again.
             error.code = ErrorCode::Exhausted;
         return error;
+    }
+
+    // Gives the message that next() has returned last what the header of its batch means for it.
+    void applyHeader(RawMessage &message) const
+    {
+        const auto *delimited = dynamic_cast<const DelimitedSplitter *>(m_splitter.get());
+        if (!delimited)
+            return;
+
+        const HeaderVerdict &verdict = delimited->verdict();
+        if (!verdict.error.isEmpty())
+            message.error = verdict.error;
+        else if (!verdict.warning.isEmpty())
+            message.warnings += verdict.warning;
+        if (verdict.columns > 0) // A mapping table warns of rows that are wider than their header.
+            message.sourceMap.insert(u"batchColumns"_s, qint32(verdict.columns));
     }
 
 private:
@@ -249,6 +266,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         return {};
     };
     QStringList ofInput = envelope.warnings;
+    const QString errorOfInput = envelope.error;
     std::deque<RawMessage> held;
     qint64 heldBytes = 0;
     unstored.warnings.clear(); // The skipped messages have theirs.
@@ -257,13 +275,17 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     while (content && *content) {
         envelope.warnings = ofInput + std::exchange(unstored.warnings, {});
         ofInput.removeIf(isRoutingWarning); // A failed call is counted once.
+        envelope.error = errorOfInput;
+        splitter.applyHeader(envelope);
         auto following = splitter.next();
         if (!following || !*following) // That run has no message of its own.
             envelope.warnings += unstored.warnings;
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
-        if (place.isLast && options.errorAtEnd)
-            envelope.error = options.errorAtEnd();
+        if (place.isLast && options.errorAtEnd) {
+            if (const QString error = options.errorAtEnd(); !error.isEmpty())
+                envelope.error = error;
+        }
         envelope.content = std::move(**content);
         if (options.charset)
             envelope.warnings += decodingWarnings(envelope.content, *options.charset);

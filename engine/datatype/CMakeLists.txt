@@ -25,6 +25,7 @@ millrace_add_module(millrace_datatype
         data_type_registry.cpp
         delimited/delimited_batch.cpp
         delimited/delimited_data_type.cpp
+        delimited/delimited_header.cpp
         delimited/delimited_properties.cpp
         delimited/delimited_reader.cpp
         delimited/delimited_writer.cpp

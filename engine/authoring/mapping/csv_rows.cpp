@@ -3,8 +3,7 @@
 
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
-
-#include <QRegularExpression>
+#include "engine/datatype/delimited/delimited_header.h"
 
 namespace millrace::authoring::mapping {
 
@@ -12,11 +11,9 @@ namespace {
 
 QStringList columnNamesFor(const QStringList &titles)
 {
-    // This is the rule of OIE's editor.
-    static const QRegularExpression forbidden(uR"([^A-Za-z0-9_.-]|^(?=[^A-Za-z_]))"_s);
     QStringList names;
     for (const QString &title : titles) {
-        const QString name = QString(title).replace(forbidden, u"_"_s);
+        const QString name = columnNameFor(title);
         names << (name.isEmpty() || names.contains(name) ? u"column%1"_s.arg(names.size() + 1)
                                                          : name);
     }
@@ -58,8 +55,10 @@ Result<void> takeSingleRows(PropertyTree &connector, const QStringList &titles)
         names.clear();
         for (const QString &name : std::as_const(table.inbound.columnNames))
             names.push_back({"string", {}, name.toUtf8(), {}});
-        if (arrival == Arrival::Split)
+        if (arrival == Arrival::Split) {
             transformer.set("inboundProperties/batchProperties/batchSkipRecords", "1");
+            recordHeader(*transformer.child("inboundProperties"), titles);
+        }
     }
     return writeTable(transformer, table);
 }

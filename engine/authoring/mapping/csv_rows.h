@@ -15,9 +15,9 @@ namespace millrace::authoring::mapping {
 bool maySplitIntoRows(const PropertyTree &channel, MetaDataId connector);
 
 /// Turns on Process Batch, by record. `titles` are those of the header row, or none if there is no
-/// such row. They become the Column names wherever the rows arrive, with an underscore for what XML
-/// does not allow in a name, and the tables follow. Fails like writeTable(), and changes nothing
-/// then.
+/// such row. Each batch is compared with them. They become the Column names wherever the rows
+/// arrive, with an underscore for what XML does not allow in a name, and the tables follow. Fails
+/// like writeTable(), and changes nothing then.
 Result<void> splitIntoRows(PropertyTree &channel, const QStringList &titles);
 
 } // namespace millrace::authoring::mapping

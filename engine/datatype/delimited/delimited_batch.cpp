@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/datatype/delimited/delimited_header.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 #include "engine/datatype/delimiter.h"
 
@@ -64,6 +65,8 @@ Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QStrin
     DelimitedBatchRule rule;
     rule.reading = std::move(reading);
     rule.headerRecords = properties.number("batchProperties/batchSkipRecords", 0);
+    if (rule.headerRecords == 1)
+        rule.titles = recordedHeader(properties);
     if (splitType == QLatin1String("Record"))
         return rule;
     if (splitType == QLatin1String("Delimiter")) {
@@ -164,10 +167,89 @@ Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekRecord()
     }
 }
 
+// Like peekRecord(), but first consumes blank lines.
+Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekFilledRecord()
+{
+    for (;;) {
+        ASSIGN_OR_RETURN(const BatchRecord record, peekRecord());
+        if (record.length == 0 || !rest().first(record.length).trimmed().isEmpty())
+            return record;
+        m_at += record.length;
+    }
+}
+
+QStringList DelimitedSplitter::cellsOf(const BatchRecord &record) const
+{
+    constexpr qsizetype maxCells =
+        20'000; // No header has more, and a sender must not fill the memory.
+    QStringList cells;
+    DelimitedReader reader(rest().first(record.length), m_rule->reading.format);
+    for (bool continues = true; continues && cells.size() < maxCells;) {
+        QByteArrayView value;
+        continues = reader.nextColumn(value);
+        cells << QString::fromUtf8(value);
+    }
+    return cells;
+}
+
+// Consumes the first record. Returns it if it may have data, and otherwise an empty text.
+Result<QByteArray> DelimitedSplitter::readHeader()
+{
+    ASSIGN_OR_RETURN(const BatchRecord record, peekFilledRecord());
+    const QByteArray line = rest().first(record.length).toByteArray();
+    const QStringList cells = cellsOf(record);
+    const HeaderComparison header(m_rule->titles, cells);
+    m_at += record.length;
+    m_verdict = {header.warning(), {}, cells.size() > m_rule->titles.size() ? cells.size() : 0};
+
+    // With other line endings or an open quote, the whole file is one record that begins with
+    // titles.
+    ASSIGN_OR_RETURN(const BatchRecord following, peekFilledRecord());
+    const bool mayBeWholeFile = following.length == 0
+        && (!header.missing.isEmpty() || header.hasNumber);
+    if (!header.isData() && !mayBeWholeFile)
+        return QByteArray();
+
+    m_verdict.columns = 0;
+    m_verdict.error =
+        u"The first line of the batch is not the expected header. If it is a record, reprocess this message."_s;
+    return line;
+}
+
+// Files that were joined have a header each, and some exports put a caption above theirs.
+Result<void> DelimitedSplitter::skipRepeatedHeaders()
+{
+    const QStringList &titles = m_rule->titles;
+    for (;;) {
+        ASSIGN_OR_RETURN(const BatchRecord record, peekFilledRecord());
+        const QStringList cells = cellsOf(record);
+        if (!titles.contains(cells.front().trimmed(), Qt::CaseInsensitive))
+            return {};
+        const HeaderComparison header(titles, cells);
+        if (header.found < 2 || header.found != cells.size())
+            return {};
+        m_verdict = {header.warning()};
+        m_at += record.length;
+    }
+}
+
 Result<std::optional<QByteArray>> DelimitedSplitter::next()
 {
-    if (!std::exchange(m_headerSkipped, true))
+    const bool isFirst = !std::exchange(m_headerSkipped, true);
+    const bool readsHeader = !m_rule->titles.isEmpty();
+    m_verdict.error.clear();
+    if (isFirst && readsHeader) {
+        ASSIGN_OR_RETURN(const QByteArray line, readHeader());
+        if (m_input.isTooLong(line.size()))
+            return m_input.tooLong();
+        if (!line.isEmpty())
+            return std::optional(line);
+    } else if (isFirst) {
         RETURN_IF_ERROR(skipHeader());
+    }
+    if (readsHeader)
+        RETURN_IF_ERROR(skipRepeatedHeaders());
+
     QByteArray message;
     std::optional<QByteArray> group;
     for (;;) {

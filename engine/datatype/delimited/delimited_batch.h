@@ -14,23 +14,35 @@ struct DelimitedBatchRule
     enum class Kind { Record, Delimiter, GroupingColumn };
     Kind kind = Kind::Record;
     qint64 headerRecords = 0; ///< The number of leading records to drop.
+    QStringList
+        titles; ///< If not empty, the header is compared with these instead of dropped unread.
     QByteArray delimiter; ///< Separates messages.
     bool includesDelimiter = false;
     qsizetype groupingColumn = 0; ///< Zero-based. A missing column counts as empty.
     DelimitedReadOptions reading;
 };
 
+/// What the header of a batch means for one of its messages.
+struct HeaderVerdict
+{
+    QString warning = {};
+    QString error = {}; ///< Set if the message is what stood in place of the header.
+    qsizetype columns = 0; ///< Set if the header has more than were recorded.
+};
+
 /// Splits a batch of delimited records, reading one record ahead.
 ///
-/// Messages keep their original text, except for carriage returns if those are ignored. A header
-/// record ends at the first record delimiter, even within quotes. next() fails with Invalid if a
-/// message exceeds the size limit, or with the source's error. Not thread-safe.
+/// Messages keep their original text, except for carriage returns if those are ignored. An unread
+/// header record ends at the first record delimiter, even within quotes. next() fails with Invalid
+/// if a message exceeds the size limit, or with the source's error. Not thread-safe.
 class DelimitedSplitter final : public BatchSplitter
 {
 public:
     DelimitedSplitter(const SplitterInput &input, std::shared_ptr<const DelimitedBatchRule> rule);
 
     Result<std::optional<QByteArray>> next() override;
+    /// Returns the verdict for the message that next() has returned last.
+    const HeaderVerdict &verdict() const { return m_verdict; }
 
 private:
     struct BatchRecord
@@ -43,7 +55,11 @@ private:
 
     Result<void> readTo(qsizetype size);
     Result<void> skipHeader();
+    Result<QByteArray> readHeader();
     Result<BatchRecord> peekRecord();
+    Result<BatchRecord> peekFilledRecord();
+    Result<void> skipRepeatedHeaders();
+    QStringList cellsOf(const BatchRecord &record) const;
     BatchRecord parseRecord(QByteArrayView text) const;
 
     const SplitterInput m_input;
@@ -51,6 +67,7 @@ private:
     const qsizetype m_lookahead;
     QByteArray m_buffer; ///< Input that has been read from the source.
     qsizetype m_at = 0; ///< The start of the next record in m_buffer.
+    HeaderVerdict m_verdict;
     bool m_headerSkipped = false;
     bool m_ended = false; ///< Whether the source is exhausted.
 };

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Compares the header row of a batch with the one that its channel was made for. Reentrant.
+
+#include "engine/model/property_tree.h"
+
+#include <QStringList>
+
+namespace millrace {
+
+/// Returns the titles that recordHeader() has put into the `properties` of a data type, or none.
+QStringList recordedHeader(const PropertyTree &properties);
+
+/// Records `titles` in a comment of the batch script. OIE keeps that, but refuses unknown elements.
+void recordHeader(PropertyTree &properties, const QStringList &titles);
+
+/// Returns `title` with an underscore for what OIE's editor does not allow in a Column name.
+QString columnNameFor(QString title);
+
+/// How a row differs from the recorded header. Case, quotes, spaces and appended columns do not
+/// count.
+struct HeaderComparison
+{
+    /// A title may also be a result of columnNameFor(). An empty one, or "column3", matches
+    /// anything.
+    HeaderComparison(const QStringList &titles, const QStringList &row);
+
+    /// Returns the warning for the messages below the row, or an empty string. It quotes no cell.
+    QString warning() const;
+    /// Returns whether the row is more likely a record than a header.
+    bool isData() const;
+
+    qsizetype found = 0; ///< The number of titles that the row has in any column.
+    QStringList moved;
+    QStringList missing;
+    bool hasNumber = false; ///< Whether a cell that is no title has digits and no letters.
+};
+
+} // namespace millrace
