@@ -9,6 +9,7 @@
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/datatype/part_order.h"
+#include "engine/model/hidden_steps.h"
 #include "engine/model/live_object.h"
 #include "engine/script/trace/script_trace.h"
 #include "engine/xml/original_value.h"
@@ -199,8 +200,9 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     }
     for (size_t i = 0; i < transformer.steps.size(); ++i) {
         if (transformer.steps[i].enabled)
-            self->m_steps.push_back(
-                {origin.context, SourceLocation::Kind::Step, int(i), transformer.steps[i].name, 1});
+            self->m_steps.push_back({origin.context, SourceLocation::Kind::Step,
+                                     listedIndex(transformer.steps, i), transformer.steps[i].name,
+                                     1});
     }
 
     if (hasTemplate) {

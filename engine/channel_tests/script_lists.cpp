@@ -3,6 +3,7 @@
 
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/workspace_xml.h"
+#include "engine/model/hidden_steps.h"
 #include "engine/model/script_text.h"
 #include "engine/script/script_access.h"
 #include "engine/script/step_generator.h"
@@ -19,7 +20,7 @@ ScriptList listOfElements(const QString &owner, MetaDataId connector, CodeContex
         const ScriptElement &element = elements[at];
         if (!element.enabled)
             continue;
-        const SourceLocation location{context, kind, int(at), element.name};
+        const SourceLocation location{context, kind, listedIndex(elements, at), element.name};
         ListedScript script{u"%1, %2"_s.arg(owner, location.label()), {}};
         script.position = {connector, location};
         script.hasOwnLines = element.properties.child("script") != nullptr;

@@ -13,7 +13,12 @@ QString SourceLocation::label() const
     const QString quotedName = name.isEmpty() ? QString() : u" '%1'"_s.arg(name);
     switch (kind) {
     case Kind::Rule: return u"rule %1"_s.arg(index + 1) + quotedName;
-    case Kind::Step: return u"step %1"_s.arg(index + 1) + quotedName;
+    case Kind::Step:
+        if (index < 0) // These two have no row; see hidden_steps.h.
+            return u"the mapping table"_s;
+        if (name == u"End of the mapping")
+            return u"the end of the mapping table"_s;
+        return u"step %1"_s.arg(index + 1) + quotedName;
     case Kind::CodeTemplate: return u"code template"_s + quotedName;
     case Kind::Script: break;
     }

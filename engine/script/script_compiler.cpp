@@ -2,6 +2,7 @@
 #include "engine/script/script_compiler.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/hidden_steps.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/realm/script_failure.h"
 #include "engine/script/step_generator.h"
@@ -37,7 +38,8 @@ Result<std::vector<ScriptFragment>, CompileError> elementFragments(
     for (size_t i = 0; i < elements.size(); ++i) {
         if (!elements[i].enabled)
             continue;
-        const SourceLocation origin{source.context, kind, int(i), elements[i].name};
+        const SourceLocation origin{source.context, kind,
+                                    isRule ? int(i) : listedIndex(elements, i), elements[i].name};
         const Result<QByteArray> code = isRule ? ruleScript(elements[i], access)
                                                : stepScript(elements[i], access);
         if (!code)

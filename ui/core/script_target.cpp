@@ -2,6 +2,7 @@
 #include "ui/core/script_target.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/hidden_steps.h"
 
 namespace millrace::ui {
 
@@ -14,16 +15,18 @@ NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId connector,
     const std::vector<ScriptElement> *elements = elementsAt(channel, connector, location);
     if (!elements)
         return {};
-    auto element = size_t(location.index) < elements->size() ? elements->begin() + location.index
-                                                             : elements->end();
-    // A rule may have moved since. Its stored name may be truncated.
-    const auto isMeant = [&location](const ScriptElement &rule) {
-        return rule.name.startsWith(location.name);
+    const ScriptElement *element = listedElement(*elements, location.index);
+    // It may have moved since. Its stored name may be truncated.
+    const auto isMeant = [&location](const ScriptElement &one) {
+        return one.name.startsWith(location.name);
     };
-    if (location.kind == SourceLocation::Kind::Rule && !location.name.isEmpty()
-        && (element == elements->end() || !isMeant(*element)))
-        element = std::ranges::find_if(*elements, isMeant);
-    if (element == elements->end())
+    if (!location.name.isEmpty() && (!element || !isMeant(*element))) {
+        if (const auto named = std::ranges::find_if(*elements, isMeant); named != elements->end())
+            element = &*named;
+        else if (location.kind == SourceLocation::Kind::Rule)
+            return {};
+    }
+    if (!element)
         return {};
     const StepPart part = location.kind == SourceLocation::Kind::Rule ? StepPart::Filter
         : location.context == CodeContext::ResponseTransformer ? StepPart::ResponseTransformer

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
+#include "engine/model/hidden_steps.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -59,7 +60,10 @@ bool hasLooseValue(const PropertyTree &step)
 
 QString conditionText(const PropertyTree &step)
 {
-    const QString field = expressionAt(step, "field");
+    // A rule reads the first item unless it names another.
+    static const QRegularExpression firstItem(
+        uR"(^[A-Z]\w\w\K\[1\](?=-)|-\d+\K\[1\]|^[A-Z][A-Z\d]{2}\K\[0\]$)"_s);
+    const QString field = expressionAt(step, "field").remove(firstItem);
     const QString condition = step.trimmed("condition", u"EXISTS"_s);
     if (field.isEmpty())
         return StepTextTr::tr("no field yet");
@@ -230,6 +234,18 @@ size_t listedStepCount(const TransformerConfig &transformer)
         count += authoring::mapping::isHelperStep(step.properties) ? 0
                                                                    : listedRows(step.properties);
     return count;
+}
+
+int hiddenStepsOf(const ChannelConfig &channel, const StepList &list)
+{
+    const ConnectorConfig *connector = channel.connector(list.connector);
+    if (!connector || list.part == StepPart::Filter)
+        return 0;
+    if (list.part == StepPart::Transformer)
+        return hiddenLeadingSteps(connector->transformer.steps);
+    return connector->responseTransformer
+        ? hiddenLeadingSteps(connector->responseTransformer->steps)
+        : 0;
 }
 
 QString stepSummary(const PropertyTree &step, const ChannelConfig &channel)

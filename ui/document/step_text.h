@@ -6,7 +6,7 @@
 /// accept incomplete and unknown steps.
 
 #include "engine/model/channel_config.h"
-#include "ui/document/step_kinds.h"
+#include "ui/document/step_edits.h"
 
 namespace millrace::ui {
 
@@ -23,5 +23,7 @@ QString stepSummary(const PropertyTree &step, const ChannelConfig &channel);
 QString stepTitle(const PropertyTree &step, const ChannelConfig &channel);
 /// Returns the number of steps that the editor lists, including those in loops.
 size_t listedStepCount(const TransformerConfig &transformer);
+/// Returns hiddenLeadingSteps() for the rules or steps of `list`.
+int hiddenStepsOf(const ChannelConfig &channel, const StepList &list);
 
 } // namespace millrace::ui

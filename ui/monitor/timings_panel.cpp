@@ -34,7 +34,7 @@ QString millisecondsText(qint64 nanoseconds)
     return QLocale().toString(double(nanoseconds) / 1e6, 'f', 3);
 }
 
-NavigationTarget editorTargetOf(const ChannelTiming &timing)
+NavigationTarget editorTargetOf(const ChannelTiming &timing, int hiddenSteps)
 {
     using enum ChannelTiming::Stage;
     const auto inChannel = [&timing](const Place &place) {
@@ -54,7 +54,8 @@ NavigationTarget editorTargetOf(const ChannelTiming &timing)
                                                               : StepPart::Transformer;
     return {PageId::Steps, timing.channelId,
             StepPlace{timing.metaDataId, part,
-                      isWholeStage(timing) ? QString() : QString::number(timing.element.index)}};
+                      isWholeStage(timing) ? QString()
+                                           : QString::number(timing.element.index + hiddenSteps)}};
 }
 
 // Leaves out a text that equals the one above. The model keeps it, so that the filter finds it.
@@ -106,6 +107,8 @@ void TimingsPanel::read()
 
 QString TimingsPanel::labelOf(const ChannelTiming &timing)
 {
+    if (!isWholeStage(timing) && timing.element.index < 0)
+        return u"    "_s + timing.element.name;
     if (!isWholeStage(timing)) {
         const QString label = timing.element.kind == SourceLocation::Kind::Rule ? tr("Rule %1")
                                                                                 : tr("Step %1");
@@ -130,6 +133,14 @@ void TimingsPanel::showTimings(std::vector<ChannelTiming> timings)
     std::map<ChannelId, qint64> totals;
     for (const ChannelTiming &timing : timings)
         totals[timing.channelId] += isWholeStage(timing) ? timing.totalNanoseconds : 0;
+    // The editor also counts the hidden step of a mapping table; see model/hidden_steps.h.
+    const auto listOf = [](const ChannelTiming &timing) {
+        return std::tuple(timing.channelId, timing.metaDataId, timing.stage, timing.element.kind);
+    };
+    std::map<decltype(listOf({})), int> hiddenSteps;
+    for (const ChannelTiming &timing : timings)
+        hiddenSteps[listOf(timing)] += timing.element.index < 0 ? 1 : 0;
+
     std::vector<StateRow> rows;
     for (const ChannelTiming &timing : timings) {
         const ChannelSnapshot *channel = m_channels.find(timing.channelId);
@@ -149,7 +160,7 @@ void TimingsPanel::showTimings(std::vector<ChannelTiming> timings)
               labelOf(timing), tr("%1%").arg(qRound(share * 100)),
               millisecondsText(averageOf(timing)), millisecondsText(timing.longestNanoseconds),
               grouped(timing.count)},
-             editorTargetOf(timing)});
+             editorTargetOf(timing, hiddenSteps[listOf(timing)])});
     }
     setRows(std::move(rows));
 }

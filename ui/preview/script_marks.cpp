@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/script_marks.h"
 
+#include "engine/model/hidden_steps.h"
 #include "ui/core/script_target.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/script_texts.h"
@@ -40,8 +41,8 @@ bool concerns(const ProblemLocation &place, const ChannelConfig &channel,
     const ProblemPart part = location.kind == SourceLocation::Kind::Rule ? ProblemPart::Filter
         : location.context == CodeContext::ResponseTransformer ? ProblemPart::ResponseTransformer
                                                                : ProblemPart::Transformer;
-    return place.part == part && size_t(location.index) < elements->size()
-        && (*elements)[size_t(location.index)].sequenceNumber == place.item;
+    const ScriptElement *element = listedElement(*elements, location.index);
+    return place.part == part && element && element->sequenceNumber == place.item;
 }
 
 QString valuesText(const LineValues &line, const PreviewMask &mask, QStringView separator)

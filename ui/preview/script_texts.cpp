@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/scripts.h"
+#include "engine/model/hidden_steps.h"
 #include "engine/settings/property_values.h"
 #include "ui/core/message_text.h"
 #include "ui/core/script_target.h"
@@ -116,7 +117,7 @@ std::vector<ScriptText> scriptsAround(const ScriptPosition &position, const Prev
         }
     } else if (const auto *elements = elementsAt(setup.channel, at.connector, at.location)) {
         for (const ScriptElement &element : *elements) {
-            at.location.index = int(scripts.size());
+            at.location.index = listedIndex(*elements, scripts.size());
             const Result<QByteArray> script = authoring::generatedScript(
                 element,
                 setup.allowed.testFlag(SideEffect::Files) ? authoring::ScriptFiles::Read

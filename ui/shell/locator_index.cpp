@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/locator_index.h"
 
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/command_registry.h"
@@ -18,7 +19,7 @@ constexpr int recentBonus = 20; // The score bonus for visited targets.
 constexpr int disabledPenalty = 50;
 constexpr int textBonus = 40; // For a match without the detail.
 
-QString stepKind(const QByteArray &className)
+QString unnamedStepLabel(const QByteArray &className)
 {
     QString name = QString::fromLatin1(className.mid(className.lastIndexOf('.') + 1));
     for (const char *end : {"Step", "Rule"}) {
@@ -203,8 +204,10 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
     const auto addSteps = [&](const std::vector<ScriptElement> &elements, MetaDataId connector,
                               StepPart part, const QString &where) {
         for (const ScriptElement &element : elements) {
+            if (authoring::mapping::isHelperStep(element.properties))
+                continue;
             items.push_back(
-                {element.name.isEmpty() ? stepKind(element.className) : element.name,
+                {element.name.isEmpty() ? unnamedStepLabel(element.className) : element.name,
                  where,
                  u"script"_s,
                  {},

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/row_results.h"
 
+#include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
 #include "ui/preview/script_texts.h"
+#include "ui/viewer/stage_content.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -65,14 +68,28 @@ std::map<int, StepPath> stepsByLine(PropertyTree step, const StepPath &path)
     return steps;
 }
 
-QString resultText(const LineValues &line, const PreviewMask &mask)
+// Repetitions stay apart only in an HL7 field without an index. Elsewhere, they become lines.
+QString repetitionMark(const mapping::Assignment &assignment, const mapping::Table &table)
+{
+    const auto isWholeField = [](const mapping::PathPart &part) {
+        return part.name.count(u'.') == 1 && part.index == mapping::PathPart::single;
+    };
+    const bool staysApart = table.targetFormat().kind == mapping::Format::Kind::Hl7
+        && std::ranges::any_of(assignment.target, isWholeField);
+    return staysApart ? u"~"_s : u"\n"_s;
+}
+
+QString resultText(const LineValues &line, const QString &repetition, const PreviewMask &mask)
 {
     QStringList texts;
     for (const QString &value : line.values) {
         const QJsonValue json = QJsonDocument::fromJson('[' + value.toUtf8() + ']')[0];
         // See Mapping.plain() in functions.js.
         const QString text = json.isString() ? json.toString()
-                                                   .replace(QChar(0xfdd0), u'~')
+                                                   .replace(QChar(0xfdd0), repetition)
+                                                   .replace(QChar(0xfdd5), u'\n')
+                                                   .trimmed()
+                                                   .replace(u'\n', u" ↵ "_s)
                                                    .replace(QChar(0xfdd1), u'^')
                                                    .replace(QChar(0xfdd2), u'&')
                                                    .replace(QChar(0xfdd3), u'\\')
@@ -139,7 +156,7 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
                 text = RowResults::tr("Copied");
         } else if (const LineValues *line = lastValues(
                        values, row.position, row.isGenerated ? u"mappedValue"_s : QString())) {
-            text = resultText(*line, mask);
+            text = resultText(*line, repetitionMark(*assignment, table), mask);
         } else if (const mapping::Source &source = assignment->sources.front();
                    source.kind == mapping::Source::Kind::Constant) {
             // A preview does not report the values of literals.
@@ -155,16 +172,39 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
         outcomes[row.position] = {u"check"_s, Token::Good, text, text};
 }
 
+// The warning of a row begins with its target.
+void addRowWarnings(const std::vector<mapping::Row> &rows, const mapping::Table &table,
+                    const QStringList &warnings, std::map<StepPath, OutcomeText> &outcomes)
+{
+    for (const mapping::Row &row : rows) {
+        addRowWarnings(row.rows, table, warnings, outcomes);
+        const auto *assignment = std::get_if<mapping::Assignment>(&row.content);
+        const auto outcome = outcomes.find(row.position);
+        if (!assignment || warnings.isEmpty() || outcome == outcomes.end()
+            || outcome->second.color != Token::Good)
+            continue;
+
+        const QString start = targetText(*assignment, table) + u": "_s;
+        for (const QString &warning : warnings) {
+            if (warning.startsWith(start)) {
+                outcome->second.color = Token::Warning;
+                outcome->second.text += u"  ! "_s + warning.mid(start.size());
+            }
+        }
+    }
+}
+
 } // namespace
 
 void addRowResults(std::map<StepPath, OutcomeText> &outcomes, const mapping::Table &table,
                    const PreviewRun &run, ScriptPosition transformer, const PreviewMask &mask)
 {
+    const int firstIndex = transformer.location.index;
     for (const mapping::Row &row : table.rows) {
         if (std::holds_alternative<mapping::Script>(row.content)
             || !outcomes.contains(row.position))
             continue;
-        transformer.location.index = row.position.front();
+        transformer.location.index = firstIndex + row.position.front();
         const std::map<int, StepPath> steps = stepsByLine(row.step, row.position);
         ValuesOfSteps values;
         for (const LineValues &line : run.result.lines) {
@@ -173,6 +213,12 @@ void addRowResults(std::map<StepPath, OutcomeText> &outcomes, const mapping::Tab
                     &line);
         }
         addResultsOf(row, 1, table, values, mask, outcomes);
+    }
+
+    const mapping::Table written = withNumbering(table, mapping::Numbering::Steps);
+    for (const Message &message : run.messages()) {
+        if (const ConnectorMessage *connector = findConnector(message, transformer.connector))
+            addRowWarnings(written.rows, written, connector->warnings, outcomes);
     }
 }
 

@@ -7,7 +7,7 @@
 namespace millrace::ui {
 
 /// Adds the values that the rows of `table` had in `run` to `outcomes`, which has those of the
-/// top-level steps. `transformer` says where the steps ran. Cannot fail. UI thread only.
+/// top-level steps. `transformer` is the position of the first step. Cannot fail. UI thread only.
 void addRowResults(std::map<StepPath, OutcomeText> &outcomes, const mapping::Table &table,
                    const PreviewRun &run, ScriptPosition transformer, const PreviewMask &mask);
 

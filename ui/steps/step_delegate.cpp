@@ -105,7 +105,7 @@ void paintCell(QPainter *painter, const QStyleOptionViewItem &option, const QMod
 QRect StepDelegate::tickRect(const QStyleOptionViewItem &option)
 {
     const int side = scaled(16, option.font);
-    return {option.rect.left() + scaled(10, option.font),
+    return {option.rect.left() + scaled(22, option.font),
             option.rect.top() + (option.rect.height() - side) / 2, side, side};
 }
 
@@ -158,6 +158,14 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     if (index.column() == 0)
         styleOf(row)->drawPrimitive(QStyle::PE_IndicatorItemViewItemCheck, &tick, painter,
                                     row.widget);
+    if (index.column() == 0) {
+        QRect margin = row.rect;
+        margin.setRight(tick.rect.left() - scaled(4, row.font));
+        painter->setFont(secondaryFont(row.font));
+        painter->setPen(tokens[Token::Text2]);
+        painter->drawText(margin, int(Qt::AlignRight | Qt::AlignVCenter) | Qt::TextDontClip,
+                          index.data(NumberRole).toString());
+    }
     if (hasCells) {
         paintCell(painter, row, index, tokens);
         painter->restore();

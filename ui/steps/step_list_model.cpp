@@ -12,19 +12,6 @@
 
 namespace millrace::ui {
 
-namespace {
-
-// Returns the one-based display number, such as "4.1" for the path {3, 0}.
-QString numberText(const StepPath &path)
-{
-    QString text;
-    for (const int row : path)
-        text += (text.isEmpty() ? QString() : u"."_s) + QString::number(row + 1);
-    return text;
-}
-
-} // namespace
-
 void StepListModel::addRows(std::vector<Row> &rows, int parent, const PropertyTree &list,
                             const ChannelConfig &channel)
 {
@@ -95,6 +82,18 @@ void StepListModel::show(const ChannelConfig &channel, const StepList &list)
     }
     if (list.part != StepPart::Filter)
         addCells(rows);
+    for (const Row &parent : rows) {
+        const bool isTop = parent.path.empty();
+        const bool startsHidden = !parent.children.empty()
+            && rows[size_t(parent.children.front())].isHelper;
+        int number = isTop ? -hiddenStepsOf(channel, list) : -int(startsHidden);
+        for (const int child : parent.children) {
+            if (Row &row = rows[size_t(child)]; ++number > 0 && !row.isHelper)
+                row.number = isTop ? QString::number(number)
+                                   : u"%1.%2"_s.arg(parent.number).arg(number);
+        }
+    }
+
     const bool isSameShape = m_channel == &channel && m_list == list && rows.size() == m_rows.size()
         && std::equal(rows.begin(), rows.end(), m_rows.begin(),
                       [](const Row &a, const Row &b) { return a.path == b.path; });
@@ -213,7 +212,7 @@ QVariant StepListModel::cellText(const Row &row, int column) const
 
 QString StepListModel::accessibleText(const Row &row) const
 {
-    QStringList parts{numberText(row.path), row.title, row.summary};
+    QStringList parts{row.number, row.title, row.summary};
     parts.removeDuplicates();
     if (row.join)
         parts.insert(1, *row.join == RuleJoin::Or ? tr("or") : tr("and"));
@@ -247,6 +246,7 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
     case CellTextRole: return cellText(row, index.column());
     case LoopRole: return row.cells && row.kind == StepKind::Iterator;
     case GeneratedRole: return row.isGenerated;
+    case NumberRole: return row.path.size() == 1 ? row.number : QString();
     case HelperRole: return row.isHelper;
     case Qt::EditRole: return row.name;
     case Qt::CheckStateRole:
@@ -255,8 +255,7 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
         if (const QString text = index.data().toString();
             index.column() > 0 && !text.isEmpty() && !problem)
             return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(text.toHtmlEscaped());
-        QStringList lines{numberText(row.path) + u' ' + stepKindName(row.kind), row.title,
-                          row.summary,
+        QStringList lines{row.number + u' ' + stepKindName(row.kind), row.title, row.summary,
                           problem       ? problem->text
                               : outcome ? outcome->text
                                         : QString()};

@@ -28,6 +28,7 @@ enum StepRole {
     LoopRole, ///< bool
     GeneratedRole, ///< bool: the step is generated from its row, and so needs no form.
     HelperRole, ///< bool: the step only serves the generated ones.
+    NumberRole, ///< QString: the number that errors give a step that is in no loop.
 };
 
 /// The columns of a transformer. A filter has only the first.
@@ -100,6 +101,7 @@ Q_SIGNALS:
 private:
     struct Row
     {
+        QString number; ///< Such as "4.1". Helper steps have none.
         StepPath path;
         int parent = -1;
         std::vector<int> children;

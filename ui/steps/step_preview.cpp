@@ -6,6 +6,7 @@
 #include "engine/model/script_elements.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
+#include "ui/document/step_text.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/script_workbench.h"
@@ -106,7 +107,9 @@ void StepPreview::update()
 {
     const StepList &list = m_steps.list();
     const StepPath path = m_steps.current();
-    EditedScript script{positionOfStep(list, path.empty() ? -1 : path.front())};
+    constexpr int noStep = -2;
+    EditedScript script{positionOfStep(
+        list, path.empty() ? noStep : path.front() - hiddenStepsOf(m_document.channel(), list))};
     ScriptEditor *editor = m_step.editor();
     if (path.size() > 1 && editor == m_step.form()->scriptEditor()
         && stepElement(m_document.tree(), list, path)) {
@@ -158,13 +161,15 @@ void StepPreview::showOutcomes()
     for (size_t at = 0; run && at < run->result.elements.size(); ++at) {
         const ElementOutcome &outcome = run->result.elements[at];
         const int index = outcome.position.location.index;
+        const StepPath path{index + hiddenStepsOf(run->channel, m_steps.list())};
         // Of a batch, show the first message unless another one fails.
         if (isSameScript(outcome.position, positionOfStep(m_steps.list(), index))
-            && (!outcomes.contains({index}) || outcome.verdict == ElementOutcome::Verdict::Failed))
-            outcomes[{index}] = outcomeText(*run, at, {isMaskOn(), run});
+            && (!outcomes.contains(path) || outcome.verdict == ElementOutcome::Verdict::Failed))
+            outcomes[path] = outcomeText(*run, at, {isMaskOn(), run});
     }
     if (run)
-        addRowResults(outcomes, m_steps.table(), *run, positionOfStep(m_steps.list(), 0),
+        addRowResults(outcomes, m_steps.table(), *run,
+                      positionOfStep(m_steps.list(), -hiddenStepsOf(run->channel, m_steps.list())),
                       {isMaskOn(), run});
     m_steps.setOutcomes(std::move(outcomes));
 }

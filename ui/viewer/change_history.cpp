@@ -5,6 +5,7 @@
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
+#include "engine/model/hidden_steps.h"
 #include "ui/core/message_text.h"
 #include "ui/core/script_target.h"
 #include "ui/viewer/sent_properties.h"
@@ -178,7 +179,9 @@ void ChangeHistory::addSources(Link &transformer) const
     namespace mapping = authoring::mapping;
     const mapping::Table table = mappingTableOf(channelThatRan(), transformer.connector);
     for (Link &step : transformer.steps) {
-        const auto row = std::ranges::find(table.rows, std::vector{step.location.index},
+        const auto *elements = elementsAt(channelThatRan(), transformer.connector, step.location);
+        const int position = step.location.index + (elements ? hiddenLeadingSteps(*elements) : 0);
+        const auto row = std::ranges::find(table.rows, std::vector{position},
                                            &mapping::Row::position);
         if (step.location.kind != SourceLocation::Kind::Step || row == table.rows.end()
             || std::holds_alternative<mapping::Script>(row->content))
@@ -347,8 +350,7 @@ ChangeAuthor ChangeHistory::step(const Share &share) const
     SourceLocation location = share.link->location;
     const auto elementIn = [&](const ChannelConfig &channel) {
         const std::vector<ScriptElement> *all = elementsAt(channel, connector, location);
-        return all && size_t(location.index) < all->size() ? &(*all)[size_t(location.index)]
-                                                           : nullptr;
+        return all ? listedElement(*all, location.index) : nullptr;
     };
     const ScriptElement *ran = elementIn(channelThatRan());
     location.line = ran ? lineOf(share, *ran) : 0;

@@ -238,7 +238,7 @@ private:
             if (!elements[i].enabled)
                 continue;
             location.item = elements[i].sequenceNumber;
-            const QString where = owner + u", "_s + elementName(list, i, elements[i]);
+            const QString where = owner + u", "_s + elementName(list, i, elements);
             // An Iterator's script includes its children, which come first to get their own lines.
             collect(childElements(elements[i]), location, where, program);
             if (elements[i].properties.flag("useCustomFactory", false)) { // Of an XSLT step.

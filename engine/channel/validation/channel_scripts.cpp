@@ -23,7 +23,7 @@ void addElementScripts(const ConnectorConfig &connector, ProblemPart part, const
         const Result<QByteArray> text = list == ElementList::Steps ? stepScript(element, access)
                                                                    : ruleScript(element, access);
         scripts.push_back({{connector.metaDataId, part, element.sequenceNumber},
-                           where + u", "_s + elementName(list, i, element),
+                           where + u", "_s + elementName(list, i, elements),
                            text ? std::optional(*text) : std::nullopt,
                            &element});
     }

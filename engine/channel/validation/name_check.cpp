@@ -682,7 +682,7 @@ private:
                     ProblemKind::Destination,
                     {sourceMetaDataId, ProblemPart::Transformer, steps[i].sequenceNumber},
                     describeConnector(m_config.source) + QLatin1String(", ")
-                        + elementName(ElementList::Steps, i, steps[i]),
+                        + elementName(ElementList::Steps, i, steps),
                     u"there is no destination %1. Choose an existing one."_s.arg(number));
             }
         }

@@ -2,6 +2,7 @@
 #include "engine/script/analysis/element_check.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/hidden_steps.h"
 #include "engine/model/source_location.h"
 #include "engine/script/analysis/script_check.h"
 #include "engine/script/analysis/script_tokens.h"
@@ -124,7 +125,7 @@ std::vector<ElementProblem> checkElements(const std::vector<ScriptElement> &elem
     ElementChecker checker(list, access);
     for (size_t i = 0; i < elements.size(); ++i) {
         if (elements[i].enabled)
-            checker.check(elements[i], elementName(list, i, elements[i]));
+            checker.check(elements[i], elementName(list, i, elements));
     }
     return checker.take();
 }
@@ -136,10 +137,13 @@ bool hasOwnScript(const ScriptElement &element)
         || kind == "ExternalScriptRule";
 }
 
-QString elementName(ElementList list, size_t index, const ScriptElement &element)
+QString elementName(ElementList list, size_t index, const std::vector<ScriptElement> &elements)
 {
     using enum SourceLocation::Kind;
-    return SourceLocation{{}, list == ElementList::Steps ? Step : Rule, int(index), element.name}
+    return SourceLocation{{},
+                          list == ElementList::Steps ? Step : Rule,
+                          listedIndex(elements, index),
+                          elements[index].name}
         .label();
 }
 

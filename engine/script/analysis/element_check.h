@@ -47,6 +47,6 @@ std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element);
 bool hasOwnScript(const ScriptElement &element);
 
 /// Returns a display name such as "step 2 'edit'" for the element at 0-based `index`.
-QString elementName(ElementList list, size_t index, const ScriptElement &element);
+QString elementName(ElementList list, size_t index, const std::vector<ScriptElement> &elements);
 
 } // namespace millrace
