@@ -5113,20 +5113,12 @@
         <translation>Feld</translation>
     </message>
     <message>
-        <source>A JavaScript expression for the value to test. You can drag a field here from the sample.</source>
-        <translation>JavaScript mit dem Wert, der geprüft wird; lässt sich aus dem Beispiel hierher ziehen.</translation>
-    </message>
-    <message>
         <source>The field is missing: enter an expression or drag in a field.</source>
         <translation>Das Feld fehlt: eingeben oder hineinziehen, was geprüft wird.</translation>
     </message>
     <message>
         <source>Condition</source>
         <translation>Bedingung</translation>
-    </message>
-    <message>
-        <source>Exists and Does not exist test the length of a string, so end the field with .toString().</source>
-        <translation>„Existiert“ und „Existiert nicht“ zählen Zeichen, verlangen also einen Text: Das Feld muss mit .toString() enden.</translation>
     </message>
     <message>
         <source>Exists</source>
@@ -5399,6 +5391,14 @@
     <message>
         <source>Invalid variable name. Use letters, digits, _ and $, and do not start with a digit.</source>
         <translation>Das ist kein Variablenname: zulässig sind Buchstaben, Ziffern, _ und $, keine Ziffer am Anfang.</translation>
+    </message>
+    <message>
+        <source>A field such as PID-3.1, whose first value is tested, or a JavaScript expression. You can drag a field here from the sample.</source>
+        <translation>Ein Feld wie PID-3.1, dessen erster Wert geprüft wird, oder ein JavaScript-Ausdruck. Sie können ein Feld aus dem Beispiel hierher ziehen.</translation>
+    </message>
+    <message>
+        <source>Exists and Does not exist test the length of a string, so end an expression with .toString().</source>
+        <translation>„Existiert“ und „Existiert nicht“ prüfen die Länge einer Zeichenkette; beenden Sie einen Ausdruck daher mit .toString().</translation>
     </message>
 </context>
 <context>
@@ -9824,6 +9824,14 @@
         <source>Whole field, with its parts</source>
         <translation>Ganzes Feld mit seinen Teilen</translation>
     </message>
+    <message>
+        <source>JavaScript, such as value.replace(&apos;,&apos;, &apos;.&apos;) or a call of a code template</source>
+        <translation>JavaScript, etwa value.replace(&apos;,&apos;, &apos;.&apos;) oder der Aufruf einer Codevorlage</translation>
+    </message>
+    <message>
+        <source>This is not a JavaScript expression.</source>
+        <translation>Dies ist kein JavaScript-Ausdruck.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DashboardModel</name>
@@ -10865,10 +10873,6 @@
     <message>
         <source>One message for each row</source>
         <translation>Eine Nachricht je Zeile</translation>
-    </message>
-    <message>
-        <source>All of them: %1</source>
-        <translation>Alle: %1</translation>
     </message>
     <message>
         <source>Only this one: %1</source>
@@ -17332,6 +17336,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The source is missing. To clear the target, type &quot;&quot;.</source>
         <translation>Die Quelle fehlt. Zum Leeren des Ziels &quot;&quot; eingeben.</translation>
     </message>
+    <message>
+        <source>Expression</source>
+        <translation>Ausdruck</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RowsField</name>
@@ -18574,6 +18582,21 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1, some content not searched</source>
         <translation>%1, nicht alles durchsucht</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SearchedFields</name>
+    <message>
+        <source>Response</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Transformer</source>
+        <translation>Transformer</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
     </message>
 </context>
 <context>
@@ -22415,6 +22438,45 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ValueChoices</name>
+    <message>
+        <source>Warn if there are only other values</source>
+        <translation>Warnen, wenn es nur andere Werte gibt</translation>
+    </message>
+    <message>
+        <source>Take the one where</source>
+        <translation>Eintrag wählen, dessen Feld</translation>
+    </message>
+    <message>
+        <source>has the value</source>
+        <translation>diesen Wert hat</translation>
+    </message>
+    <message>
+        <source>If %1 has several values:</source>
+        <translation>Wenn %1 mehrere Werte hat:</translation>
+    </message>
+    <message>
+        <source>Warn if they do not fit</source>
+        <translation>Warnen, wenn sie nicht passen</translation>
+    </message>
+    <message>
+        <source>Take the first</source>
+        <translation>Den ersten nehmen</translation>
+    </message>
+    <message>
+        <source>Take all</source>
+        <translation>Alle nehmen</translation>
+    </message>
+    <message>
+        <source>Take the one where…</source>
+        <translation>Nach Bedingung wählen…</translation>
+    </message>
+    <message>
+        <source>Read only %1</source>
+        <translation>Nur %1 lesen</translation>
     </message>
 </context>
 <context>

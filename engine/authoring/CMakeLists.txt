@@ -57,6 +57,7 @@ millrace_add_module(millrace_authoring
         mapping/row_writer.cpp
         mapping/scope.cpp
         mapping/script_text.cpp
+        mapping/several_values.cpp
         mapping/steps.cpp
         mapping/table.cpp
         mapping/table_problems.cpp

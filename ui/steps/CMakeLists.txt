@@ -17,6 +17,7 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         millrace_ui_preview
     SOURCES
         conversions.cpp
+        value_choices.cpp
         drop_question.cpp
         fhir_tree.cpp
         field_drag.cpp
@@ -24,6 +25,7 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         message_trees.cpp
         row_results.cpp
         row_text.cpp
+        rule_fields.cpp
         sample_pane.cpp
         sample_tree.cpp
         step_delegate.cpp

@@ -15,6 +15,7 @@
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QFormLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
@@ -35,9 +36,9 @@ struct ConversionTexts
 
 // The order in which conversions are offered and applied.
 constexpr Conversion::Kind conversionOrder[] = {
-    Conversion::Kind::Trim,   Conversion::Kind::UpperCase, Conversion::Kind::LowerCase,
-    Conversion::Kind::Date,   Conversion::Kind::Codes,     Conversion::Kind::Default,
-    Conversion::Kind::Number, Conversion::Kind::Boolean};
+    Conversion::Kind::Trim,      Conversion::Kind::Expression, Conversion::Kind::UpperCase,
+    Conversion::Kind::LowerCase, Conversion::Kind::Date,       Conversion::Kind::Codes,
+    Conversion::Kind::Default,   Conversion::Kind::Number,     Conversion::Kind::Boolean};
 
 bool isHl7Time(const QString &type)
 {
@@ -147,6 +148,42 @@ public:
     QFormLayout *const form;
 };
 
+bool isValidConversion(const Conversion &conversion)
+{
+    const mapping::Assignment trial{
+        .sources = {{}}, .conversions = {conversion}, .variable = u"v"_s, .map = u"channelMap"_s};
+    return mapping::checkTable({{}, {}, false, {{trial}}}).ok();
+}
+
+void askForExpression(const Conversion *present, QWidget *parent, const AcceptConversion &accept)
+{
+    auto *dialog = new ConversionDialog(Conversion::Kind::Expression, parent);
+    auto *code = new QLineEdit(present ? present->expression : u"value"_s, dialog);
+    code->setObjectName(u"conversionExpression"_s);
+    code->setFont(editorFont());
+    code->setAccessibleName(dialog->windowTitle());
+    auto *help = new QLabel(
+        ConversionTexts::tr(
+            "JavaScript, such as value.replace(',', '.') or a call of a code template"),
+        dialog);
+    help->setForegroundRole(QPalette::PlaceholderText);
+    auto *error = new ErrorLine(dialog);
+    error->setText(ConversionTexts::tr("This is not a JavaScript expression."));
+    error->hide();
+    dialog->form->addRow(code);
+    dialog->form->addRow(help);
+    dialog->form->addRow(error);
+
+    const auto read = [=]() -> std::optional<Conversion> {
+        const Conversion typed{.kind = Conversion::Kind::Expression,
+                               .expression = code->text().trimmed()};
+        const bool isValid = isValidConversion(typed);
+        error->setHidden(isValid);
+        return isValid ? std::optional(typed) : std::nullopt;
+    };
+    dialog->ask(present, read, accept);
+}
+
 void askForDate(const ConversionSubject &subject, const Conversion *present, QWidget *parent,
                 const AcceptConversion &accept)
 {
@@ -179,9 +216,7 @@ void askForDate(const ConversionSubject &subject, const Conversion *present, QWi
     from->lineEdit()->selectAll();
     const auto read = [=]() -> std::optional<Conversion> {
         const Conversion date{Conversion::Kind::Date, from->currentText(), to->currentText()};
-        const mapping::Assignment trial{
-            .sources = {{}}, .conversions = {date}, .variable = u"v"_s, .map = u"channelMap"_s};
-        const bool isValid = mapping::checkTable({{}, {}, false, {{trial}}}).ok();
+        const bool isValid = isValidConversion(date);
         error->setHidden(isValid);
         return isValid ? std::optional(date) : std::nullopt;
     };
@@ -285,7 +320,8 @@ QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
             continue;
         const auto found = std::ranges::find(all, kind, &Conversion::kind);
         const auto earlier = found == all.end() ? std::nullopt : std::optional(*found);
-        const bool hasDialog = kind == Date || kind == Codes || kind == Default;
+        const bool hasDialog = kind == Date || kind == Codes || kind == Default
+            || kind == Expression;
         const QString text = conversionName(kind) + (hasDialog ? u"…"_s : QString());
         QAction *entry = addEntry(text, earlier.has_value(), [=] {
             const Conversion *present = earlier ? &*earlier : nullptr;
@@ -296,6 +332,8 @@ QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
                 askForDate(subject, present, parent, change);
             else if (kind == Codes)
                 askForCodes(subject, present, parent, change);
+            else if (kind == Expression)
+                askForExpression(present, parent, change);
             else if (kind == Default)
                 askForDefault(present, parent, change);
             else

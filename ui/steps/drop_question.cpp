@@ -78,8 +78,6 @@ QString choiceText(const mapping::DropChoice &choice)
                         ? DropQuestion::tr("Only this one: %1")
                         : DropQuestion::tr("Only the first: %1"))
                        .arg(text);
-        } else if (choice.kind == Kind::AllItems) {
-            text = DropQuestion::tr("All of them: %1").arg(text);
         } else if (const auto loops = loopsAround(table, choice.row); !loops.empty()) {
             const RowCells loop = *rowCells({loops.back()}, table, CellUse::Edit);
             text = DropQuestion::tr("For each %1: %2")

@@ -133,13 +133,21 @@ QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTre
     return inner.isText ? inner.expression() : inner.path;
 }
 
+QString ruleExpressionIn(FieldDrag field, const std::vector<const PropertyTree *> &iterators)
+{
+    const bool isJsonObject = !field.isXml && !field.isText && field.variable.isEmpty();
+    field.isText = true;
+    const QString expression = expressionIn(field, iterators);
+    return isJsonObject ? u"String(%1 || '')"_s.arg(expression) : expression;
+}
+
 PropertyTree stepForField(const FieldDrag &field, StepPart part,
                           const std::vector<const PropertyTree *> &iterators)
 {
     const QString expression = expressionIn(field, iterators);
     if (part == StepPart::Filter) {
         PropertyTree rule = newStep(StepKind::RuleBuilder, part);
-        rule.set("field", expression.toUtf8());
+        rule.set("field", ruleExpressionIn(field, iterators).toUtf8());
         if (field.table != 0 || field.type == u"ID" || field.type == u"IS") // A code is compared.
             rule.set("condition", "EQUALS");
         return rule;

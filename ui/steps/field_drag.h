@@ -56,6 +56,9 @@ std::optional<FieldDrag> draggedField(const QMimeData &data);
 /// Returns the field's expression inside `iterators`, with each index variable inserted after the
 /// prefixes that its Iterator substitutes.
 QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTree *> &iterators);
+/// Like expressionIn(), but gives a text even for a field with parts, because Exists tests its
+/// length.
+QString ruleExpressionIn(FieldDrag field, const std::vector<const PropertyTree *> &iterators);
 
 /// Returns the step that dropping `field` creates: a Rule Builder in a filter, otherwise a Mapper
 /// for an inbound field or a Message Builder for an outbound one.

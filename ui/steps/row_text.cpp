@@ -2,6 +2,7 @@
 #include "ui/steps/row_text.h"
 
 #include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_names.h"
 
@@ -45,8 +46,9 @@ QString shownSource(const mapping::Source &source, const mapping::Format &inboun
         if (source == named)
             return name;
     }
-    return source.kind == SourceKind::Field ? shownField(source.field, inbound, FirstItem::Named)
-                                            : mapping::sourceText(source, inbound);
+    return source.kind == SourceKind::Field && inbound.kind == FormatKind::Csv
+        ? shownField(source.field, inbound, FirstItem::Named)
+        : mapping::sourceText(source, inbound);
 }
 
 QString conversionText(const mapping::Conversion &conversion)
@@ -54,6 +56,8 @@ QString conversionText(const mapping::Conversion &conversion)
     using Kind = mapping::Conversion::Kind;
     if (conversion.kind == Kind::Codes)
         return RowText::tr("Table, %n codes", nullptr, int(conversion.codes.size()));
+    if (conversion.kind == Kind::Expression)
+        return conversion.expression;
     const QString name = conversionName(conversion.kind);
     if (conversion.kind == Kind::Date)
         return u"%1 %2 → %3"_s.arg(name, conversion.from, conversion.to);
@@ -293,6 +297,31 @@ std::optional<mapping::Source> findSource(const QString &text, const FieldLookup
     return std::nullopt;
 }
 
+// Reads a field with a choice among its values, such as "first of PID-3.1".
+std::optional<mapping::Source> findPickedField(const QString &text, const FieldLookup &lookup)
+{
+    using Pick = mapping::Source::Pick;
+    static const QRegularExpression form(
+        uR"(^(?:(?<take>first|all) of (.+)|(.+?) where (?<key>.+?) (?:is|==?) (?<value>.+?)(?<optional>,? if any)?)$)"_s);
+    const QRegularExpressionMatch match = form.match(text);
+    std::optional<mapping::Source> source = findSource(match.captured(2) + match.captured(3),
+                                                       lookup);
+    if (!source || source->kind != SourceKind::Field)
+        return std::nullopt;
+    if (!match.captured(u"take").isEmpty()) {
+        source->pick = match.captured(u"take") == u"all" ? Pick::All : Pick::First;
+        return source;
+    }
+
+    const Path key = findField(match.captured(u"key"), lookup).path;
+    const QString value = match.captured(u"value");
+    if (key.empty())
+        return std::nullopt;
+    source->pick = match.captured(u"optional").isEmpty() ? Pick::Match : Pick::MatchOrNone;
+    source->qualifier = qualifierFor(source->field, key, unquotedConstant(value).value_or(value));
+    return source;
+}
+
 // Returns whether the two differ only in case, or in one or two letters that are side by side.
 bool isMisspelling(const QString &text, const QString &name)
 {
@@ -313,8 +342,12 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
         uR"(^(msg|tmp)\s*[\[.]|^\$[({a-z]|\[['"\d].*\]|\.toString\()"_s);
     static const QRegularExpression hl7(uR"(^([A-Z][A-Z0-9]{2})(([-._ /]*\d+)+[-.]?|[-.])$)"_s);
     static const QRegularExpression firstName(uR"(^[^./]+(?=[./]\S))"_s);
+    static const QRegularExpression choice(uR"(^(?:first|all)(?: of)? (\S+)|^(\S+) where\b)"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
     if (text.contains(script))
         return true;
+    if (const QRegularExpressionMatch match = choice.match(text); match.hasMatch())
+        return resemblesField(match.captured(1) + match.captured(2), lookup);
     if (lookup.format.kind == FormatKind::Hl7) {
         const QString segment = hl7.match(text.toUpper()).captured(1);
         return !segment.isEmpty() && !Hl7Names().segment(segment).isEmpty();
@@ -375,6 +408,7 @@ QString conversionName(mapping::Conversion::Kind kind)
     case Kind::Default: return RowText::tr("Default");
     case Kind::Codes: return RowText::tr("Table of codes");
     case Kind::Number: return RowText::tr("Number");
+    case Kind::Expression: return RowText::tr("Expression");
     case Kind::Boolean: break;
     }
     return RowText::tr("Boolean");
@@ -482,7 +516,10 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
             if (shownSource(earlier, lookup.format) == piece)
                 return earlier;
         }
-        return findSource(piece, lookup);
+        if (const std::optional<mapping::Source> source = findSource(piece, lookup))
+            return source;
+        return splitOutsideQuotes(piece, u'+').size() == 1 ? findPickedField(piece, lookup)
+                                                           : std::nullopt;
     };
     const QString whole = text.trimmed();
     std::vector<mapping::Source> sources;

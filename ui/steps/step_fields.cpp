@@ -28,8 +28,8 @@ std::vector<StepField> conditionFields()
     return {{"field",
              Input::Expression,
              StepFieldsTr::tr("Field"),
-             StepFieldsTr::tr("A JavaScript expression for the value to test. You can drag a field "
-                              "here from the sample."),
+             StepFieldsTr::tr("A field such as PID-3.1, whose first value is tested, or a "
+                              "JavaScript expression. You can drag a field here from the sample."),
              {},
              {},
              {},
@@ -37,8 +37,8 @@ std::vector<StepField> conditionFields()
             {"condition",
              Input::Choice,
              StepFieldsTr::tr("Condition"),
-             StepFieldsTr::tr("Exists and Does not exist test the length of a string, so end the "
-                              "field with .toString()."),
+             StepFieldsTr::tr("Exists and Does not exist test the length of a string, so end an "
+                              "expression with .toString()."),
              {{"EXISTS", StepFieldsTr::tr("Exists")},
               {"NOT_EXIST", StepFieldsTr::tr("Does not exist")},
               {"EQUALS", StepFieldsTr::tr("Equals")},

@@ -6,6 +6,9 @@
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/document/step_text.h"
+#include "ui/steps/row_text.h"
+#include "ui/steps/rule_fields.h"
+#include "ui/steps/sample_pane.h"
 #include "ui/steps/step_inputs.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
@@ -226,7 +229,10 @@ void StepForm::refresh()
         return now && once ? *now == *once : now == once;
     });
     for (Row &row : m_rows) {
-        row.input->read(*shown, m_document.channel());
+        if (row.input->field().path == "field")
+            showCondition(*row.input, *shown);
+        else
+            row.input->read(*shown, m_document.channel());
         const bool isVisible = isShown(row.input->field(), *shown);
         for (QWidget *part :
              {static_cast<QWidget *>(row.label), static_cast<QWidget *>(row.input), row.below})
@@ -365,6 +371,39 @@ void StepForm::edit(const QString &text, const QByteArray &path,
     m_isTaking = false;
 }
 
+// Returns the JavaScript for the Field of a condition, which may be typed as in a row.
+QString StepForm::storedCondition(const QString &typed) const
+{
+    const mapping::Format format = formatsOf(m_document.tree(), m_list).inbound;
+    const auto iterators = enclosingIterators(m_document.tree(), m_list, m_path);
+    if (format.kind == mapping::Format::Kind::Hl7) {
+        const std::optional<FieldDrag> field = hl7RuleField(typed);
+        return field ? ruleExpressionIn(*field, iterators) : typed;
+    }
+
+    // In other formats, only the sample tells a field from a variable.
+    const std::vector<mapping::Path> known = m_inbound ? m_inbound->fields()
+                                                       : std::vector<mapping::Path>();
+    const Result<mapping::Path> path = readField(typed, {format, known});
+    if (!path || std::ranges::count(known, *path) == 0)
+        return typed;
+    return ruleExpressionIn(m_inbound->fieldAt(*path), iterators);
+}
+
+// What the user has typed stays as long as it means what is stored.
+void StepForm::showCondition(StepInput &input, const PropertyTree &step)
+{
+    const QString stored = step.string("field");
+    PropertyTree shown = step;
+    input.write(shown);
+    if (storedCondition(shown.string("field")) == stored)
+        return;
+
+    const QString notation = hl7RuleNotation(stored);
+    shown.set("field", (storedCondition(notation) == stored ? notation : stored).toUtf8());
+    input.read(shown, m_document.channel());
+}
+
 void StepForm::commitEdit(Row &row)
 {
     const StepInput *input = row.input;
@@ -372,6 +411,8 @@ void StepForm::commitEdit(Row &row)
     edit(tr("Change %1").arg(input->field().label), input->field().path, [&](PropertyTree &step) {
         const PropertyTree before = step;
         input->write(step);
+        if (input->field().path == "field")
+            step.set("field", storedCondition(step.string("field")).toUtf8());
         followName(before, step);
     });
 }

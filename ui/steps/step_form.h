@@ -24,6 +24,7 @@ namespace millrace::ui {
 class ErrorLine;
 class ColorLabel;
 class LinkButton;
+class SamplePane;
 class ScriptEditor;
 class StepInput;
 
@@ -61,6 +62,8 @@ public:
     void setCodeTemplates(std::vector<CodeTemplate> templates);
     /// Sets the channel's validation results. The form shows those that concern its fields.
     void setProblems(std::vector<ChannelProblem> problems);
+    /// Lets a condition name the fields of `inbound` as a row does. It must outlive the edits.
+    void setInboundTree(const SamplePane *inbound) { m_inbound = inbound; }
 
 Q_SIGNALS:
     /// The script editor's caret moved to `line`.
@@ -85,6 +88,8 @@ private:
     void refresh();
     void build(StepKind kind);
     void addRow(const StepField &field);
+    QString storedCondition(const QString &typed) const;
+    void showCondition(StepInput &input, const PropertyTree &step);
     void commitEdit(Row &row);
     void check(Row &row, const PropertyTree &step);
     void showProblem(Row &row, const std::optional<StepProblem> &problem);
@@ -101,6 +106,7 @@ private:
     void updateScriptContext();
 
     ChannelDocument &m_document;
+    const SamplePane *m_inbound = nullptr;
     StepList m_list;
     StepPath m_path;
     StepKind m_kind = StepKind::Unknown;

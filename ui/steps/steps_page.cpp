@@ -100,6 +100,7 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_steps->header()->addButton(m_treesButton);
     m_steps->setStepCommands(m_step->commands());
     m_preview = new StepPreview(previews, *m_document, *m_steps, *m_step, *m_trees, this);
+    m_step->form()->setInboundTree(m_trees->inbound());
     m_table = new TableEditor(*m_document, *m_steps, *m_trees, *m_preview->workbench()->pane(),
                               this);
     auto *layout = new QVBoxLayout(this);

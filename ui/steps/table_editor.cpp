@@ -9,6 +9,7 @@
 #include "ui/steps/message_trees.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_list_pane.h"
+#include "ui/steps/value_choices.h"
 
 #include <QMenu>
 
@@ -370,7 +371,8 @@ void TableEditor::adaptToFields(Assignment &assignment) const
         return;
     const FieldDrag source = m_trees.inbound()->fieldAt(path);
     const auto whole = wholeCopy(m_steps.table(), path, assignment.target);
-    if (whole && source.hasParts && source.field.back().name == path.back().name)
+    const bool isChosen = assignment.sources.front().pick != mapping::Source::Pick::Unchosen;
+    if (whole && !isChosen && source.hasParts && source.field.back().name == path.back().name)
         assignment = *whole;
     else
         assignment.conversions = proposeConversions(source, targets().fieldAt(assignment.target));
@@ -563,7 +565,9 @@ void TableEditor::editConversions(const QPoint &position)
             report(Error{ErrorCode::Invalid, tr("The row was changed elsewhere.")});
         }
     };
-    conversionMenu(subject, &m_steps, accept)->popup(position);
+    QMenu *menu = conversionMenu(subject, &m_steps, accept);
+    addValueChoices(menu, *assignment, table, sourceLookup(loopsAround(table, row)), accept);
+    menu->popup(position);
 }
 
 // Questions

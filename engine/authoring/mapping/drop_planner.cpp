@@ -367,15 +367,13 @@ void DropPlanner::addAnswers(const RowPath &loop)
         addLoops(loop, from, levels);
         addRow(loop, readingAll(siblings, bound, levels.source.back() + 1),
                DropChoice::Kind::OneItem);
-    } else if (several != source.rend() && all.sources != bound.sources) {
-        addRow(loop, all,
-               m_context.maySplitRows ? DropChoice::Kind::MessageForEachRow
-                                      : DropChoice::Kind::AllItems);
+    } else if (several != source.rend() && all.sources != bound.sources && m_context.maySplitRows) {
+        addRow(loop, all, DropChoice::Kind::MessageForEachRow);
         addRow(loop, readingAll(siblings, bound, *several + 1), DropChoice::Kind::OneItem);
     } else {
         // A whole copy may be unable to take the other items.
         const bool takesFirst = several != source.rend() && from[source.back()].index == 0
-            && bound.copy == Assignment::Copy::Whole;
+            && bound.copy == Assignment::Copy::Whole && all.sources == bound.sources;
         addRow(loop, all, takesFirst ? DropChoice::Kind::OneItem : DropChoice::Kind::Row);
     }
     if (!from.empty() && m_choices.size() > first && m_choices[first].overwrites) {

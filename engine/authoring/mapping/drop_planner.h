@@ -15,7 +15,6 @@ struct DropChoice
 {
     enum class Kind {
         Row, ///< With or without new loops.
-        AllItems, ///< The source is all the items that the sample has.
         OneItem, ///< The source is only the item that was dragged.
         MessageForEachRow, ///< The caller also has to apply splitIntoRows().
     };

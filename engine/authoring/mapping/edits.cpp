@@ -97,6 +97,7 @@ QString settingsText(const PropertyTree &element)
 QString handwrittenCode(const Row &row)
 {
     std::vector<Source> sources;
+    QString code;
     if (const auto *loop = std::get_if<Loop>(&row.content)) {
         if (loop->condition)
             sources = {loop->condition->subject};
@@ -104,8 +105,11 @@ QString handwrittenCode(const Row &row)
         return settingsText(row.step);
     } else if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
         sources = assignment->sources;
+        for (const Conversion &conversion : assignment->conversions) {
+            if (conversion.kind == Conversion::Kind::Expression)
+                code += conversion.expression + u'\n';
+        }
     }
-    QString code;
     for (const Source &source : sources) {
         if (source.kind == Source::Kind::Expression)
             code += source.text + u'\n';

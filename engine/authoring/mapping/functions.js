@@ -3,6 +3,7 @@
 // into its first step, so they must also run in OIE: use only ECMAScript 5 and E4X. Each paragraph
 // defines one member of Mapping, and may use only those before it. Lines between "//if" and "//end"
 // are left out unless the table has what they name; see functions_step.cpp.
+// In code that runs for each value, avoid ==, typeof and +, which E4X makes slower.
 // The layout is for the readers of those steps.
 // clang-format off
 
@@ -16,22 +17,37 @@ Mapping.fail = function(text) {
 
 // Stores a warning with the message in Millrace, and logs it in OIE.
 Mapping.warn = function(text) {
-    (typeof __steps == 'object' ? __steps : logger).warn((Mapping.row && Mapping.row + ': ') + text);
+    (typeof __steps === 'object' ? __steps : logger).warn((Mapping.row && Mapping.row + ': ') + text);
+};
+
+// A script reads HL7 with its escape sequences, but a row takes each value as text.
+Mapping.checkEscapes = function(text) {
+    if (text.indexOf('\\') >= 0 && /\\([FSTREHN]|\.br|X([0-9A-F]{2})+)\\/.test(text))
+        Mapping.warn('The value has an escape sequence of HL7, which was written as ordinary text.');
 };
 
 // Returns any value as a string.
 Mapping.text = function(value) {
-    return value === undefined || value === null ? '' : String(value);
+    var text = value === undefined || value === null ? '' : String(value);
+    //if hl7
+    if (Mapping.row !== '' && Mapping.row.charAt(0) !== '$') // A variable may be meant for a script.
+        Mapping.checkEscapes(text);
+    //end
+    return text;
 };
 
+// The value that was last found to need no care, which saves looking at it again.
+Mapping.simple = '';
+
 // On its way through a row, a value has the noncharacters U+FDD0, U+FDD1 and U+FDD2 between its
-// repetitions, components and subcomponents, and U+FDD3 around HL7's formatting, as in \H\. This
-// returns it with line breaks, ^, & and \ instead.
+// repetitions, components and subcomponents, and U+FDD3 around HL7's formatting, as in \H\.
+// U+FDD5 is between values that have become lines, so that each is still converted by itself.
+// This returns it with line breaks, ^, & and \ instead.
 Mapping.plain = function(value) {
-    if (typeof value != 'string' || !/[\ufdd0-\ufdd3]/.test(value))
+    if (value === Mapping.simple || typeof value !== 'string' || !/[\ufdd0-\ufdd3\ufdd5]/.test(value))
         return value;
-    return value.replace(/^\ufdd0+|\ufdd0+$/g, '').replace(/[\ufdd0-\ufdd3]/g, function(mark) {
-        return '\n^&\\'.charAt(mark.charCodeAt(0) - 0xfdd0);
+    return value.replace(/^\ufdd0+|\ufdd0+$/g, '').replace(/[\ufdd0-\ufdd3\ufdd5]/g, function(mark) {
+        return '\n^&\\ \n'.charAt(mark.charCodeAt(0) - 0xfdd0);
     });
 };
 
@@ -51,8 +67,8 @@ Mapping.result = function(value) {
 Mapping.join = function(left, separator, right) {
     var lefts = left.split('\ufdd0'), rights = right.split('\ufdd0');
     return Mapping.repetitions((lefts.length > rights.length ? lefts : rights).map(function(_, n) {
-        var one = lefts.length == 1 ? left : lefts[n] || '';
-        var other = rights.length == 1 ? right : rights[n] || '';
+        var one = lefts.length === 1 ? left : lefts[n] || '';
+        var other = rights.length === 1 ? right : rights[n] || '';
         return one && other ? one + separator + other : one + other;
     }));
 };
@@ -60,18 +76,41 @@ Mapping.join = function(left, separator, right) {
 // Removes the white space around each part of a value.
 Mapping.trim = function(text) {
     return Mapping.repetitions(text.split('\ufdd0').map(function(repetition) {
-        return repetition.replace(/[^\ufdd1\ufdd2]+/g, function(part) { return part.trim(); });
+        return repetition.replace(/[^\ufdd1\ufdd2\ufdd5]+/g, function(part) { return part.trim(); });
     }));
 };
 
 // Converts each repetition that is not empty. If `convert` returns undefined, it stays as it is.
 Mapping.each = function(text, problem, convert) {
-    return Mapping.repetitions(text.split('\ufdd0').map(function(repetition) {
+    function convertOne(repetition) {
+        if (repetition.indexOf('\ufdd5') >= 0)
+            return repetition.split('\ufdd5').map(convertOne).join('\ufdd5');
         var converted = repetition === '' ? '' : convert(repetition);
         if (converted === undefined)
             Mapping.warn('A value ' + problem + ', and was not converted.');
         return converted === undefined ? repetition : converted;
-    }));
+    }
+    return text.indexOf('\ufdd0') < 0 ? convertOne(text)
+                                      : Mapping.repetitions(text.split('\ufdd0').map(convertOne));
+};
+
+// Converts a value with the user's expression, which also gets an empty one.
+Mapping.compute = function(text, expression) {
+    function convert(repetition) {
+        var value = Mapping.plain(repetition), result = expression(value);
+        if (result === undefined || result !== result)
+            return undefined;
+        result = result === null ? '' : String(result);
+        if (result === value)
+            return repetition;
+    //if hl7
+        if (repetition.indexOf('\\') < 0)
+            Mapping.checkEscapes(result);
+    //end
+        return result;
+    }
+    return text === '' ? convert('') || ''
+        : Mapping.each(text.replace(/\ufdd5/g, '\n'), 'gets no result from the expression', convert);
 };
 
 // Looks codes up in a list of pairs. `other` is for codes that are not listed.
@@ -83,9 +122,12 @@ Mapping.code = function(text, pairs, other) {
         }
         return otherwise;
     }
+    var only = text === Mapping.simple ? find(text) : undefined;
+    if (only !== undefined)
+        return only;
     return text === '' ? find('', '') : Mapping.each(text, 'is not in the table of codes', function(code) {
         var whole = find(Mapping.plain(code)), first = whole === undefined && find(code.split(/[\ufdd1\ufdd2]/)[0]);
-        if (typeof first == 'string')
+        if (typeof first === 'string')
             Mapping.warn('A code has further components, which were dropped.');
         return whole !== undefined ? whole : first !== undefined ? first : other;
     });
@@ -97,12 +139,14 @@ Mapping.number = function(text) {
         return number.split('e')[0].replace(/\D/g, '').replace(/^0+|0+$/g, '');
     }
     var isNumber = /^\s*[+-]?(\d+\.?\d*|\.\d+)\s*$/.test(text);
-    return isNumber && digits(String(Number(text))) == digits(text) ? Number(text) : text;
+    return isNumber && digits(String(Number(text))) === digits(text) ? Number(text) : text;
 };
 
 // Returns a JSON number, or the text if it is none. JavaScript would write 1.50 as 1.5, so such a
 // number is an object that has its digits for the last step.
 Mapping.decimal = function(text) {
+    if (String(+text) === text && isFinite(text))
+        return +text;
     var match = /^\s*(?:(-)|\+)?(?=\.?\d)0*(\d*)\.?(\d*)(e[+-]?\d+)?\s*$/i.exec(Mapping.plain(text));
     if (!match) {
         if (text !== '')
@@ -120,7 +164,7 @@ Mapping.decimal = function(text) {
 
 // Returns the JSON text of a message that has such numbers, or else the message.
 Mapping.withDigits = function(root) {
-    if (!Mapping.hasDigits || typeof root != 'object')
+    if (!Mapping.hasDigits || typeof root !== 'object')
         return root;
     return JSON.stringify(root, function(key, value) {
         return value instanceof Number && value.digits ? '\ufdd4' + value.digits : value;
@@ -136,50 +180,55 @@ Mapping.flag = function(text) {
     return text;
 };
 
+// How each format of dates is read. `found` has the letter of each group of the pattern.
+Mapping.datePatterns = {
+    HL7: {pattern: /^(\d{4})(\d\d)?(\d\d)?(\d\d)?(\d\d)?(\d\d(?:\.\d+)?)?([+-]\d{4})?$/},
+    ISO: {pattern: /^(\d{4})(?:-(\d\d)(?:-(\d\d)(?:T(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?(Z|[+-]\d\d:?\d\d)?)?)?)?$/}
+};
+
 // Converts one date between 'HL7', 'ISO', 'ISO date' and patterns, or else returns undefined.
 Mapping.convertDate = function(text, from, to) {
-    var letters = /yyyy|MM?|dd?|HH?|mm|ss/g;
-    var order = 'yMdHmsz';
-    var standards = {
-        HL7: /^(\d{4})(\d\d)?(\d\d)?(\d\d)?(\d\d)?(\d\d(?:\.\d+)?)?([+-]\d{4})?$/,
-        ISO: /^(\d{4})(?:-(\d\d)(?:-(\d\d)(?:T(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?(Z|[+-]\d\d:?\d\d)?)?)?)?$/
-    };
-    standards['ISO date'] = standards.ISO;
-    var found = standards[from] ? order : '';
-    var pattern = standards[from]
-        || new RegExp('^' + from.replace(/\W/g, '\\$&').replace(letters, function(field) {
-               found += field.charAt(0);
-               return '(\\d{' + (field.length == 1 ? '1,2' : field.length) + '})';
-           }) + '$');
-    var match = pattern.exec(text);
+    var letters = /yyyy|MM?|dd?|HH?|mm|ss/g, order = 'yMdHmsz';
+    var reader = Mapping.datePatterns[from === 'ISO date' ? 'ISO' : from];
+    if (!reader) {
+        reader = Mapping.datePatterns[from] = {found: ''};
+        reader.pattern = new RegExp('^' + from.replace(/\W/g, '\\$&').replace(letters, function(field) {
+            reader.found += field.charAt(0);
+            return '(\\d{' + (field.length === 1 ? '1,2' : field.length) + '})';
+        }) + '$');
+    }
+    var match = reader.pattern.exec(text), p = [], hasGap = false;
     if (!match)
         return undefined;
-    var p = order.split('').map(function(letter) {
-        var part = (found.indexOf(letter) >= 0 && match[found.indexOf(letter) + 1]) || '';
-        return /^\d$/.test(part) ? '0' + part : part;
-    });
-    var day = new Date(Date.UTC(+p[0] || 2000, +(p[1] || 1) - 1, +(p[2] || 1)));
-    if (day.getUTCMonth() != +(p[1] || 1) - 1 || +p[3] > 23 || +p[4] > 59 || +p[5] >= 61)
+    for (var at = 0; at < 7; at++) {
+        var group = (reader.found === undefined ? at : reader.found.indexOf(order.charAt(at))) + 1;
+        var digits = (group > 0 && match[group]) || '';
+        p.push(at < 6 && digits.length === 1 ? '0' + digits : digits);
+        hasGap = hasGap || (at < 6 && digits !== '' && at > 0 && p[at - 1] === '');
+    }
+    var month = +(p[1] || 1), day = +(p[2] || 1);
+    if (month < 1 || month > 12 || day < 1 || +p[3] > 23 || +p[4] > 59 || +p[5] >= 61
+        || (day > 28 && new Date(Date.UTC(+p[0] || 2000, month - 1, day)).getUTCDate() !== day))
         return undefined;
-    var zone = p[6].replace('Z', '+0000').replace(':', '');
+    var zone = from === 'HL7' ? p[6] : p[6].replace('Z', '+0000').replace(':', '');
 
-    if (!standards[to]) {
+    if (to !== 'HL7' && to !== 'ISO' && to !== 'ISO date') {
         var isComplete = true;
         var result = to.replace(letters, function(field) {
             var n = order.indexOf(field.charAt(0));
             isComplete = isComplete && (n > 2 || p[n] !== '');
             var part = (p[n] || '00').split('.')[0];
-            return field.length == 1 ? String(Number(part)) : part;
+            return field.length === 1 ? String(Number(part)) : part;
         });
         return isComplete ? result : undefined;
     }
     // Only the last parts may be missing.
-    if (!/^1+0*$/.test(p.slice(0, 6).map(function(part) { return part ? 1 : 0; }).join('')))
+    if (hasGap || !p[0])
         return undefined;
-    if (to == 'HL7')
+    if (to === 'HL7')
         return p.slice(0, 6).join('') + zone;
-    var date = p.slice(0, 3).filter(Boolean).join('-');
-    if (!p[3] || to == 'ISO date')
+    var date = p[0] + (p[1] && '-' + p[1]) + (p[2] && '-' + p[2]);
+    if (!p[3] || to === 'ISO date')
         return date;
     if (!zone) {
         var east = -new Date(+p[0], p[1] - 1, +p[2], +p[3], +p[4]).getTimezoneOffset();
@@ -187,12 +236,14 @@ Mapping.convertDate = function(text, from, to) {
         zone = (east < 0 ? '-' : '+')
             + String(10000 + 100 * Math.floor(minutes / 60) + minutes % 60).slice(1);
     }
-    return date + 'T' + p[3] + ':' + (p[4] || '00') + ':' + (p[5] || '00') + zone.slice(0, 3) + ':'
-        + zone.slice(3);
+    return date.concat('T', p[3], ':', p[4] || '00', ':', p[5] || '00', zone.slice(0, 3), ':', zone.slice(3));
 };
 
 // Converts the dates of a value.
 Mapping.date = function(text, from, to) {
+    var only = Mapping.convertDate(text, from, to);
+    if (only !== undefined)
+        return Mapping.simple = only;
     return Mapping.each(text, 'is not a date that goes from ' + from + ' to ' + to, function(date) {
         return Mapping.convertDate(date, from, to);
     });
@@ -201,13 +252,28 @@ Mapping.date = function(text, from, to) {
 // A row in a loop without items does not run. This makes the inbound format note what the rows
 // read, so that the last step can call checkRead() for the fields that may be left over.
 Mapping.noteValues = function() {
-    var read = Mapping.inbound.read, values = Object.create(null);
+    var read = Mapping.inbound.read, values = Object.create(null), strays = {};
+    var noted = Mapping.inbound.noted = [];
     Mapping.inbound.read = function(node, path) {
         var value = read(node, path);
-        value.split('\ufdd0').forEach(function(text) { values['=' + text] = true; });
+        noted.push(value);
         return value;
     };
+    // Nested loops, such as those over ['OBR', 'OBX'], miss only a segment that is in no group.
+    Mapping.inbound.checkGroups = function(row, groups, path) {
+        function count(names) {
+            return Mapping.inbound.findAll(msg, names).filter(function(one) { return one !== undefined; }).length;
+        }
+        Mapping.inbound.isUnique = undefined;
+        if (strays[groups] === undefined)
+            strays[groups] = count(groups) !== count(groups.slice(-1));
+        if (strays[groups])
+            Mapping.inbound.checkRead(row, path);
+    };
     Mapping.inbound.checkRead = function(row, path) {
+        noted.splice(0, noted.length).join('\ufdd0').split('\ufdd0').forEach(function(text) {
+            values['=' + text] = true;
+        });
         Mapping.row = row;
         Mapping.inbound.isUnique = undefined; // This is about the values of all patients.
         if (Mapping.inbound.texts(msg, path).some(function(text) {
@@ -218,12 +284,137 @@ Mapping.noteValues = function() {
     };
 };
 
+// Returns the values of a source, in a list for each HL7 segment, or else in one list. Each value
+// has its node and its text.
+Mapping.candidates = function(node, path) {
+    var format = Mapping.inbound;
+    var lists = format.bySegment ? format.bySegment(node, path)
+        : [format.findAll(node, path).map(function(found) { return {node: found}; })];
+    lists.forEach(function(list) {
+        list.forEach(function(value) {
+            value.text = value.node === undefined ? '' : format.wholeText(value.node);
+            if (format.withoutNulls)
+                value.text = format.withoutNulls(value.text).replace(/[\ufdd1\ufdd2]+$/, '');
+            if (format.noted)
+                format.noted.push(value.text);
+        });
+    });
+    return lists;
+};
+
+// Returns those values of a source that its row takes, and warns unless it is clear which are
+// meant. The rule has:
+//   name     The source, for warnings.
+//   type     'text', 'value' for any other type of HL7, 'OBX-2' if that decides, or 'unknown'.
+//   repeats  Whether the target keeps repetitions apart.
+//   room     How many levels of parts it keeps apart.
+//   take     The user's choice: 'first', 'all', 'match' or 'match or none'.
+//   up, key, is   For a match: `up` names above the source, the path `key` has the text `is`.
+Mapping.choose = function(node, path, rule) {
+    var format = Mapping.inbound, lists = Mapping.candidates(node, path), name = rule.name;
+    function hasText(value) { return value.text !== ''; }
+    function isPresent(value) { return !value.isBlank; }
+    function isFilled(list) { return list.some(hasText); }
+    function joined(some) {
+        var all = [];
+        some.forEach(function(list) { list.forEach(function(one) { all.push(one); }); });
+        return all;
+    }
+    // The lines of a 'string' belong together only within their segment.
+    function typeOf(list) {
+        if (rule.type !== 'OBX-2')
+            return rule.type;
+        var code = format.get(list.segment, ['OBX.2']).trim().toUpperCase();
+        var type = {TX: 'text', FT: 'text', ST: 'string', '': 'string'}[code] || 'value';
+        return type === 'value' || !/\.([2-9]|\d\d)/.test(rule.name) ? type : 'unknown';
+    }
+    function isText(list) { return typeOf(list) === 'text' || typeOf(list) === 'string'; }
+
+    if (rule.take === 'all')
+        return joined(lists);
+    if (!lists.some(isFilled))
+        return [];
+
+    var matches = [];
+    //if matches
+    if (rule.key) {
+        for (var end = path.length, up = rule.up; up > 0;)
+            up -= typeof path[--end] === 'string' ? 1 : 0;
+        matches = format.findAll(node, path.slice(0, end)).filter(function(item) {
+            return item !== undefined
+                && (format.get(item, rule.key) === rule.is || format.texts(item, rule.key).indexOf(rule.is) >= 0);
+        }).map(function(item) { return Mapping.candidates(item, path.slice(end)); });
+        if (matches.length === 0 && rule.take === 'match')
+            Mapping.warn(name + ' has no value that meets the condition.');
+        lists = joined(matches);
+    }
+    //end
+
+    // The first is that of the first item, even if it is empty, so that all rows read the same item.
+    var filled = rule.take === 'first' ? lists.filter(function(list) { return list.some(isPresent); }).slice(0, 1)
+                                       : lists.filter(isFilled);
+    if (filled.length === 0)
+        return [];
+    var first = filled[0], values = joined(filled).filter(hasText), taken = joined(filled);
+    var isWhole = isText(first) || (rule.repeats && rule.take !== 'first');
+    var problem = matches.length > 1 ? name + ' has ' + matches.length + ' values that meet the condition; '
+                                     : name + ' has ' + values.length + ' values; ';
+    if (rule.take === 'first') {
+        taken = isWhole ? first : first.filter(isPresent).slice(0, 1);
+    } else if (matches.length < 2 && filled.every(function(list) { return typeOf(list) === 'text'; })) {
+        taken = joined(lists.filter(isText)); // An empty segment is an empty line.
+    } else if (matches.length < 2 && filled.length === 1 && isWhole) {
+        if (format.checkRecords && !rule.key)
+            format.checkRecords(node, path);
+    } else if (filled.some(function(list) { return typeOf(list) === 'value'; })) {
+        taken = isWhole ? first : [values[0]];
+        filled = [first];
+        if (matches.length > 1 || values.some(function(value) { return value.text !== values[0].text; }))
+            Mapping.warn(problem + 'the first was taken.');
+        else if (joined(lists).filter(isPresent)[0] !== values[0])
+            Mapping.warn(name + ' is empty in the first item; a later one was taken.');
+    } else if (values.length > 1 || matches.length > 1) {
+        Mapping.warn(problem + 'all were taken.');
+    }
+
+    var joinsParts = !filled.every(isText) && taken.some(function(value) {
+        return format.hasParts ? hasText(value) && format.hasParts(value.node)
+            : (rule.room !== 2 && value.text.indexOf('\ufdd1') >= 0) || (!rule.room && value.text.indexOf('\ufdd2') >= 0);
+    });
+    if (joinsParts)
+        Mapping.warn(name + ' has several parts, which became one value.');
+    return taken;
+};
+
+// Returns the value of a source by such a rule. Most fields have just one, which needs no choice.
+Mapping.pick = function(node, path, rule) {
+    var format = Mapping.inbound, text = rule.key ? undefined : format.onlyText(node, path);
+    if (text !== undefined) {
+        if (format.noted)
+            format.noted.push(text);
+        return Mapping.simple = text;
+    }
+
+    var texts = Mapping.choose(node, path, rule).map(function(value) { return value.text; });
+    text = Mapping.repetitions(texts);
+    if (rule.repeats || rule.take === 'all')
+        return text;
+    text = text.replace(/^\ufdd0+|\ufdd0+$/g, '');
+    return text.indexOf('\ufdd0') < 0 ? text
+        : text.replace(/\ufdd0/g, '\ufdd5').replace(/\ufdd1/g, '^').replace(/\ufdd2/g, '&');
+};
+
 // Helpers for E4X elements.
 Mapping.e4x = {
-    isRoot: function(node) { return typeof node.parent() != 'xml'; },
+    isRoot: function(node) { return !node.parent(); },
     isBlank: function(node) {
-        return node.hasSimpleContent() ? String(node) === ''
-                                       : this.array(node.children()).every(this.isBlank, this);
+        if (node.hasSimpleContent())
+            return String(node) === '';
+        for (var children = node.children(), n = 0; n < children.length(); n++) {
+            if (!this.isBlank(children[n]))
+                return false;
+        }
+        return true;
     },
     nameOf: function(node) { return String(node.localName()); },
     named: function(parent, name) { return parent.*::[name]; },
@@ -247,7 +438,7 @@ Mapping.e4x = {
     // Returns whether `node` is in `parent`, and the next child has another name.
     endsList: function(parent, node) {
         var next = node !== undefined && node.parent() === parent && parent.child(node.childIndex() + 1);
-        return next !== false && (next.length() == 0 || this.nameOf(next[0]) != this.nameOf(node));
+        return next !== false && (next.length() === 0 || this.nameOf(next[0]) !== this.nameOf(node));
     },
     last: function(list) { return list.length() > 0 ? list[list.length() - 1] : undefined; },
     remove: function(node) { delete node.parent().children()[node.childIndex()]; }
@@ -267,7 +458,7 @@ Mapping.paths = function(format) {
     format.find = function(node, path, creates) {
         for (var n = 0; node !== undefined && n < path.length; n++) {
             var parent = node, name = path[n];
-            var isIndexed = typeof path[n + 1] == 'number';
+            var isIndexed = typeof path[n + 1] === 'number';
             var index = (isIndexed ? path[++n] : 0) + skipped(parent);
             var list = format.list(parent, name, creates);
             var count = e4x.count(list);
@@ -280,20 +471,24 @@ Mapping.paths = function(format) {
     };
     // Without an index, this finds all items. One that lacks the rest of the path gives undefined.
     format.findAll = function(node, path) {
-        if (node === undefined || path.length == 0)
+        if (node === undefined || path.length === 0)
             return [node];
-        if (typeof path[1] == 'number')
+        if (typeof path[1] === 'number')
             return format.findAll(format.find(node, path.slice(0, 2), false), path.slice(2));
         var list = format.list(node, path[0]), count = e4x.count(list), found = [];
         checkCount(path[0], count);
         for (var n = skipped(node); n < count; n++) {
+            if (path.length === 1) {
+                found.push(list[n]);
+                continue;
+            }
             var inItem = format.findAll(list[n], path.slice(1));
             for (var m = 0; m < inItem.length; m++)
                 found.push(inItem[m]);
         }
         return found.length > 0 ? found : [undefined];
     };
-    // Rows use read() and write(). Scripts use get(), which returns only the first text, and set().
+    // read() returns all values. Scripts use get(), which returns only the first text, and set().
     format.get = function(node, path) {
         var found = format.find(node, path, false);
         return found === undefined ? '' : format.firstText(found);
@@ -329,12 +524,13 @@ Mapping.paths = function(format) {
     format.all = function(node, path) {
         if (format.checkRecords)
             format.checkRecords(node, path);
+        var skipsBlank = format.skipsBlank(path[path.length - 1]);
         return format.findAll(node, path).filter(function(item) {
-            return item !== undefined && !(format.skipsBlank(path[path.length - 1]) && e4x.isBlank(item));
+            return item !== undefined && !(skipsBlank && e4x.isBlank(item));
         });
     };
     format.add = function(node, path, pattern) {
-        var parent = format.find(node, path.slice(0, -1), true);
+        var parent = path.length === 1 ? node : format.find(node, path.slice(0, -1), true);
         return (format.addItem || format.append)(parent, path[path.length - 1], pattern);
     };
     //end
@@ -358,7 +554,7 @@ Mapping.xml = function() {
     var e4x = Mapping.e4x;
     function childFor(parent, name) {
         var child = e4x.create(name);
-        if (child.name().uri != parent.name().uri)
+        if (child.name().uri !== parent.name().uri)
             child.setNamespace(parent.namespace());
         return child;
     }
@@ -374,7 +570,7 @@ Mapping.xml = function() {
         if (source.hasSimpleContent())
             return target.setChildren(String(source));
         e4x.array(source.children()).forEach(function(child) {
-            var isOwn = child.nodeKind() == 'element' && child.name().uri == source.name().uri;
+            var isOwn = child.nodeKind() === 'element' && child.name().uri === source.name().uri;
             var added = e4x.insert(target, e4x.last(target.children()),
                                    isOwn ? childFor(target, e4x.nameOf(child)) : child);
             if (isOwn)
@@ -388,15 +584,15 @@ Mapping.xml = function() {
         if (name.indexOf(':') < 0)
             return node.attribute(name.slice(1));
         return e4x.array(node.attributes()).filter(function(attribute) {
-            return e4x.nameOf(attribute) == name.split(':')[1] && attribute.name().uri != '';
+            return e4x.nameOf(attribute) === name.split(':')[1] && attribute.name().uri !== '';
         });
     }
     // In X12, the children of NM1.03 are its components NM1.03.1 and so on.
     function wholeText(node) {
-        if (node.hasSimpleContent() || node.nodeKind() != 'element')
+        if (node.hasSimpleContent() || node.nodeKind() !== 'element')
             return /^(comment|processing-instruction)$/.test(node.nodeKind()) ? '' : String(node);
         var texts = e4x.array(node.children()).map(wholeText);
-        if (e4x.nameOf(node.child(0)[0]) == e4x.nameOf(node) + '.1') {
+        if (e4x.nameOf(node.child(0)[0]) === e4x.nameOf(node) + '.1') {
             while (!e4x.isRoot(node))
                 node = node.parent();
             while (texts[texts.length - 1] === '')
@@ -411,7 +607,7 @@ Mapping.xml = function() {
 
     var format = Mapping.paths({
         list: function(node, name) {
-            return name.charAt(0) == '@' ? attributes(node, name) : e4x.named(node, name);
+            return name.charAt(0) === '@' ? attributes(node, name) : e4x.named(node, name);
         },
         append: function(node, name, pattern) {
             var previous = added['<' + name];
@@ -424,12 +620,24 @@ Mapping.xml = function() {
         },
         firstText: function(node) { return String(node.hasSimpleContent() ? node : node.text()); },
         wholeText: wholeText,
+        onlyText: function(node, path) {
+            var found = format.findAll(node, path);
+            return found.length === 1 && found[0] !== undefined && found[0].hasSimpleContent()
+                ? String(found[0]) : undefined;
+        },
+        // Elements in the middle of a text are only its markup.
+        hasParts: function(node) {
+            if (node.hasSimpleContent() || /\S/.test(String(node.text())))
+                return false;
+            var parts = e4x.array(node.elements()).filter(function(part) { return !e4x.isBlank(part); });
+            return parts.length > 1 || parts.some(format.hasParts);
+        },
         // A document that is nothing but a list is often one of patients.
         checkRecords: function(node, path) {
-            if (typeof path[1] != 'string' || !e4x.isRoot(node) || e4x.named(node, path[0]).length() < 2)
+            if (typeof path[1] !== 'string' || !e4x.isRoot(node) || e4x.named(node, path[0]).length() < 2)
                 return;
             var isList = e4x.array(node.elements()).every(function(child) {
-                return e4x.nameOf(child) == path[0] || child.hasSimpleContent();
+                return e4x.nameOf(child) === path[0] || child.hasSimpleContent();
             });
             if (isList && String(node.attribute('segmentDelimiter')) === '')
                 Mapping.warn('The message has several ' + path[0] + ' elements, whose values were merged.');
@@ -441,13 +649,13 @@ Mapping.xml = function() {
     var setElement = format.set;
     format.set = function(node, path, text) {
         var name = String(path[path.length - 1]), parts = name.slice(1).split(':');
-        if (name.charAt(0) != '@')
+        if (name.charAt(0) !== '@')
             return setElement(node, path, text);
         var element = format.find(node, path.slice(0, -1), text !== '');
         var present = element === undefined ? undefined : attributes(element, name)[0];
         if (present !== undefined)
             element.@[present.name()] = text;
-        else if (text !== '' && parts.length == 1)
+        else if (text !== '' && parts.length === 1)
             element[name] = text;
         else if (text !== '' && element.namespace(parts[0]) === undefined)
             Mapping.fail('The outbound message does not declare the prefix ' + parts[0] + '.');
@@ -497,8 +705,8 @@ Mapping.readNullsAsEmpty = function() {
         var text = get(node, path);
         return text === '""' ? '' : text;
     };
-    Mapping.inbound.read = function(node, path) {
-        var text = read(node, path);
+    Mapping.inbound.read = function(node, path) { return Mapping.inbound.withoutNulls(read(node, path)); };
+    Mapping.inbound.withoutNulls = function(text) {
         if (text.indexOf('""') < 0)
             return text;
         text = text.replace(/[^\ufdd0-\ufdd2]+/g, function(part) { return part === '""' ? '' : part; });
@@ -512,10 +720,10 @@ Mapping.refuseDelimiters = function(root, delimiters) {
     function x12(name, usual) { return String(root.attribute(name + 'Delimiter')) || usual; }
     function check(name, text) {
         var marks = delimiters;
-        if (marks.length == 0) {
+        if (marks.length === 0) {
             marks = x12('segment', '~').split('').concat(x12('element', '*'));
             // The value of ISA16 is the delimiter of subelements.
-            if (name.split('.').length > 2 && name.indexOf('ISA.') != 0)
+            if (name.split('.').length > 2 && name.indexOf('ISA.') !== 0)
                 marks.push(x12('subelement', ':'));
         }
         if (marks.some(function(mark) { return text.indexOf(mark) >= 0; }))
@@ -545,23 +753,49 @@ Mapping.refuseDelimiters = function(root, delimiters) {
 // a name such as 'column2'.
 Mapping.csv = function(options) {
     var e4x = Mapping.e4x;
-    var added; // The last new row, which saves a loop from listing the others.
+    var rowCount = 0; // Saves a loop from listing the rows.
+    var header = [], places = Object.create(null); // The titles, and the positions found in them.
+    var checkedRow;
     function titles(root) {
-        return e4x.array(options.header ? root.child(0).children() : []).map(function(title) {
-            return String(title).trim();
-        });
+        if (options.header && header.length === 0)
+            header = e4x.array(root.child(0).children()).map(function(title) { return String(title).trim(); });
+        return header;
+    }
+    function keyOf(title) { return title.replace(/[\s"'\ufeff]/g, '').toLowerCase(); }
+    function titleIndex(name) {
+        return header.indexOf(name) >= 0 ? header.indexOf(name) : header.map(keyOf).indexOf(keyOf(name));
+    }
+    // The header that a batch has dropped may have had further columns.
+    function checkWidth(row) {
+        var width = header.length || options.names.length;
+        checkedRow = row;
+        if (width === 0 || row.child(width).length() === 0)
+            return;
+        width = header.length || Math.max(width, Number(sourceMap.get('batchColumns')) || 0);
+        if (!e4x.array(row.children()).slice(width).every(e4x.isBlank, e4x))
+            Mapping.warn('A row has more columns than the header, so a value may be cut or shifted.');
     }
     // Returns the column's position from 0, which may be beyond the end of a short row.
     function position(row, name) {
-        var known = titles(row.parent()), width = known.length || options.names.length;
-        var at = known.indexOf(name), numbered = /^column(\d+)$/.exec(name);
-        if (width > 0 && !numbered && row.child(width).length() > 0
-            && !e4x.array(row.children()).slice(width).every(e4x.isBlank, e4x))
-            Mapping.warn('A row has more columns than the header, so a value may be cut or shifted.');
+    //if scripts
+        header = []; // A script may have changed the columns.
+        places[name] = undefined;
+    //end
+        var place = places[name];
+        if (!place) {
+            titles(row.parent());
+            place = places[name] = {at: titleIndex(name), numbered: /^column(\d+)$/.exec(name)};
+        }
+        var at = place.at, numbered = place.numbered;
+        if (!numbered && row !== checkedRow)
+            checkWidth(row);
         if (at >= 0 || numbered)
             return at >= 0 ? at : numbered[1] - 1;
         if (options.header)
             Mapping.fail('The header row has no column "' + name + '".');
+        at = options.names.indexOf(name);
+        if (at >= 0 && row.child(at).length() > 0 && e4x.nameOf(row.child(at)[0]) === name)
+            return at;
         var present = e4x.array(row.children()).map(e4x.nameOf);
         at = present.concat(options.names.slice(present.length)).indexOf(name);
         return at >= 0 ? at : Mapping.fail('The Column names of the data type lack "' + name + '".');
@@ -582,19 +816,53 @@ Mapping.csv = function(options) {
                 var at = position(node, name);
                 return widen(node, at + 1).children()[at];
             }
-            added = e4x.insert(node, e4x.endsList(node, added) ? added : e4x.last(node.children()),
-                               pattern === undefined ? e4x.create('row') : pattern);
-            return widen(added, titles(node).length);
+    //if scripts
+            if (rowCount > 0 && (node.child(rowCount - 1).length() === 0 || node.child(rowCount).length() > 0))
+                rowCount = 0;
+            header = [];
+    //end
+            rowCount = rowCount || node.children().length();
+            node.appendChild(pattern === undefined ? e4x.create('row') : pattern.copy());
+            var added = node.child(rowCount++)[0];
+            return options.header ? widen(added, titles(node).length) : added;
         },
         firstText: String,
         wholeText: String,
         setText: function(node, text) { node.setChildren(text); },
         skipsBlank: function() { return true; }
     });
+    // No row reads a file of one line, so nothing else would notice that this is no header.
+    format.expectTitles = function(root, names) {
+        if (root.child(1).length() > 0 && !e4x.isBlank(root.child(1)[0]))
+            return;
+        if (titles(root).join('') !== '' && names.some(function(name) { return titleIndex(name) < 0; }))
+            Mapping.warn('The first row was skipped as the header, but lacks a title that the table reads.');
+    };
+    // This is the short way to a cell that the row of a loop has already.
+    var openRow, cells;
+    function cellOf(row, name) {
+    //if scripts
+        openRow = undefined;
+    //end
+        if (row !== openRow)
+            cells = (openRow = row).children();
+        return cells[position(row, name)];
+    }
+    var write = format.write;
+    format.write = function(node, path, value) {
+        var cell = path.length === 1 ? cellOf(node, path[0]) : undefined;
+        if (cell === undefined)
+            return write(node, path, value);
+        cell.setChildren(Mapping.plain(value));
+        Mapping.row = '';
+    };
     // Rows are often different patients, so their values are never joined.
     var read = format.read;
     format.read = function(node, path) {
-        if (!e4x.isRoot(node) || typeof path[1] == 'number')
+        var cell = path.length === 1 ? cellOf(node, path[0]) : undefined;
+        if (cell !== undefined)
+            return Mapping.simple = String(cell);
+        if (!e4x.isRoot(node) || typeof path[1] === 'number')
             return read(node, path);
         if (node.children().length() > 0)
             position(node.child(0)[0], path[1]); // An unknown column fails even without rows.
@@ -602,7 +870,7 @@ Mapping.csv = function(options) {
         var texts = rows.filter(function(row) { return !e4x.isBlank(row); }).map(function(row) {
             return read(row, path.slice(1));
         });
-        if (rows.length > 0 && texts.length == 0)
+        if (rows.length > 0 && texts.length === 0)
             Mapping.warn('The message has only blank rows.');
         if (texts.some(function(text) { return text !== '' && text !== texts[0]; }))
             Mapping.warn('The rows have different values, and only the first was read.');
@@ -619,11 +887,13 @@ Mapping.json = function() {
         this.outer = outer; // The item of the owner.
     }
     function isObject(value) {
-        return value !== null && typeof value == 'object'
+        return value !== null && typeof value === 'object'
             && Object.getPrototypeOf(value) === Object.prototype;
     }
     function isNothing(value) { return value === undefined || value === null || value === ''; }
+    function stringOf(value) { return isNothing(value) ? '' : String(value); }
     function clone(value) { return value === undefined ? null : JSON.parse(JSON.stringify(value)); }
+    var copied = {}; // The template item that a loop has copied last.
     function valueOf(item) { return item && item.owner[item.key]; }
     function container(item, isArray) {
         if (isNothing(valueOf(item)))
@@ -635,10 +905,10 @@ Mapping.json = function() {
     function find(node, path, creates) {
         var item = node instanceof Item ? node : new Item([node], 0);
         for (var n = 0; n < path.length; n++) {
-            var key = path[n], isIndex = typeof key == 'number';
+            var key = path[n], isIndex = typeof key === 'number';
             var value = creates ? container(item, isIndex) : valueOf(item);
             // Some senders write a list of one as a single value.
-            if (isIndex && key == 0 && !Array.isArray(value))
+            if (isIndex && key === 0 && !Array.isArray(value))
                 continue;
             if (!isIndex && Array.isArray(value))
                 value = value[0];
@@ -655,7 +925,23 @@ Mapping.json = function() {
         }
         return item;
     }
+    // This is the short way of set(), for a path through objects and first items.
+    function setDirectly(owner, path, value) {
+        for (var n = 0, last = path.length - 1; owner && n <= last; n++) {
+            var key = path[n];
+            if (key === 0 ? owner.constructor !== Array : owner.constructor !== Object || !key.length || key === '__proto__')
+                return false;
+            if (n === last) {
+                owner[key] = value;
+                return true;
+            }
+            owner = owner[key] !== undefined ? owner[key] : owner[key] = path[n + 1].length ? {} : [];
+        }
+        return false;
+    }
     function set(node, path, value) {
+        if (value && setDirectly(node instanceof Item ? node.owner[node.key] : node, path, value))
+            return;
         var item = find(node, path, !isNothing(value));
         if (item)
             item.owner[item.key] = value;
@@ -667,9 +953,9 @@ Mapping.json = function() {
     // Without an index, this finds all items of an array on the way, and of one at the end.
     function findAll(node, path) {
         var item = node && find(node, [], false), found = [];
-        if (item === undefined || path.length == 0)
+        if (item === undefined || path.length === 0)
             return itemsIn(item);
-        (typeof path[0] == 'number' ? [item] : itemsIn(item)).forEach(function(one) {
+        (typeof path[0] === 'number' ? [item] : itemsIn(item)).forEach(function(one) {
             findAll(find(one, [path[0]], false), path.slice(1)).forEach(function(last) { found.push(last); });
         });
         return found.length > 0 ? found : [undefined];
@@ -678,7 +964,7 @@ Mapping.json = function() {
     function checkRecords(node, path) {
         var isArray = Array.isArray(node), list = isArray ? node : isObject(node) && node[path[0]];
         var inner = path[isArray ? 0 : 1];
-        if (typeof inner == 'string' && Array.isArray(list) && list.length > 1
+        if (typeof inner === 'string' && Array.isArray(list) && list.length > 1
             && (isArray || Object.keys(node).every(function(key) {
                 return key == path[0] || Object(node[key]) !== node[key];
             })))
@@ -692,10 +978,10 @@ Mapping.json = function() {
             return Object(inText(item.outer))[item.key];
         try {
             return parsed = parsed || JSON.parse(String(
-                typeof responseStatus != 'undefined' ? response.getMessage()
+                typeof responseStatus !== 'undefined' ? response.getMessage()
                     : connectorMessage.getProcessedRawData() || connectorMessage.getRawData()
             ).replace(/^\ufeff/, '').replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, function(token) {
-                return token.charAt(0) == '"' ? token : '"' + token + '"';
+                return token.charAt(0) === '"' ? token : '"' + token + '"';
             }));
         } catch (notJson) {
             return parsed = {};
@@ -703,15 +989,15 @@ Mapping.json = function() {
     }
     // A number keeps the digits that the sender wrote, such as the zero of 1.50.
     function textOf(item) {
-        var value = valueOf(item), digits = typeof value == 'number' ? inText(item) : Object(value).digits;
-        if (typeof digits == 'string' && Number(digits) == value)
+        var value = valueOf(item), digits = typeof value === 'number' ? inText(item) : Object(value).digits;
+        if (typeof digits === 'string' && Number(digits) == value)
             return digits;
-        return isObject(value) || Array.isArray(value) ? JSON.stringify(value) : Mapping.text(value);
+        return isObject(value) || Array.isArray(value) ? JSON.stringify(value) : stringOf(value);
     }
     //if copies
     function copyOf(item) {
         var value = valueOf(item), copy = Array.isArray(value) ? [] : {};
-        if (typeof value == 'number' || value instanceof Number)
+        if (typeof value === 'number' || value instanceof Number)
             return Mapping.decimal(textOf(item));
         if (!isObject(value) && !Array.isArray(value))
             return clone(value);
@@ -722,11 +1008,25 @@ Mapping.json = function() {
     return {
         get: function(node, path) {
             var value = valueOf(find(node, path, false));
-            return isObject(value) || Array.isArray(value) ? JSON.stringify(value)
-                                                           : Mapping.text(value);
+            return isObject(value) || Array.isArray(value) ? JSON.stringify(value) : stringOf(value);
         },
         set: set,
         texts: texts,
+        findAll: findAll,
+        wholeText: textOf,
+        checkRecords: checkRecords,
+        hasParts: function(item) { return isObject(valueOf(item)) || Array.isArray(valueOf(item)); },
+        onlyText: function(node, path) {
+            var value = node instanceof Item ? node.owner[node.key] : node;
+            for (var n = 0; n < path.length; n++) {
+                if (typeof path[n] === 'string' && Array.isArray(value) && value.length === 1)
+                    value = value[0];
+                if (!value || value.constructor !== (typeof path[n] === 'string' ? Object : Array))
+                    return undefined;
+                value = value[path[n]];
+            }
+            return typeof value === 'string' ? value : undefined;
+        },
         read: function(node, path) {
             checkRecords(node, path);
             return Mapping.repetitions(texts(node, path));
@@ -737,9 +1037,9 @@ Mapping.json = function() {
         },
     //if copies
         copy: function(node, path) {
-            for (var end = path.length - 1; end > 0 && typeof path[end] == 'number';)
+            for (var end = path.length - 1; end > 0 && typeof path[end] === 'number';)
                 end--;
-            var found = (typeof path[end] == 'string' ? findAll(node, path.slice(0, end)) : [node])
+            var found = (typeof path[end] === 'string' ? findAll(node, path.slice(0, end)) : [node])
                 .map(function(owner) { return owner && find(owner, path.slice(end), false); })
                 .filter(Boolean);
             if (found.length > 1)
@@ -755,12 +1055,15 @@ Mapping.json = function() {
         all: function(node, path) {
             checkRecords(node, path);
             return findAll(node, path).filter(function(item) {
-                return item !== undefined && (typeof item.key == 'number' || !isNothing(valueOf(item)));
+                return item !== undefined && (typeof item.key === 'number' || !isNothing(valueOf(item)));
             });
         },
         add: function(node, path, pattern) {
-            var list = container(find(node, path, true), true);
-            return new Item(list, list.push(clone(pattern)) - 1);
+            var list = path.length === 1 && !(node instanceof Item) && node[path[0]];
+            list = Array.isArray(list) ? list : container(find(node, path, true), true);
+            if (pattern !== copied.pattern)
+                copied = {pattern: pattern, text: JSON.stringify(pattern)};
+            return new Item(list, list.push(copied.text ? JSON.parse(copied.text) : null) - 1);
         },
     //end
     //if templateItems
@@ -781,6 +1084,7 @@ Mapping.segments = function(structure) {
     // The name and the place of each segment. A place is a group and an index in its members.
     var names = [], places = [];
     var listed = {}; // The last result of list() for each name.
+    var latest = {}; // What append() did last.
 
     // In the structure for messages of any type, a specimen is part of an order. If it comes before
     // the first order, as in OUL^R22, the orders are part of the specimen instead.
@@ -791,22 +1095,37 @@ Mapping.segments = function(structure) {
             text = text.replace(/\(ORC OBR( .* RXR \(OBX NTE\*\)) \(SPM OBX\*\)\)/,
                                 '(SPM OBX* SAC* (' + (obr < orc ? 'OBR ORC' : 'ORC OBR') + '$1))');
         }
-        text = text.replace(/[\w*]+/g, '"$&"').replace(/ +/g, ',');
-        return JSON.parse('[' + text.replace(/\(/g, '[').replace(/\)/g, ']') + ']');
+        var words = text.split('(').join('( ').split(')').join(' )').split(' '), members = [], outer = [];
+        for (var n = 0; n < words.length; n++) {
+            if (words[n] === '(') {
+                outer.push(members);
+                members.push(members = []);
+            } else if (words[n] === ')') {
+                members = outer.pop();
+            } else if (words[n] !== '') {
+                members.push(words[n]);
+            }
+        }
+        return members;
     }
     // Reads the names again if a script may have changed them.
     function refresh(root, always) {
-        if (always || names.length == 0 || root.child(names.length - 1).length() == 0
+        if (always || names.length === 0 || root.child(names.length - 1).length() === 0
             || root.child(names.length).length() > 0) {
-            names = e4x.array(root.children()).map(e4x.nameOf);
+            names = [];
+            for (var all = root.children(), n = 0, count = all.length(); n < count; n++)
+                names.push(String(all[n].localName()));
             top.members = readStructure();
             places = [];
             listed = {};
+            latest = {};
         }
     }
     function has(member, name) {
-        return Array.isArray(member) ? member.some(function(inner) { return has(inner, name); })
-                                     : member === name || member === name + '*';
+        if (!member.join)
+            return member === name || (member.length === 4 && member.indexOf(name) === 0);
+        member.text = member.text || member.join(); // Each name has three letters.
+        return member.text.indexOf(name) >= 0;
     }
     // Returns the indexes that lead to the segment, preferably without entering another group.
     function route(members, name) {
@@ -829,20 +1148,24 @@ Mapping.segments = function(structure) {
     }
     function nextPlace(n) {
         var name = names[n], previous = n > 0 ? places[n - 1] : {group: top, index: -1};
-        var place, members, m;
+        var place, members = previous.group.members, m, repeating = name + '*';
+        // The most common case is a segment such as OBX, which begins a group after one of its kind.
+        if (name === names[n - 1] && previous.index === 0 && members[0] === name && previous.group.parent
+            && members.lastIndexOf(name) === 0 && members.indexOf(repeating) < 0)
+            return {group: {members: members, parent: previous.group.parent, start: n}, index: 0};
         for (place = previous; place; place = place.group.parent) {
             members = place.group.members;
             for (m = Math.max(place.index, 0); m < members.length; m++) {
-                if (members[m] === name + '*' || (members[m] === name && m > place.index))
+                if (members[m] === repeating || (members[m] === name && m > place.index))
                     return {group: place.group, index: m};
             }
             // An order begins with ORC or, without that, with OBR.
             var parent = place.group.parent;
             if (parent && members.indexOf(name) >= 0
-                && (members[0] === name || name == 'OBR'
+                && (members[0] === name || name === 'OBR'
                     || names.slice(place.group.start, n).indexOf(name) >= 0))
                 return enter(parent.group, parent.index, name, n);
-            for (m = place.index + 1; name != 'NTE' && m < members.length; m++) {
+            for (m = place.index + 1; name !== 'NTE' && m < members.length; m++) {
                 if (has(members[m], name))
                     return enter(place.group, m, name, n);
             }
@@ -893,7 +1216,7 @@ Mapping.segments = function(structure) {
     function notesOf(n) {
         var to = n + 1;
         while (to < names.length && /^(NTE|PD1|PRT|ARV|TCD|SID|Z..)$/.test(names[to])
-               && names[to] != names[n])
+               && names[to] !== names[n])
             to++;
         return {from: n + 1, to: to};
     }
@@ -903,14 +1226,31 @@ Mapping.segments = function(structure) {
         var place = placeOf(n);
         if (place.group !== top && place.group.members[place.index] === names[n])
             return rangeOf(place.group);
-        for (var to = n + 1; names[n] != 'NTE' && names[to] == 'NTE';)
+        for (var to = n + 1; names[n] !== 'NTE' && names[to] === 'NTE';)
             to++;
         return {from: n, to: to};
+    }
+    function placeFor(node, name, pattern) {
+        var scope = scopeOf(node, name), at = scope.to;
+        for (var last = at - 1; last >= scope.from && names[last] !== name;)
+            last--;
+        if (last >= scope.from) {
+            at = itemAt(last).to;
+        } else if (scope.group) {
+            var wanted = route(scope.group.members, name);
+            while (at > scope.from && comesAfter(routeTo(at - 1, scope.group), wanted))
+                at--;
+        }
+        // Z segments that followed the item in the template stay behind it.
+        while (last < scope.from && pattern && at > scope.from
+               && pattern.followers.indexOf(names[at - 1]) >= 0)
+            at--;
+        return at;
     }
     //end
     function indexOf(segment) {
         refresh(segment.parent());
-        refresh(segment.parent(), names[segment.childIndex()] != e4x.nameOf(segment));
+        refresh(segment.parent(), names[segment.childIndex()] !== e4x.nameOf(segment));
         return segment.childIndex();
     }
     // Returns where the segments called `name` are that belong to `node`.
@@ -920,7 +1260,7 @@ Mapping.segments = function(structure) {
             return has(top.members, name) ? rangeOf(top) : {from: 0, to: names.length};
         }
         var n = indexOf(node);
-        if (name == 'NTE')
+        if (name === 'NTE')
             return notesOf(n);
         for (var place = placeOf(n); place; place = place.group.parent) {
             if (has(place.group.members, name))
@@ -931,44 +1271,46 @@ Mapping.segments = function(structure) {
     }
 
     return {
-        forget: function() { names = []; places = []; },
+        forget: function() { names = []; places = []; latest = {}; },
         list: function(node, name) {
             var scope = scopeOf(node, name), found = [];
-            if (listed[name] && listed[name].from == scope.from && listed[name].to == scope.to)
+            if (listed[name] && listed[name].from === scope.from && listed[name].to === scope.to)
                 return listed[name].found;
+            var root = node.parent(), all = scope.to - scope.from > names.length / 4 && root.children();
             for (var n = scope.from; n < scope.to; n++) {
-                if (names[n] == name)
-                    found.push(node.parent().child(n)[0]);
+                if (names[n] === name)
+                    found.push(all ? all[n] : root.child(n)[0]);
             }
             listed[name] = {from: scope.from, to: scope.to, found: found};
             return found;
         },
     //if hl7Output
         append: function(node, name, pattern) {
-            var root = e4x.isRoot(node) ? node : node.parent();
-            var scope = scopeOf(node, name), at = scope.to;
-            for (var last = at - 1; last >= scope.from && names[last] != name;)
-                last--;
-            if (last >= scope.from) {
-                at = itemAt(last).to;
-            } else if (scope.group) {
-                var wanted = route(scope.group.members, name);
-                while (at > scope.from && comesAfter(routeTo(at - 1, scope.group), wanted))
-                    at--;
-            }
-            // Z segments that followed the item in the template stay behind it.
-            while (last < scope.from && pattern && at > scope.from
-                   && pattern.followers.indexOf(names[at - 1]) >= 0)
-                at--;
-            places.length = Math.min(places.length, at);
+    //if scripts
+            latest = {};
+    //end
+            // Once two items in a row were placed side by side, the others of that loop are too.
+            var isSame = latest.node === node && latest.name === name && latest.pattern === pattern;
+            var at = isSame && latest.isAdjacent ? latest.end : placeFor(node, name, pattern);
+            if (!isSame)
+                latest = {node: node, name: name, pattern: pattern};
+            var root = latest.root = latest.root || node.parent() || node;
+            var item = latest.item = latest.item || pattern || [e4x.create(name)];
+            latest.isAdjacent = at === latest.end;
+            latest.end = at + item.length;
+            if (places.length > at)
+                places.length = at;
             listed = {};
-            var added;
-            (pattern || [e4x.create(name)]).forEach(function(segment) {
-                var copy = e4x.insert(root, at > 0 ? root.child(at - 1)[0] : undefined, segment);
-                names.splice(at++, 0, e4x.nameOf(copy));
-                if (added === undefined && e4x.nameOf(copy) == name)
-                    added = copy;
-            });
+            for (var n = 0, added; n < item.length; n++, at++) {
+                var own = item.length === 1 ? name : e4x.nameOf(item[n]);
+                if (at === names.length)
+                    root.appendChild(item[n].copy());
+                else
+                    e4x.insert(root, at > 0 ? root.child(at - 1)[0] : undefined, item[n]);
+                names.splice(at, 0, own);
+                if (added === undefined && own === name)
+                    added = root.child(at)[0];
+            }
             return added;
         },
     //if templateItems
@@ -1002,7 +1344,7 @@ Mapping.hl7 = function(structure) {
             node = node.parent();
         if (!delimiters) {
             var first = node.child(0)[0], name = e4x.nameOf(first);
-            var header = name == 'MSH' || name == 'FHS' || name == 'BHS'
+            var header = name === 'MSH' || name === 'FHS' || name === 'BHS'
                 ? String(first.child(0)) + String(first.child(1)) : '';
             delimiters = (header.length < 5 ? '|^~\\&' : header.slice(0, 5)) + '\n\r';
         }
@@ -1021,9 +1363,9 @@ Mapping.hl7 = function(structure) {
     // Calls `plain` for ordinary text, and `other` for sequences such as \H\ that are not text.
     function decode(text, marks, plain, other) {
         var pieces = text.split(marks.charAt(3));
-        return pieces.length == 1 ? plain(text) : pieces.map(function(piece, n) {
-            if (n % 2 == 0 || n == pieces.length - 1)
-                return plain(n % 2 == 0 ? piece : marks.charAt(3) + piece);
+        return pieces.length === 1 ? plain(text) : pieces.map(function(piece, n) {
+            if (n % 2 === 0 || n === pieces.length - 1)
+                return plain(n % 2 === 0 ? piece : marks.charAt(3) + piece);
             if (codes.indexOf(piece) >= 0)
                 return plain(marks.charAt(codes.indexOf(piece)));
             if (!/^X([0-7][0-9A-F])+$/i.test(piece))
@@ -1038,28 +1380,38 @@ Mapping.hl7 = function(structure) {
             depth++;
         return depth;
     }
+    // Takes the name of a field or component apart. A field stands for its first component.
+    var partsByName = {};
+    function partNamed(name) {
+        var words = String(name).split('.'), isField = words.length === 2;
+        return partsByName[name] = !isField && words.length !== 3 ? {} : {
+            isField: isField, segment: words[0], field: words[0] + '.' + words[1], fieldNumber: +words[1],
+            component: isField ? name + '.1' : name, number: isField ? 1 : +words[2]
+        };
+    }
     function numberOf(node) {
-        var name = e4x.nameOf(node);
-        return Number(name.slice(name.lastIndexOf('.') + 1));
+        return +e4x.nameOf(node).split('.').pop();
     }
     //if hl7Output
     function isWholeField(path) {
         var last = path[path.length - 1];
-        return typeof last == 'string' && depthOf(last) == 1;
+        return typeof last === 'string' && depthOf(last) === 1;
     }
+    var end = {}; // The last field and component of the segment that writeDirectly() has filled last.
     function appendPart(node, name) {
+        end = {};
         var prefix = e4x.nameOf(node) + '.', number = Number(name.slice(prefix.length));
         // Text without parts is the first part.
         if (node.hasSimpleContent() && String(node) !== '') {
             var first = e4x.create(prefix + 1);
             first.setChildren(String(node));
             node.setChildren(first);
-            if (number == 1)
+            if (number === 1)
                 return node.children()[0];
         }
-        var previous = e4x.array(node.elements()).filter(function(part) {
-            return numberOf(part) <= number;
-        }).pop();
+        for (var parts = node.elements(), at = parts.length() - 1; at >= 0 && !(numberOf(parts[at]) <= number);)
+            at--;
+        var previous = at < 0 ? undefined : parts[at];
         for (var n = previous === undefined ? 1 : numberOf(previous) + 1; n < number; n++)
             previous = e4x.insert(node, previous, e4x.create(prefix + n));
         return e4x.insert(node, previous, e4x.create(name));
@@ -1078,11 +1430,11 @@ Mapping.hl7 = function(structure) {
     // Returns the value of the content of a field, if `depth` is 1, or of a part.
     // Without a depth, it is plain text.
     function textOf(content, marks, depth) {
-        if (Array.isArray(content) && content.length == 1)
+        if (Array.isArray(content) && content.length === 1)
             return textOf(content[0], marks, depth + 1);
         if (Array.isArray(content)) {
             return content.map(function(part) { return textOf(part, marks, depth + 1); })
-                .join(depth == 1 ? '\ufdd1' : '\ufdd2').replace(/[\ufdd1\ufdd2]+$/, '');
+                .join(depth === 1 ? '\ufdd1' : '\ufdd2').replace(/[\ufdd1\ufdd2]+$/, '');
         }
         return decode(content, marks, String, function(sequence) {
             return depth ? '\ufdd3' + sequence + '\ufdd3' : marks.charAt(3) + sequence + marks.charAt(3);
@@ -1091,8 +1443,8 @@ Mapping.hl7 = function(structure) {
     //if hl7Output
     // The reverse. Parts for which there is no level at `depth` become text.
     function contentFor(text, marks, depth) {
-        var parts = text.split(depth == 1 ? '\ufdd1' : '\ufdd2');
-        if (text === '' || depth > 2 || (depth == 2 && parts.length == 1)) {
+        var parts = text.split(depth === 1 ? '\ufdd1' : '\ufdd2');
+        if (text === '' || depth > 2 || (depth === 2 && parts.length === 1)) {
             return text.replace(/^\ufdd0+|\ufdd0+$/g, '').split('\ufdd3').map(function(piece) {
                 return encode(Mapping.plain(piece.replace(/\ufdd0/g, '\n')), marks);
             }).join(marks.charAt(3));
@@ -1100,8 +1452,9 @@ Mapping.hl7 = function(structure) {
         return parts.map(function(part) { return contentFor(part, marks, depth + 1); });
     }
     function fill(node, content, recode) {
-        var only = Array.isArray(content) && content.length == 1 && node.elements();
-        if (only !== false && only.length() == 1 && numberOf(only[0]) == 1)
+        end = {};
+        var only = Array.isArray(content) && content.length === 1 && node.elements();
+        if (only !== false && only.length() === 1 && numberOf(only[0]) === 1)
             return fill(only[0], content[0], recode);
         node.setChildren(Array.isArray(content) ? '' : recode(content));
         if (Array.isArray(content)) {
@@ -1109,6 +1462,47 @@ Mapping.hl7 = function(structure) {
                 fill(appendPart(node, e4x.nameOf(node) + '.' + (n + 1)), part, recode);
             });
         }
+    }
+    // This is the short way of write(), for a field or component whose text needs no escaping. It
+    // assigns as a script would, where that keeps the order of the numbers. Returns false otherwise.
+    var special = /[|^~\\&\n\r\ufdd0-\ufdd5]/;
+    function writeDirectly(node, path, text) {
+        var name = path[path.length - 1], part = partsByName[name] || partNamed(name), n = 0;
+        if (!part.field || (delimiters || delimitersOf(node)) !== '|^~\\&\n\r' || text === '' || special.test(text))
+            return false;
+        if (path[0] === part.segment) {
+            var list = format.list(node, path[n++]);
+            node = list[1] === undefined ? list[0] : undefined;
+        }
+        if (node === undefined || path[n] !== part.field || (path.length - n > 2 && path[n + 1] !== 0))
+            return false;
+    //if scripts
+        end.segment = undefined;
+        if (node[part.field][0] === undefined)
+            appendPart(node, part.field); // Scripts may rely on the empty fields before it.
+    //end
+
+        var children;
+        if (end.segment !== node) {
+            children = node.children();
+            end = {segment: node, field: children[0] === undefined ? 0 : numberOf(children[children.length() - 1])};
+        }
+        var isNext = part.number === 1 ? part.fieldNumber > end.field
+                                       : part.fieldNumber === end.field && part.number - 1 === end.component;
+        if (isNext) {
+            end.field = part.fieldNumber;
+            end.component = part.number;
+            node[part.field][part.component] = text;
+            return true;
+        }
+
+        var field = node[part.field], count = (children = field.children()).length();
+        var isComplete = count === 0 || numberOf(children[count - 1]) === count;
+        if (field.length() !== 1 || !isComplete || part.number > count + 1 || (part.isField && count > 1))
+            return false;
+        end.component = undefined;
+        field[part.component] = text;
+        return true;
     }
     function removeOtherRepetitions(field) {
         var list = e4x.named(field.parent(), e4x.nameOf(field));
@@ -1119,25 +1513,23 @@ Mapping.hl7 = function(structure) {
 
     var format = Mapping.paths({
         // The fields of several patients must not be mixed.
-        isUnique: function(name) { return name == 'PID' || name == 'PV1'; },
+        isUnique: function(name) { return name === 'PID' || name === 'PV1'; },
         skipsBlank: function(name) { return depthOf(name) > 0; },
         list: function(node, name, creates) {
-            if (depthOf(name) == 0)
+            if (name.length === 3)
                 return e4x.isRoot(node) ? e4x.named(node, name) : segments().list(node, name);
-            var isOwnFirstPart = !creates && name.slice(-2) == '.1' && depthOf(name) > 1
+            var isOwnFirstPart = !creates && name.slice(-2) === '.1' && depthOf(name) > 1
                 && node.hasSimpleContent();
             return isOwnFirstPart ? [node] : e4x.named(node, name);
         },
     //if hl7Output
         append: function(node, name) {
-            return depthOf(name) == 0 ? segments().append(node, name) : appendPart(node, name);
+            return depthOf(name) === 0 ? segments().append(node, name) : appendPart(node, name);
         },
     //if loops
         addItem: function(node, name, pattern) {
-            if (depthOf(name) == 0)
-                return segments().append(node, name, pattern);
             var list = e4x.named(node, name);
-            var item = list.length() == 1 && e4x.isBlank(list[0]) ? list[0] : appendPart(node, name);
+            var item = list.length() === 1 && e4x.isBlank(list[0]) ? list[0] : appendPart(node, name);
             if (pattern !== undefined)
                 fill(item, pattern, String);
             return item;
@@ -1145,7 +1537,7 @@ Mapping.hl7 = function(structure) {
     //end
     //if templateItems
         takeItem: function(node) {
-            if (depthOf(e4x.nameOf(node)) == 0)
+            if (depthOf(e4x.nameOf(node)) === 0)
                 return segments().take(node);
             var pattern = contentOf(node);
             if (e4x.named(node.parent(), e4x.nameOf(node)).length() > 1)
@@ -1161,6 +1553,49 @@ Mapping.hl7 = function(structure) {
                 content = content[0];
             return textOf(content || '', delimitersOf(node));
         },
+        // Returns undefined unless the path leads to one text without parts or escape sequences.
+        onlyText: function(node, path) {
+            var name = path[path.length - 1], part = partsByName[name] || partNamed(name), n = 0, list;
+            if (!part.field)
+                return undefined;
+            for (; path[n].length === 3; n++) {
+                list = format.list(node, path[n]);
+                if (list[1] !== undefined || (node = list[0]) === undefined)
+                    return undefined;
+            }
+            if (path[n] !== part.field || path.length - n > 2)
+                return undefined;
+            list = node[part.field];
+            if (list[1] !== undefined || (part.isField && list['*'][1] !== undefined))
+                return undefined;
+
+            var text = String(list[part.component]); // This is XML if there are subcomponents.
+            if (text === '')
+                return String(node.*::[part.field]) === '' ? '' : undefined;
+            var escape = (delimiters || delimitersOf(node))[3];
+            return text[0] !== '<' && text !== '""' && text.indexOf(escape) < 0 ? text : undefined;
+        },
+        // In a loop over a field, `node` is a repetition, and the path has only its parts.
+        bySegment: function(node, path) {
+            function before(depth) {
+                for (var n = 0; n < path.length && depthOf(String(path[n])) < depth;)
+                    n++;
+                return n;
+            }
+            var field = before(1), part = before(2);
+            return format.findAll(node, path.slice(0, field)).map(function(segment) {
+                if (segment === undefined) // It keeps its place, so that joined sources stay in step.
+                    return [{isBlank: true}];
+                var list = format.findAll(segment, path.slice(field, part)).map(function(repetition, n, all) {
+                    return {node: format.find(repetition, path.slice(part), false),
+                            isBlank: all.length > 1 && e4x.isBlank(repetition)};
+                });
+                while (depthOf(e4x.nameOf(segment)) > 0)
+                    segment = segment.parent();
+                list.segment = segment;
+                return list;
+            });
+        },
         wholeText: function(node) {
             return textOf(contentOf(node), delimitersOf(node), depthOf(e4x.nameOf(node)));
         },
@@ -1175,9 +1610,13 @@ Mapping.hl7 = function(structure) {
     //if hl7Output
     // In a field without an index, repetitions stay repetitions.
     format.write = function(node, path, value) {
+        if (writeDirectly(node, path, value)) {
+            Mapping.row = '';
+            return;
+        }
         var end = value.indexOf('\ufdd0') < 0 ? 0
             : path.map(function(key) { return depthOf(String(key)); }).indexOf(1) + 1;
-        var texts = end > 0 && typeof path[end] != 'number' ? value.split('\ufdd0') : [value];
+        var texts = end > 0 && typeof path[end] !== 'number' ? value.split('\ufdd0') : [value];
         format.set(node, path, texts[0]);
         for (var n = 1; n < texts.length; n++) {
             var repetition = path.slice(0, end).concat(n, path.slice(end));
@@ -1194,13 +1633,28 @@ Mapping.hl7 = function(structure) {
             segments().forget();
         return all(node, path);
     };
+    // The segments of one loop all go into the same group.
+    var add = format.add, group = {};
+    format.add = function(node, path, pattern) {
+        var name = path[path.length - 1], key = path.join();
+        if (name.length > 3)
+            return add(node, path, pattern);
+    //if scripts
+        group = {};
+    //end
+        if (group.start !== node || group.key !== key)
+            group = {start: node, key: key, node: format.find(node, path.slice(0, -1), true)};
+        return segments().append(group.node, name, pattern);
+    };
     //end
     //if copies
     // A copy has the repetitions of a field, the fields of a segment, or one part.
-    format.copy = function(node, path) {
+    format.copy = function(node, path, rule) {
         var items = isWholeField(path) ? format.findAll(node, path) : [format.findToCopy(node, path)];
+        if (rule)
+            items = Mapping.choose(node, path, rule).map(function(value) { return value.node; });
         items = items.filter(function(item) { return item !== undefined; });
-        var isSegment = items.length > 0 && depthOf(e4x.nameOf(items[0])) == 0;
+        var isSegment = items.length > 0 && depthOf(e4x.nameOf(items[0])) === 0;
         if (!isSegment && items.every(e4x.isBlank, e4x))
             return {items: []};
         var parts = isSegment ? e4x.array(items[0].elements()) : items;
@@ -1214,7 +1668,7 @@ Mapping.hl7 = function(structure) {
         var found = format.find(node, path, copy.marks !== undefined);
         function recode(text) {
             var marks = delimitersOf(found);
-            if (marks == copy.marks)
+            if (marks === copy.marks)
                 return text;
             return decode(text, copy.marks, function(plain) { return encode(plain, marks); },
                           function(other) { return marks.charAt(3) + other + marks.charAt(3); });
@@ -1224,7 +1678,7 @@ Mapping.hl7 = function(structure) {
         copy.items.forEach(function(content, n) {
             var name = e4x.nameOf(found);
             fill(copy.numbers ? appendPart(found, name + '.' + copy.numbers[n])
-                     : n == 0 ? found : appendPart(found.parent(), name), content, recode);
+                     : n === 0 ? found : appendPart(found.parent(), name), content, recode);
         });
         Mapping.row = '';
     };
@@ -1234,10 +1688,10 @@ Mapping.hl7 = function(structure) {
 
 // Returns an item that was taken out of the template, or undefined if it had none there.
 Mapping.templateItem = function(path) {
-    return Mapping.templateItem[JSON.stringify(path)];
+    return Mapping.templateItem['/' + path.join('\n')];
 };
 
 // Takes an item out of the template, so that a loop can start each new item as its copy.
 Mapping.takeTemplateItem = function(root, path) {
-    Mapping.templateItem[JSON.stringify(path)] = Mapping.outbound.take(root, path);
+    Mapping.templateItem['/' + path.join('\n')] = Mapping.outbound.take(root, path);
 };

@@ -138,15 +138,44 @@ void addReadChecks(const std::vector<Row> &rows, const Scope &scope, QStringList
                 field.erase(field.begin());
             if (field.empty() || (isOwn && field == source.field))
                 continue;
-            QStringList keys;
-            for (const PathPart &part : field) {
-                keys << (part.name.isEmpty() ? QStringList() : QStringList(literal(part.name)))
-                     << (part.index < 0 ? QStringList() : QStringList(QString::number(part.index)));
-            }
-            statements << u"Mapping.inbound.checkRead(%1, [%2]);"_s.arg(
-                literal(targetText(*assignment, scope.table)), keys.join(u", "_s));
+
+            const QString target = literal(targetText(*assignment, scope.table));
+            const Path groups = firstParts(source.field, source.field.size() - field.size() + 1);
+            // Rows of version 1.2 may run with an edited copy of its functions.
+            if (isOwn && source.pick != Source::Pick::Joined)
+                statements << u"Mapping.inbound.checkGroups(%1, [%2], [%3]);"_s.arg(
+                    target, pathKeys(groups), pathKeys(field));
+            else
+                statements << u"Mapping.inbound.checkRead(%1, [%2]);"_s.arg(target,
+                                                                            pathKeys(field));
         }
     }
+}
+
+bool hasHandwrittenRows(const std::vector<Row> &rows)
+{
+    return std::ranges::any_of(
+        rows, [](const Row &row) { return !row.isGenerated || hasHandwrittenRows(row.rows); });
+}
+
+// Returns the titles of the CSV columns that `rows` read.
+QStringList titlesReadBy(const std::vector<Row> &rows)
+{
+    static const QRegularExpression numbered(uR"(\Acolumn\d+\z)"_s);
+    QStringList titles;
+    for (const Row &row : rows) {
+        if (!row.isEnabled)
+            continue;
+        titles << titlesReadBy(row.rows);
+        if (!std::holds_alternative<Assignment>(row.content))
+            continue;
+        for (const Path &field : fieldsReadBy(row, Format::Kind::Csv)) {
+            if (!field.back().name.contains(numbered))
+                titles << field.back().name;
+        }
+    }
+    titles.removeDuplicates();
+    return titles;
 }
 
 // Returns the conditions of the "//if" lines in functions.js that hold.
@@ -155,12 +184,17 @@ QStringList conditionsFor(const QString &code, const Table &table)
     QStringList conditions;
     for (const auto &[condition, call] :
          {std::pair(u"loops"_s, u"bound.all("_s), std::pair(u"copies"_s, u"bound.copy("_s),
+          std::pair(u"matches"_s, u"{take: 'match"_s),
           std::pair(u"templateItems"_s, u"Mapping.templateItem("_s)}) {
         if (code.contains(call))
             conditions << condition;
     }
     if (table.targetFormat().kind == Format::Kind::Hl7)
         conditions << u"hl7Output"_s;
+    if (table.targetFormat().kind == Format::Kind::Hl7 || table.inbound.kind == Format::Kind::Hl7)
+        conditions << u"hl7"_s;
+    if (hasHandwrittenRows(table.rows))
+        conditions << u"scripts"_s;
     return conditions;
 }
 
@@ -180,7 +214,8 @@ Definition withConditions(const QString &paragraph, const QStringList &condition
         const QString code = line.trimmed();
         if (code.startsWith(u"//if ")) {
             levels.push_back(conditions.contains(code.mid(5)));
-            startsPart = true;
+            // Steps also run without the parts that only add a check.
+            startsPart = code != u"//if hl7" && code != u"//if scripts";
         } else if (code == u"//end") {
             levels.pop_back();
             startsPart = false;
@@ -233,7 +268,7 @@ bool hasOtherCsvSettings(const PropertyTree &step, const Table &table)
 bool isLastStep(const PropertyTree &step)
 {
     static const QRegularExpression statements(
-        uR"(\A(\nMapping\.inbound\.checkRead\(.*\]\);)*(\n(msg|tmp) = Mapping\.withDigits\(\3\);)?\z)"_s);
+        uR"(\A(\nMapping\.inbound\.check(?:Read|Groups)\(.*\]\);)*(\n(msg|tmp) = Mapping\.withDigits\(\3\);)?\z)"_s);
     const QByteArray script = step.value("script");
     return script.startsWith(lastRemark) && step.flag("enabled", true)
         && QString::fromUtf8(script.mid(qstrlen(lastRemark) - 1)).contains(statements);
@@ -280,12 +315,18 @@ Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table
     const auto edited = std::ranges::find_if(steps, hasFunctionsTitle);
     QStringList needed = setup;
     QString script = u"var Mapping = {};\n\n"_s;
-    for (const Definition &definition :
-         definitionsFor(setup.join(u'\n') + textOf(steps, StepFilter::All), table)) {
-        needed << definition.landmarks;
+    const QString code = setup.join(u'\n') + textOf(steps, StepFilter::All);
+    for (const Definition &definition : definitionsFor(code, table)) {
+        // An edited copy may be of an earlier version, whose functions have other helpers.
+        if (code.contains(definition.landmarks.front().chopped(2))
+            || definition.landmarks.size() > 1)
+            needed << definition.landmarks;
         script += definition.text + u'\n';
     }
     if (edited == steps.end()) {
+        if (table.inbound.hasHeader)
+            setup << u"Mapping.inbound.expectTitles(msg, [%1]);"_s.arg(
+                literals(titlesReadBy(table.rows)));
         const QByteArray whole = functionsRemark
             + withChecksum(QString(script + setup.join(u'\n')).toUtf8());
         // Errors leave out the step with this name; see script/realm/script_failure.cpp.

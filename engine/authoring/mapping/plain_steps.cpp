@@ -2,6 +2,7 @@
 #include "engine/authoring/mapping/plain_steps.h"
 
 #include "engine/authoring/mapping/row_text.h"
+#include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 
 #include <QRegularExpression>
@@ -130,9 +131,11 @@ std::optional<Assignment> guessPlainAssignment(const QString &script)
     const QRegularExpressionMatch match = title.match(script);
     if (!match.hasMatch())
         return std::nullopt;
-    const Source source = match.hasCaptured(6)
-        ? Source{Source::Kind::Field, plainPath(match, 6)}
-        : Source{Source::Kind::Constant, {}, match.captured(5)};
+    Source source = match.hasCaptured(6) ? Source{Source::Kind::Field, plainPath(match, 6)}
+                                         : Source{Source::Kind::Constant, {}, match.captured(5)};
+    // A plain step copies all repetitions, which only version 1.2 did into any field.
+    if (!source.field.empty() && !hasRoomForRepetitions(plainPath(match, 1), Format::Kind::Hl7))
+        source.pick = Source::Pick::Joined;
     return Assignment{.target = plainPath(match, 1),
                       .sources = {source},
                       .copy = match.hasCaptured(10) ? Assignment::Copy::Whole

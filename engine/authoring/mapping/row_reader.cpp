@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/authoring/mapping/script_text.h"
+#include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
 #include "engine/script/member_path.h"
@@ -62,9 +63,31 @@ Path readReference(TextCursor &text, Side side, const Scope &scope)
     return path;
 }
 
+// Reads a reference and its rule. Version 1.2 wrote none.
+Source readPickedField(TextCursor &text, const Scope &scope)
+{
+    Source source{Source::Kind::Field, readReference(text, Side::Source, scope)};
+    if (!text.skip(u", {"))
+        source.pick = Source::Pick::Joined;
+    for (const auto &[pick, word] : pickWords) {
+        if (text.skip(u"take: '%1'"_s.arg(QLatin1String(word))))
+            source.pick = pick;
+    }
+    if (text.skip(u", up: ")) {
+        source.qualifier.up = text.word().toUInt();
+        text.skip(u", key: [");
+        appendKeys(source.qualifier.key, text, Side::Source, scope);
+        text.skip(u", is: ");
+        source.qualifier.value = text.string().value_or(QString());
+    }
+    return source;
+}
+
 Source readSource(TextCursor text, const Scope &scope)
 {
-    if (text.skip(u"Mapping.inbound.read(") || text.skip(u"Mapping.inbound.get("))
+    if (text.skip(u"Mapping.pick(") || text.skip(u"Mapping.inbound.read("))
+        return readPickedField(text, scope);
+    if (text.skip(u"Mapping.inbound.get("))
         return {Source::Kind::Field, readReference(text, Side::Source, scope)};
     if (text.skip(u"Mapping.text($("))
         return {Source::Kind::Variable, {}, text.string().value_or(QString())};
@@ -91,6 +114,9 @@ Conversion readConversion(TextCursor text)
             conversion.fallback = codes.last();
         return conversion;
     }
+    if (text.skip(u"Mapping.compute(mappedValue, function (value) { return (")
+        && text.skipLast(u"); })"))
+        return {.kind = Kind::Expression, .expression = text.rest()};
     if (text.skip(u"mappedValue || "))
         return {.kind = Kind::Default, .fallback = text.string()};
     if (text.skip(u"mappedValue.toUpper"))
@@ -124,12 +150,16 @@ Assignment readAssignment(const QString &script, const Scope &scope)
             assignment.copy = Assignment::Copy::Whole;
             assignment.target = readReference(text, Side::Target, scope);
             text.skip(u", Mapping.inbound.copy(");
-            assignment.sources = {{Source::Kind::Field, readReference(text, Side::Source, scope)}};
+            assignment.sources = {readPickedField(text, scope)};
         } else {
             assignment.map = text.word();
             text.skip(u".put(");
             assignment.variable = text.string().value_or(QString());
         }
+    }
+    for (Source &source : assignment.sources) {
+        if (!takesPick(source, assignment, scope.table))
+            source.pick = Source::Pick::Unchosen;
     }
     return assignment;
 }
@@ -147,6 +177,7 @@ Loop readLoop(const QString &items, const QString &fetch, const Scope &scope)
         else
             text.skipLast(u") >= 0; })");
         condition.subject = readSource(text, scope.inside({loop.source}));
+        condition.subject.pick = Source::Pick::Unchosen;
     }
     text = TextCursor(fetch.section(u"Mapping.outbound.add("_s, 1));
     if (!text.rest().isEmpty())

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_text.h"
 
+#include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -38,10 +41,13 @@ QString hl7FieldText(const Path &path, FirstItem first)
 QString conversionLines(const Conversion &conversion)
 {
     static const QStringList names =
-        u"Date,Upper case,Lower case,Trim,Default,Table of codes,Number,Boolean"_s.split(u',');
+        u"Date,Upper case,Lower case,Trim,Default,Table of codes,Number,Boolean,Expression"_s.split(
+            u',');
     QString text = names.at(int(conversion.kind));
     if (conversion.kind == Conversion::Kind::Date)
         text += u" %1 → %2"_s.arg(conversion.from, conversion.to);
+    if (conversion.kind == Conversion::Kind::Expression)
+        text += u' ' + conversion.expression;
     for (const auto &[from, to] : conversion.codes)
         text += u"\n    %1 → %2"_s.arg(quotedConstant(from), quotedConstant(to));
     if (conversion.fallback) {
@@ -49,6 +55,26 @@ QString conversionLines(const Conversion &conversion)
             + quotedConstant(*conversion.fallback);
     }
     return text;
+}
+
+QString pickedFieldText(const Source &source, const Format &inbound)
+{
+    static const QRegularExpression word(uR"(\A[\w.-]+\z)"_s);
+    const QString field = fieldText(source.field, inbound, FirstItem::Named);
+    switch (source.pick) {
+    case Source::Pick::Unchosen:
+    case Source::Pick::Joined: return field;
+    case Source::Pick::First: return u"first of "_s + field;
+    case Source::Pick::All: return u"all of "_s + field;
+    case Source::Pick::Match:
+    case Source::Pick::MatchOrNone: break;
+    }
+
+    const QString &value = source.qualifier.value;
+    return u"%1 where %2 is %3%4"_s.arg(
+        field, fieldText(qualifierField(source), inbound, FirstItem::Named),
+        value.contains(word) ? value : quotedConstant(value),
+        source.pick == Source::Pick::MatchOrNone ? u", if any"_s : QString());
 }
 
 QString loopLines(const Loop &loop, const Table &table)
@@ -116,7 +142,7 @@ QString quotedConstant(QString text)
 QString sourceText(const Source &source, const Format &inbound)
 {
     switch (source.kind) {
-    case Source::Kind::Field: return fieldText(source.field, inbound, FirstItem::Named);
+    case Source::Kind::Field: return pickedFieldText(source, inbound);
     case Source::Kind::Variable: return u"${%1}"_s.arg(source.text);
     case Source::Kind::Counter: return u"#"_s;
     case Source::Kind::Expression: return u'=' + source.text;

@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/script_text.h"
+#include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/script/analysis/script_check.h"
@@ -173,6 +174,59 @@ Result<QString> sourceScript(const Source &source, const Scope &scope, Reading r
     return u"Mapping.text((%1))"_s.arg(source.text);
 }
 
+Result<QString> qualifierScript(const Source &source, const Scope &scope)
+{
+    const auto &[up, key, value] = source.qualifier;
+    RETURN_IF_ERROR(checkPath(qualifierField(source), PathUse::Field, scope.table.inbound));
+    if (up + boundLength(source.field) > source.field.size() || boundLength(key) > 0)
+        return invalid(u"the field after \"where\" must be in the same item as the source"_s);
+    return u"up: %1, key: [%2], is: %3"_s.arg(QString::number(up), pathKeys(key), literal(value));
+}
+
+bool needsRule(const Source &source, const Assignment &assignment, const Scope &scope)
+{
+    return scope.style != Style::Version1 && source.pick != Source::Pick::Joined
+        && takesPick(source, assignment, scope.table);
+}
+
+// Returns the rule for Mapping.choose(). The user's choice comes first, for the reader.
+Result<QString> pickRule(const Source &source, const Assignment &assignment, const Scope &scope)
+{
+    static const QStringList types{u"text"_s, u"value"_s, u"OBX-2"_s, u"unknown"_s};
+    QStringList members;
+    for (const auto &[pick, word] : pickWords) {
+        if (pick == source.pick)
+            members << u"take: '%1'"_s.arg(QLatin1String(word));
+    }
+    if (source.pick == Source::Pick::Match || source.pick == Source::Pick::MatchOrNone) {
+        ASSIGN_OR_RETURN(const QString qualifier, qualifierScript(source, scope));
+        members << qualifier;
+    }
+
+    const bool repeats = hasRoomForRepetitions(assignment.target, scope.format(Side::Target).kind);
+    ValueType type = valueTypeOf(source.field, scope.table.inbound.kind);
+    // A whole copy cannot turn repetitions into lines.
+    if (assignment.copy == Assignment::Copy::Whole && !repeats && type != ValueType::Value)
+        type = ValueType::Unknown;
+    members << u"name: %1, type: '%2'"_s.arg(literal(scope.text(source.field, Side::Source)),
+                                             types[int(type)]);
+    if (repeats)
+        members << u"repeats: true"_s;
+    if (const int room = roomForParts(assignment, scope.table); room > 0)
+        members << u"room: %1"_s.arg(room);
+    return u"{%1}"_s.arg(members.join(u", "_s));
+}
+
+Result<QString> valueScript(const Source &source, const Assignment &assignment, const Scope &scope)
+{
+    if (!needsRule(source, assignment, scope))
+        return sourceScript(source, scope, Reading::All);
+    ASSIGN_OR_RETURN(const QString field,
+                     reference(source.field, PathUse::Field, Side::Source, scope));
+    ASSIGN_OR_RETURN(const QString rule, pickRule(source, assignment, scope));
+    return u"Mapping.pick(%1, %2)"_s.arg(field, rule);
+}
+
 Result<QString> codesScript(const Conversion &conversion)
 {
     QSet<QString> known;
@@ -211,6 +265,10 @@ Result<QString> conversionScript(const Conversion &conversion, Style style)
     case Conversion::Kind::Number:
         return u"Mapping.%1(mappedValue)"_s.arg(style == Style::Version1 ? u"number"_s
                                                                          : u"decimal"_s);
+    case Conversion::Kind::Expression:
+        RETURN_IF_ERROR(checkExpression(conversion.expression));
+        return u"Mapping.compute(mappedValue, function (value) { return (%1); })"_s.arg(
+            conversion.expression);
     case Conversion::Kind::Boolean: break;
     }
     return u"Mapping.flag(mappedValue)"_s;
@@ -247,6 +305,10 @@ Result<QString> wholeCopyScript(const Assignment &assignment, const Scope &scope
         && written.index != PathPart::single)
         return invalid(
             u"one repetition cannot take all of %1"_s.arg(scope.text(source.field, Side::Source)));
+    if (needsRule(source, assignment, scope)) {
+        ASSIGN_OR_RETURN(const QString rule, pickRule(source, assignment, scope));
+        return u"Mapping.outbound.paste(%1, Mapping.inbound.copy(%2, %3));"_s.arg(to, from, rule);
+    }
     return u"Mapping.outbound.paste(%1, Mapping.inbound.copy(%2));"_s.arg(to, from);
 }
 
@@ -275,11 +337,17 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
 {
     if (assignment.sources.empty())
         return invalid(u"there is no source"_s);
+    for (const Source &source : assignment.sources) {
+        const bool isChosen = source.pick != Source::Pick::Unchosen
+            && source.pick != Source::Pick::Joined;
+        if (isChosen && !takesPick(source, assignment, scope.table))
+            return invalid(u"only an index or a loop can choose among the values of this source"_s);
+    }
     if (assignment.copy == Assignment::Copy::Whole)
         return wholeCopyScript(assignment, scope);
     QString script;
     for (const Source &source : assignment.sources) {
-        ASSIGN_OR_RETURN(const QString value, sourceScript(source, scope, Reading::All));
+        ASSIGN_OR_RETURN(const QString value, valueScript(source, assignment, scope));
         script += script.isEmpty() ? u"var mappedValue = %1;\n"_s.arg(value)
                                    : u"mappedValue = Mapping.join(mappedValue, %1, %2);\n"_s.arg(
                                          literal(assignment.separator), value);
@@ -392,6 +460,18 @@ Result<PropertyTree> loopStep(const Loop &loop, const Scope &scope)
 }
 
 } // namespace
+
+QString pathKeys(const Path &path)
+{
+    QStringList keys;
+    for (const PathPart &part : path) {
+        if (!part.name.isEmpty())
+            keys << literal(part.name);
+        if (part.index >= 0)
+            keys << QString::number(part.index);
+    }
+    return keys.join(u", "_s);
+}
 
 PropertyTree javaScriptStep(const QString &name, const QString &script)
 {

@@ -21,6 +21,16 @@ inline constexpr std::pair<const char *, const char *> variableMaps[] = {
     {"GLOBAL", "globalMap"},
     {"RESPONSE", "responseMap"}};
 
+/// The user's choices among several values, each with its name in scripts.
+inline constexpr std::pair<Source::Pick, const char *> pickWords[] = {
+    {Source::Pick::First, "first"},
+    {Source::Pick::All, "all"},
+    {Source::Pick::Match, "match"},
+    {Source::Pick::MatchOrNone, "match or none"}};
+
+/// Returns a text such as `'OBX', 0, 'OBX.5'`. Current items have no index in it.
+QString pathKeys(const Path &path);
+
 /// Returns an enabled JavaScript step.
 PropertyTree javaScriptStep(const QString &name, const QString &script);
 

@@ -110,6 +110,10 @@ bool containsJavaScript(const Row &row)
     return std::holds_alternative<Script>(row.content)
         || (assignment
             && std::ranges::count(assignment->sources, Source::Kind::Expression, &Source::kind) > 0)
+        || (assignment
+            && std::ranges::count(assignment->conversions, Conversion::Kind::Expression,
+                                  &Conversion::kind)
+                > 0)
         || std::ranges::any_of(row.rows, containsJavaScript);
 }
 
@@ -221,8 +225,14 @@ void replaceCodeOfRows(PropertyTree &list, const std::vector<Row> &rows, const T
             replaceCodeOfRows(*inner, row.rows, table);
         if (!row.isGenerated || std::holds_alternative<RemoveEmptyValues>(row.content))
             continue;
-        const QByteArray text = rowText(row.content, table).toUtf8()
-            + (row.isOutdated ? "\nAs version 1.1 wrote it" : "");
+        QByteArray text = rowText(row.content, table).toUtf8();
+        const auto *assignment = std::get_if<Assignment>(&row.content);
+        if (row.isOutdated)
+            text += "\nAs version 1.1 wrote it";
+        else if (assignment
+                 && std::ranges::count(assignment->sources, Source::Pick::Joined, &Source::pick)
+                     > 0)
+            text += "\nAs version 1.2 wrote it";
         if (PropertyTree *inner = step.find("properties/children")) {
             inner->children.erase(inner->children.begin()
                                   + qsizetype(scriptElementOrder(*inner).front()));

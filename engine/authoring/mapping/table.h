@@ -35,6 +35,17 @@ struct PathPart
 /// - JSON: keys. A part with an index is an array.
 using Path = std::vector<PathPart>;
 
+/// Selects items by another of their fields, as in "PID-3.1 where PID-3.5 is MR". It is relative to
+/// the source, and so follows that into and out of loops.
+struct Qualifier
+{
+    size_t up = 0; ///< The number of parts at the end of the source that are inside the item.
+    Path key = {}; ///< From the item to the field that is compared.
+    QString value = {};
+
+    bool operator==(const Qualifier &) const = default;
+};
+
 /// Where a text comes from.
 struct Source
 {
@@ -46,9 +57,22 @@ struct Source
         Expression, ///< One line of JavaScript.
     };
 
+    /// What an assignment takes of a field that has several values. CSV has only Unchosen.
+    enum class Pick {
+        Unchosen, ///< The lines of a text. Otherwise the safest answer, with a warning.
+        First,
+        All,
+        Match, ///< The one that `qualifier` selects.
+        MatchOrNone, ///< Likewise, but without a warning if there is none.
+        Joined, ///< All of them, although the user has not chosen that. Version 1.2 wrote such
+                ///< rows.
+    };
+
     Kind kind = Kind::Constant;
     Path field = {}; ///< Only for Field.
     QString text = {}; ///< Only for Variable, Constant and Expression.
+    Pick pick = Pick::Unchosen;
+    Qualifier qualifier = {}; ///< Only for Match and MatchOrNone.
 
     bool operator==(const Source &) const = default;
 };
@@ -69,6 +93,7 @@ struct Conversion
         Codes, ///< Other codes become `fallback` if it is set. An empty text is not a code.
         Number, ///< Only as the last conversion for a JSON target.
         Boolean, ///< Likewise.
+        Expression,
     };
 
     Kind kind = Kind::Trim;
@@ -79,6 +104,7 @@ struct Conversion
     QString to = {};
     CodeTable codes = {}; ///< Only for Codes.
     std::optional<QString> fallback = {}; ///< Only for Default and Codes.
+    QString expression = {}; ///< Only for Expression: one line of JavaScript that uses `value`.
 
     bool operator==(const Conversion &) const = default;
 };

@@ -4,9 +4,12 @@
 #include "engine/authoring/mapping/csv_rows.h"
 #include "engine/authoring/mapping/drop_planner.h"
 #include "engine/authoring/mapping/functions_step.h"
+#include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/scope.h"
+#include "engine/authoring/mapping/several_values.h"
 #include "engine/authoring/mapping/steps.h"
+#include "engine/datatype/delimited/delimited_header.h"
 #include "engine/model/script_elements.h"
 
 #include <QRegularExpression>
@@ -89,8 +92,16 @@ void updateRows(std::vector<Row> &rows, const Table &table, const std::vector<Pa
     for (Row &row : rows) {
         updateRows(row.rows, table, read);
         auto *assignment = std::get_if<Assignment>(&row.content);
-        if (!std::exchange(row.isOutdated, false) || !assignment)
+        const bool isOfVersion1 = std::exchange(row.isOutdated, false);
+        if (!assignment)
             continue;
+        for (Source &source : assignment->sources) {
+            if (source.pick == Source::Pick::Joined)
+                source.pick = Source::Pick::Unchosen;
+        }
+        if (!isOfVersion1)
+            continue;
+
         const Assignment before = *assignment;
         for (Source &source : assignment->sources) {
             const int index = source.field.empty() ? 0 : source.field.back().index;
@@ -101,6 +112,24 @@ void updateRows(std::vector<Row> &rows, const Table &table, const std::vector<Pa
         if (*assignment != before)
             *assignment = keepingRepetitions(*assignment, table, rows);
     }
+}
+
+bool hasTableSteps(const PropertyTree *steps)
+{
+    return steps && std::ranges::any_of(steps->children, [](const PropertyTree &step) {
+               return isHelperStep(step) || guessPlainAssignment(step.string("script"));
+           });
+}
+
+// Returns the Column names if a batch drops the header of `table` unread, or else none.
+QStringList uncheckedHeader(const PropertyTree &transformer, const Table &table)
+{
+    const PropertyTree *properties = transformer.child("inboundProperties");
+    const bool isUnchecked = properties && table.arrival == Arrival::Split
+        && properties->number("batchProperties/batchSkipRecords", 0) == 1
+        && properties->trimmed("batchProperties/splitType") != u"JavaScript"
+        && recordedHeader(*properties).isEmpty();
+    return isUnchecked ? table.inbound.columnNames : QStringList();
 }
 
 class TableChecker
@@ -114,7 +143,8 @@ public:
     void check(const PropertyTree &transformer)
     {
         const PropertyTree *steps = transformer.child("elements");
-        if (!steps || std::ranges::none_of(steps->children, isHelperStep))
+        checkHeader(transformer);
+        if (!hasTableSteps(steps))
             return;
         const Table table = readTable(transformer,
                                       m_part == ProblemPart::Transformer ? arrivalAt(m_connector)
@@ -184,23 +214,54 @@ private:
         }
     }
 
+    // The table that relies on the source's header may be that of a destination.
+    void checkHeader(const PropertyTree &transformer)
+    {
+        if (arrivalAt(m_connector) != Arrival::Split
+            || uncheckedHeader(transformer, readFormats(transformer, Arrival::Split)).isEmpty())
+            return;
+
+        const auto hasTable = [](const PropertyTree &connector) {
+            return hasTableSteps(connector.find("transformer/elements"));
+        };
+        const PropertyTree *destinations = m_channel.child("destinationConnectors");
+        if (hasTable(m_connector)
+            || (destinations && std::ranges::any_of(destinations->children, hasTable))) {
+            report(
+                ProblemSeverity::Warning, outdatedTableField,
+                u"the header of a batch is skipped unread, so moved columns go unnoticed. Update the table to compare it with the Column names."_s);
+        }
+    }
+
     void checkOutdatedRows(const Table &table)
     {
-        constexpr qsizetype maxNamed = 3;
-        QStringList targets;
+        QStringList losing;
+        QStringList joining;
         visitGeneratedRows(table.rows, [&](const Row &row) {
+            const auto *assignment = std::get_if<Assignment>(&row.content);
             if (mayLoseValue(row, table))
-                targets << targetText(std::get<Assignment>(row.content), table);
+                losing << targetText(*assignment, table);
+            else if (assignment && row.isEnabled && mayJoinSilently(*assignment, table))
+                joining << targetText(*assignment, table);
         });
+        reportRows(
+            u"rows from version 1.1 can drop repetitions, components, rows or digits, or fail to convert a value"_s,
+            losing);
+        reportRows(
+            u"rows from version 1.2 can join several values into one, such as two identifiers"_s,
+            joining);
+    }
+
+    void reportRows(const QString &danger, QStringList targets)
+    {
+        constexpr qsizetype maxNamed = 3;
         if (targets.isEmpty())
             return;
         if (targets.size() > maxNamed)
             targets = targets.first(maxNamed) << u"…"_s;
         report(
             ProblemSeverity::Warning, outdatedTableField,
-            u"rows from version 1.1 can drop repetitions, components, rows or digits, or fail to "
-            "convert a value, without a warning: %1. Update the table."_s.arg(
-                targets.join(u", "_s)));
+            u"%1, without a warning: %2. Update the table."_s.arg(danger, targets.join(u", "_s)));
     }
 
     void report(ProblemSeverity severity, const QByteArray &field, const QString &text)
@@ -250,7 +311,11 @@ Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connecto
         std::ranges::copy(sourceFieldsOf(row), std::back_inserter(read));
     });
     updateRows(table.rows, table, read);
-    return writeTable(transformer, table);
+    RETURN_IF_ERROR(writeTable(transformer, table));
+
+    if (const QStringList titles = uncheckedHeader(transformer, table); !titles.isEmpty())
+        recordHeader(*transformer.child("inboundProperties"), titles);
+    return {};
 }
 
 } // namespace millrace::authoring::mapping

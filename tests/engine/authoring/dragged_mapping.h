@@ -2,9 +2,10 @@
 #pragma once
 
 /// \file
-/// The second oracle of generated mappings. It drags fields of one sample, takes each default
-/// answer, and remembers only what was dragged. It never looks at a row: every value that an input
-/// has under a dragged field must be somewhere in the output, unless the engine complains.
+/// Two opposite oracles of generated mappings. This drags fields of one sample, takes each default
+/// answer, and remembers only what was dragged. It never looks at a row. Unless the engine
+/// complains, every value that an input has under a dragged field must be somewhere in the output,
+/// and no single value of the output may have two of them, except for the lines of one text.
 
 #include "engine/authoring/mapping/csv_rows.h"
 #include "engine/authoring/mapping/drop_planner.h"
@@ -31,6 +32,8 @@ public:
         Variation variation;
         QStringList messages; ///< Several if the user has chosen one for each row.
         QStringList expected; ///< The values under dragged fields, after their conversion.
+        QStringList fields = {}; ///< For each of those, what was dragged.
+        QStringList texts = {}; ///< For each of those, a name that the lines of one text share.
     };
 
     explicit DraggedMapping(int seed) : m_random(quint32(seed))
@@ -61,15 +64,28 @@ public:
     {
         QString output;
         QStringList complaints;
+        QSet<QString> combined;
         for (const TransformerRunner::Outcome &outcome : outcomes) {
             output += outcome.encoded;
             complaints += outcome.complaints;
+            combined += combinedFields(input, outcome.encoded);
         }
         const auto lost = std::ranges::find_if(
             input.expected, [&output](const QString &value) { return !output.contains(value); });
         QString problem;
         if (complaints.isEmpty() && lost != input.expected.end())
             problem = u"%1 is lost without a word"_s.arg(*lost);
+        if (complaints.size() < combined.size())
+            problem = u"Values of %1 are combined without a word"_s.arg(
+                combined.values().join(u' '));
+        // In place, a value that a row has left out is still in its own field.
+        const bool hadSeveral = !combined.isEmpty() || lost != input.expected.end()
+            || (isInPlace() && QStringList(input.fields).removeDuplicates() > 0);
+        complaints.removeIf([&](const QString &text) {
+            static const QRegularExpression several(uR"( has (\d+ values|several parts))"_s);
+            return (hadSeveral && text.contains(several))
+                || (input.variation == Variation::Fewer && text.endsWith(u"later one was taken."));
+        });
         // Several values cannot be converted to one number, and further parts are no date or code.
         const bool mayComplain = input.variation == Variation::MoreRows
             || (input.variation == Variation::MoreParts && m_converts)
@@ -82,8 +98,7 @@ public:
             });
         }
         // In place, a target may have become an array. Nothing says which of its items is meant.
-        if (input.variation == Variation::MoreParts
-            && transformer.value("outboundTemplate").isEmpty())
+        if (input.variation == Variation::MoreParts && isInPlace())
             complaints.removeIf(
                 [](const QString &text) { return text.contains(u"cannot be written"); });
         if (!complaints.isEmpty() && !mayComplain)
@@ -102,6 +117,40 @@ private:
     enum class Values { Text, Upper, Date, Decimal, Code };
 
     int below(int limit) { return m_random.bounded(limit); }
+
+    bool isInPlace() const { return transformer.value("outboundTemplate").isEmpty(); }
+
+    // Returns the dragged fields of which `output` has several values in one.
+    QSet<QString> combinedFields(const Input &input, const QString &output) const
+    {
+        const QStringList untouched = isInPlace() ? m_inbound.singleValues(input.messages.front())
+                                                  : QStringList();
+        QSet<QString> fields;
+        for (const QString &value : m_outbound.singleValues(output)) {
+            QSet<QString> texts;
+            for (qsizetype at = 0; at < input.expected.size(); ++at) {
+                // The number 71.25 is not in 771.25.
+                const qsizetype start = value.indexOf(input.expected[at]);
+                if (start < 0 || (start > 0 && value[start - 1].isDigit()))
+                    continue;
+                texts << input.texts[at];
+                if (texts.size() > 1 && !untouched.contains(value))
+                    fields << input.fields[at];
+            }
+        }
+        return fields;
+    }
+
+    // Returns the name of the text that a new `value` of the field `key` belongs to.
+    QString textOf(const QString &key, const QString &value) const
+    {
+        const bool isResult = key.contains(u"/OBX.5/");
+        if (key.contains(u"/NTE.3/") || (isResult && m_resultType == u"TX"))
+            return u"report"_s;
+        if (isResult && (m_resultType.isEmpty() || m_resultType == u"ST"))
+            return u"result %1"_s.arg(m_results);
+        return value;
+    }
 
     Dialect anyDialect()
     {
@@ -237,6 +286,8 @@ private:
                 converted = u"k%1k"_s.arg(code);
             }
             input.expected << converted;
+            input.fields << dragged;
+            input.texts << textOf(key, value);
         }
         return value;
     }
@@ -263,6 +314,11 @@ private:
         if (shape.children.empty() && input.variation >= Variation::MoreParts && depth > 0
             && depth < 3 && below(3) == 0)
             shape.children = {{shape.name + u".1"_s}, {shape.name + u".3"_s}};
+        if (shape.name == u"OBX") {
+            ++m_results;
+            m_resultType = u",ST,TX,TX,NM,CE"_s.split(u',').at(below(6));
+            node.append({u"OBX.2"_s})->text = m_resultType;
+        }
         if (shape.children.empty())
             node.text = newValue(key, input);
         for (const Shape &part : shape.children) {
@@ -304,6 +360,8 @@ private:
     bool m_convertsNumbers = false;
     int m_count = 0;
     int m_codes = 0;
+    int m_results = 0;
+    QString m_resultType; // OBX-2 of the latest result.
 };
 
 } // namespace millrace::test::evaluation

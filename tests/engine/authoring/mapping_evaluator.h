@@ -18,6 +18,12 @@ namespace millrace::test::evaluation {
 
 using namespace authoring::mapping;
 
+/// Returns whether HL7 lets one of the fields of mapping_messages.h repeat.
+inline bool mayRepeat(const QString &field)
+{
+    return field == u"PID.3" || field == u"NK1.2" || field == u"OBX.5" || field == u"NTE.3";
+}
+
 struct Node;
 using NodePointer = std::shared_ptr<Node>;
 using Nodes = std::vector<NodePointer>;
@@ -178,6 +184,61 @@ private:
         return orEmpty(texts);
     }
 
+    // Of the fields of these messages, NTE-3 and OBX-5 are text, and only NTE-3 goes on in the next
+    // segment. Of any other HL7 field, the first counts.
+    Nodes chosen(const Source &source, bool keepsRepetitions) const
+    {
+        const Path &path = source.field;
+        if (m_table.inbound.kind != Format::Kind::Hl7 || path.back().name == u"NTE.3"
+            || source.pick == Source::Pick::All)
+            return findAll(path);
+
+        const auto isFilled = [](const NodePointer &node) { return node && !node->isBlank(); };
+        const auto field = std::ranges::find_if(path, isField);
+        if (field->index == PathPart::current)
+            return findAll(path);
+        Nodes taken;
+        for (const NodePointer &segment : findAll({path.begin(), field})) {
+            const Nodes values = segment
+                ? Evaluator(m_table, *segment, {}).findAll({field, path.end()})
+                : Nodes();
+            const auto first = std::ranges::find_if(values, isFilled);
+            if (first == values.end())
+                continue;
+            if (field->name != u"OBX.5")
+                return keepsRepetitions ? values : Nodes{*first};
+            taken.insert(taken.end(), values.begin(), values.end());
+        }
+        return taken;
+    }
+
+    static bool isField(const PathPart &part) { return part.name.count(u'.') == 1; }
+
+    static bool keepsRepetitions(const Path &target)
+    {
+        const auto field = std::ranges::find_if(target, isField);
+        return field != target.end() && field->index == PathPart::single && mayRepeat(field->name);
+    }
+
+    static QStringList asLines(QStringList texts)
+    {
+        while (texts.size() > 1 && texts.first().isEmpty())
+            texts.removeFirst();
+        while (texts.size() > 1 && texts.last().isEmpty())
+            texts.removeLast();
+        return {texts.join(QChar::LineSeparator)};
+    }
+
+    QStringList valuesFor(const Source &source, const Path &target) const
+    {
+        if (source.kind != Source::Kind::Field || source.pick == Source::Pick::All)
+            return repetitionsOf(source);
+        QStringList texts;
+        for (const NodePointer &node : chosen(source, keepsRepetitions(target)))
+            texts << (node ? node->text : QString());
+        return keepsRepetitions(target) ? orEmpty(texts) : asLines(texts);
+    }
+
     QString textOf(const Source &source) const
     {
         switch (source.kind) {
@@ -222,7 +283,7 @@ private:
         QStringList texts{QString()};
         for (const Source &source : assignment.sources) {
             const QStringList left = std::exchange(texts, {});
-            const QStringList right = repetitionsOf(source);
+            const QStringList right = valuesFor(source, assignment.target);
             for (qsizetype at = 0; at < std::max(left.size(), right.size()); ++at) {
                 QStringList pair{left.value(left.size() == 1 ? 0 : at),
                                  right.value(right.size() == 1 ? 0 : at)};
@@ -232,8 +293,12 @@ private:
         }
         for (const Conversion &conversion : assignment.conversions) {
             for (QString &text : texts) {
-                if (!text.isEmpty() || texts.size() == 1)
-                    text = converted(text, conversion);
+                QStringList lines = text.split(QChar::LineSeparator);
+                for (QString &line : lines) {
+                    if (!line.isEmpty() || (texts.size() == 1 && lines.size() == 1))
+                        line = converted(line, conversion);
+                }
+                text = lines.join(QChar::LineSeparator);
             }
             texts = orEmpty(texts);
         }
@@ -242,17 +307,14 @@ private:
             target, [](const PathPart &part) { return part.name.count(u'.') == 1; });
         if (m_kind != Format::Kind::Hl7 || field == target.end()
             || field->index != PathPart::single) {
-            while (texts.size() > 1 && texts.first().isEmpty())
-                texts.removeFirst();
-            while (texts.size() > 1 && texts.last().isEmpty())
-                texts.removeLast();
-            texts = {texts.join(u'\n')};
+            texts = asLines(texts);
         } else if (const NodePointer segment = find(parentOf(target), Access::Clear);
                    segment && field + 1 == target.end()) {
             const Nodes repetitions = segment->named(field->name);
             for (size_t at = 1; at < repetitions.size(); ++at)
                 std::erase(segment->children, repetitions[at]);
         }
+        texts.replaceInStrings(QString(QChar::LineSeparator), u"\n"_s);
         if (!assignment.variable.isEmpty()) {
             m_variables[assignment.variable] = texts.first();
             return;
@@ -266,13 +328,15 @@ private:
         }
     }
 
-    void copyWhole(const Path &from, const Path &to)
+    void copyWhole(const Source &source, const Path &to)
     {
+        const Path &from = source.field;
         const auto isAll = [this](const Path &path) {
             return m_kind == Format::Kind::Hl7 && path.back().index == PathPart::single;
         };
         Nodes items;
-        for (const NodePointer &item : findAll(from)) {
+        for (const NodePointer &item :
+             isAll(from) ? chosen(source, keepsRepetitions(to)) : findAll(from)) {
             if (item && (items.empty() || isAll(from)))
                 items.push_back(item->copy());
         }
@@ -366,7 +430,7 @@ private:
                 continue;
             const auto *assignment = std::get_if<Assignment>(&row.content);
             if (assignment && assignment->copy == Assignment::Copy::Whole)
-                copyWhole(assignment->sources[0].field, assignment->target);
+                copyWhole(assignment->sources[0], assignment->target);
             else if (assignment)
                 assignText(*assignment);
             else if (const auto *loop = std::get_if<Loop>(&row.content))

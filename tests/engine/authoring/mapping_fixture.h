@@ -9,6 +9,8 @@
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/need.h"
 
+#include <ctime>
+
 namespace millrace::test {
 
 /// Returns a `<transformer>` without steps. The types are OIE's names, such as "HL7V2".
@@ -46,9 +48,12 @@ public:
             {u"Source"_s, CodeContext::SourceFilterTransformer}, {}, config, *m_scripts.pool,
             m_types);
         std::vector<Outcome> all;
-        for (const QString &input : inputs)
+        for (const QString &input : inputs) {
             all.push_back(compiled ? process(**compiled, input)
                                    : Outcome{{}, {compiled.error().message}});
+            if (all.size() == 1)
+                warmedUp = std::clock();
+        }
         return all;
     }
 
@@ -74,6 +79,8 @@ public:
         }
         return warnings;
     }
+
+    std::clock_t warmedUp = 0; ///< The processor time after the first input of outcomes().
 
 private:
     Outcome process(const FilterTransformer &transformer, const QString &input)

@@ -9,6 +9,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QXmlStreamReader>
 
 namespace millrace::test::evaluation {
@@ -81,6 +82,33 @@ struct Dialect
                 QJsonDocument(plain(document.object()).toObject()).toJson(QJsonDocument::Compact));
         }
         }
+    }
+
+    /// Returns what a receiver takes as one value each. Expects the usual delimiters, and values
+    /// without commas and quotation marks.
+    QStringList singleValues(const QString &message) const
+    {
+        static const QRegularExpression cell(uR"("[^"]*"|[^,\n]+)"_s);
+        static const QRegularExpression markup(uR"([<>"])"_s);
+        static const QRegularExpression delimiter(u"[~^&]"_s);
+        if (format.kind == Format::Kind::Xml)
+            return message.split(markup);
+
+        QStringList values;
+        if (format.kind != Format::Kind::Hl7) {
+            for (const QRegularExpressionMatch &match : cell.globalMatch(message))
+                values << match.captured();
+            return values;
+        }
+        for (const QString &segment : message.split(u'\r')) {
+            const QStringList fields = segment.split(u'|');
+            for (qsizetype at = 1; at < fields.size(); ++at) {
+                const bool isOne = fields[at].contains(u'~')
+                    && !mayRepeat(u"%1.%2"_s.arg(fields[0]).arg(at));
+                values << (isOne ? QStringList(fields[at]) : fields[at].split(delimiter));
+            }
+        }
+        return values;
     }
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Makes tables from random drags, edits, moves and deletions, and compares what the engine makes of
 // their steps with an independent evaluation. Every value is unique, so one that lands in the wrong
-// place cannot go unnoticed. A second oracle, in dragged_mapping.h, looks only for lost values.
+// place cannot go unnoticed. The oracles in dragged_mapping.h look for lost and combined values.
 //
 // MILLRACE_MAPPINGS sets the number of tables, and MILLRACE_MAPPINGS_SEED the first seed. With
 // MILLRACE_MAPPINGS_FOLDER, each table is also written there, to be run on OIE.
@@ -239,6 +239,8 @@ private:
                                oneIn(4) ? QStringList{QString()} : someValues()};
         } else if (assignment && oneIn(8)) {
             row.name = newText();
+        } else if (assignment && oneIn(6)) {
+            assignment->sources.front().pick = Source::Pick::All;
         } else if (assignment && oneIn(3)) {
             assignment->sources.push_back(oneIn(3) ? Source{Source::Kind::Counter} : anySource());
             assignment->separator = oneIn(2) ? u", "_s : u"^"_s;
@@ -406,14 +408,19 @@ QString lossOf(int seed)
     const DraggedMapping mapping(seed);
     if (mapping.mostAnswers > 2)
         return u"A drag has %1 answers"_s.arg(mapping.mostAnswers);
-    TransformerRunner runner;
     QStringList inputs;
+    for (const DraggedMapping::Input &input : mapping.inputs)
+        inputs += input.messages;
+    const auto all = TransformerRunner().outcomes(mapping.transformer, inputs);
+
     QStringList outputs;
     for (const DraggedMapping::Input &input : mapping.inputs) {
-        const auto outcomes = runner.outcomes(mapping.transformer, input.messages);
+        const auto first = all.begin() + outputs.size();
+        const std::vector<TransformerRunner::Outcome> outcomes(first,
+                                                               first + input.messages.size());
         if (const QString problem = mapping.problemOf(input, outcomes); !problem.isEmpty())
-            return problem + u'\n' + QString::fromUtf8(writeProperties(mapping.transformer));
-        inputs += input.messages;
+            return problem + u'\n'
+                + QString::fromUtf8(writeProperties(withRowTexts(mapping.transformer)));
         for (const TransformerRunner::Outcome &outcome : outcomes)
             outputs << outcome.encoded;
     }
@@ -440,12 +447,12 @@ private Q_SLOTS:
         QCOMPARE(failures, 0);
     }
 
-    void defaultAnswersLoseNothing()
+    void defaultAnswersLoseAndCombineNothing()
     {
         const int first = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS_SEED");
         const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
         int failures = 0;
-        for (int seed = first; seed < first + (asked > 0 ? asked : 40) && failures < 5; ++seed) {
+        for (int seed = first; seed < first + (asked > 0 ? asked : 40); ++seed) {
             if (const QString problem = lossOf(seed); !problem.isEmpty()) {
                 qWarning("Seed %d: %s", seed, qPrintable(problem));
                 ++failures;

@@ -9,7 +9,9 @@
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
 #include "engine/authoring/mapping/row_text.h"
+#include "engine/authoring/mapping/several_values.h"
 #include "engine/authoring/mapping/table_problems.h"
+#include "engine/datatype/delimited/delimited_batch.h"
 #include "tests/engine/authoring/mapping_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -40,6 +42,12 @@ Path path(const char *text)
 Assignment copy(const char *from, const char *to)
 {
     return {path(to), {{Source::Kind::Field, path(from)}}};
+}
+
+Assignment picking(Source::Pick pick, Assignment assignment)
+{
+    assignment.sources.front().pick = pick;
+    return assignment;
 }
 
 Assignment constant(const QString &text, const char *to)
@@ -165,11 +173,159 @@ private Q_SLOTS:
         QFETCH(QString, text);
         QFETCH(QString, field);
         start(type.constData(), "JSON", u"{}"_s);
-        table.rows = {{copy(source.constData(), "v")}};
+        table.rows = {{picking(Source::Pick::All, copy(source.constData(), "v"))}};
         QCOMPARE(run(input), uR"({"v":"%1"})"_s.arg(text));
         start(type.constData(), "HL7V2", header);
-        table.rows = {{copy(source.constData(), "NTE/NTE.1")}};
+        table.rows = {{picking(Source::Pick::All, copy(source.constData(), "NTE/NTE.1"))}};
         QCOMPARE(run(input), header + u"NTE|%1\r"_s.arg(field));
+    }
+
+    void neverJoinsValuesSilently()
+    {
+        using enum Source::Pick;
+        const auto read = [this](const char *source, const char *segments,
+                                 Source::Pick pick = Unchosen, const char *key = nullptr) {
+            start("HL7V2", "DELIMITED", u"-"_s);
+            Assignment row = picking(pick, copy(source, "row/column1"));
+            if (key)
+                row.sources[0].qualifier = qualifierFor(path(source), path(key), u"MR"_s);
+            table.rows = {{row}};
+            return outcome(header + QLatin1String(segments))
+                .remove(u"column1: "_s)
+                .remove(u'"')
+                .toUtf8();
+        };
+        const char id[] = "PID/PID.3/PID.3.1";
+        const char type[] = "PID/PID.3/PID.3.5";
+        const char two[] = "PID|||~9^^^^SS~1^^^^MR";
+        QCOMPARE(read(id, two), "9 ! PID-3.1 has 2 values; the first was taken.");
+        QCOMPARE(read(id, two, First), "9");
+        QCOMPARE(read(id, two, All), "9\n1");
+        QCOMPARE(read(id, two, Match, type), "1");
+        QCOMPARE(read(id, "PID|||9", Match, type),
+                 " ! PID-3.1 has no value that meets the condition.");
+        QCOMPARE(read(id, "PID|||9", MatchOrNone, type), "");
+        QCOMPARE(read(id, "PID|", Match, type), "");
+        QCOMPARE(read(id, "PID|||1^^^^MR~2^^^^MR", Match, type),
+                 "1 ! PID-3.1 has 2 values that meet the condition; the first was taken.");
+        QCOMPARE(read(id, "PID|||~1~\"\"~1"), "1");
+        QCOMPARE(read(id, "PID|||^^^^MR~9"),
+                 "9 ! PID-3.1 is empty in the first item; a later one was taken.");
+        QCOMPARE(read(id, "PID|||^^^^MR~9", First), "");
+        QCOMPARE(read("PID/PID.5", "PID|||||a^b"),
+                 "a^b ! PID-5 has several parts, which became one value.");
+        QCOMPARE(read("ZPI/ZPI.1", "ZPI|a~b"), "a\nb ! ZPI-1 has 2 values; all were taken.");
+
+        const char result[] = "OBX/OBX.5";
+        QCOMPARE(read(result, "OBX||ST|||a^b~c"), "a^b\nc");
+        QCOMPARE(read("OBX/OBX.5/OBX.5.1", "OBX||TX|||a\rOBX||TX\rOBX||FT|||b~c"), "a\n\nb\nc");
+        QCOMPARE(read(result, "OBX||ST|||a\rOBX||TX|||b"),
+                 "a\nb ! OBX-5 has 2 values; all were taken.");
+        QCOMPARE(read(result, "OBX||NM|||1~2"), "1 ! OBX-5 has 2 values; the first was taken.");
+        QCOMPARE(read(result, "OBX||NM|A||1\rOBX||TX|MR^x||a~b", Match, "OBX/OBX.3"), "a\nb");
+
+        start("HL7V2", "HL7V2");
+        Assignment whole = copy("PID/PID.3", "PID/PID.2");
+        whole.copy = Assignment::Copy::Whole;
+        table.rows = {{whole}, {copy(id, "PID/PID.4/PID.4.1")}, {copy(id, "ZPI/ZPI.1")}};
+        QCOMPARE(
+            outcome(header + u"PID|||a^b~c"_s),
+            header
+                + u"PID||a^b|a^b~c|a~c\rZPI|a~c ! PID-2: PID-3 has 2 values; the first was taken."_s);
+
+        start("JSON", "JSON", u"{}"_s);
+        Assignment row = picking(Match, copy("id/value", "v"));
+        row.sources[0].qualifier = qualifierFor(path("id/value"), path("id/type/code"), u"MR"_s);
+        table.rows = {{row}};
+        QCOMPARE(run(uR"({"id":[{"value":9},{"value":1,"type":[{"code":"X"},{"code":"MR"}]}]})"_s),
+                 uR"({"v":"1"})"_s);
+    }
+
+    void updatesRowsOfVersion2OnlyOnRequest()
+    {
+        start("HL7V2", "JSON", u"{}"_s);
+        const auto oldRow = [](const QByteArray &target, const QByteArray &keys) {
+            return script(QByteArray("Mapping.row = '" + target
+                                     + "';\nvar mappedValue = Mapping.inbound.read(msg, [" + keys
+                                     + "]);\nMapping.outbound.write(tmp, ['" + target
+                                     + "'], mappedValue);")
+                              .constData());
+        };
+        steps() = {functionsOfVersion1("var Mapping = {};"),
+                   oldRow("id", "'PID', 'PID.3', 'PID.3.1'"), oldRow("sex", "'PID', 'PID.8'"),
+                   oldRow("note", "'NTE', 'NTE.3'")};
+        table = readTable(transformer);
+        drop(copy("PID/PID.7", "born"));
+        const QString input = header + u"PID|||1~9"_s;
+        QCOMPARE(run(input), uR"({"id":"1\n9"})"_s);
+        QVERIFY(checkTables(inChannel()).at(0).text.endsWith(u"warning: id. Update the table."));
+
+        need(updateTable(transformer, {}));
+        QVERIFY(checkTables(inChannel()).empty());
+        table = readTable(transformer);
+        QVERIFY(outcome(input).startsWith(uR"({"id":"1"} ! id:)"));
+    }
+
+    void computesWithUnescapedText()
+    {
+        start("HL7V2", "HL7V2", header);
+        Assignment row = copy("PID/PID.5/PID.5.1", "PID/PID.3");
+        row.conversions = {
+            {.kind = Conversion::Kind::Expression, .expression = u"value.slice(0, 3)"_s}};
+        table.rows = {{row}};
+        const QString input = header + uR"(PID|||||A\T\BC~DEFG)"_s;
+        QCOMPARE(outcome(input), header + uR"(PID|||A\T\B~DEF)"_s);
+
+        table.rows = {{Assignment{
+            row.target, {{Source::Kind::Expression, {}, u"msg.PID['PID.5'][0]['PID.5.1']"_s}}}}};
+        QVERIFY(run(input).startsWith(u"PID-3: The value has an escape sequence"));
+        table.rows.push_back({.content = Script(), .step = script("throw 'x';")});
+        QVERIFY(run(input).contains(u"step 2, line 1"));
+    }
+
+    void readsTheHeaderOfABatch()
+    {
+        start("DELIMITED", "JSON", u"{}"_s);
+        table.inbound.hasHeader = true;
+        drop(copy("row[0]/last name", "names[0]"));
+        QCOMPARE(run(u"\ufeffMRN, \"Last Name\"\r\n1,Doe\r\n"_s), uR"({"names":["Doe"]})"_s);
+        QVERIFY(run(u"1,Doe\n"_s).startsWith(u"The first row was skipped"));
+
+        PropertyTree channel = inChannel();
+        need(splitIntoRows(channel, {u"mrn"_s, u"last name"_s, u"größe"_s}));
+        PropertyTree &source = *channel.child("sourceConnector");
+        const auto split = [&source](const QByteArray &file) {
+            MemorySource payload(file);
+            const auto splitter =
+                need(delimitedBatchFormat(*source.find("transformer/inboundProperties")))
+                    .createSplitter({payload});
+            QByteArrayList messages;
+            while (const std::optional<QByteArray> message = need(splitter->next())) {
+                const HeaderVerdict &verdict =
+                    static_cast<DelimitedSplitter &>(*splitter).verdict();
+                const char *mark = verdict.warning.isEmpty() ? "" : "?";
+                messages << message->left(1) + (verdict.error.isEmpty() ? mark : "!");
+            }
+            return messages.join(' ');
+        };
+        QCOMPARE(split("\n\"MRN\", Last Name ,Größe,\"a\nb\"\r\n1,a,b,c\r\n\r\n2,a,b"), "1 2");
+        QCOMPARE(split("mrn,größe,last name\n1,a,b\n2,a,b\n"), "1? 2?");
+        QCOMPARE(split("mrn,last name\n1,a\n"), "1?");
+        QCOMPARE(split("1,a,b\n2,a,b\n"), "1! 2?");
+        QCOMPARE(split("1,MRN,b\n2,a,b\n"), "1! 2?");
+        QCOMPARE(split("mrn;last name;größe\n1;a;b\n"), "m! 1?");
+        QCOMPARE(split("mrn,last name,größe\r1,a,b\r"), "m!");
+        QCOMPARE(split("mrn,last name,größe\n"), "");
+        QCOMPARE(split("sep=,\nmrn,last name,größe\n1\nlast name,mrn,größe\n2\n"), "s! 1 2?");
+
+        // An older table has only the Column names.
+        source.set("transformer/inboundProperties/batchProperties/batchScript", "");
+        QCOMPARE(split("1,a,b\n2,a,b\n"), "2");
+        QVERIFY(checkTables(channel).at(0).text.contains(u"skipped unread"));
+        need(updateTable(*source.child("transformer"), source));
+        QVERIFY(checkTables(channel).empty());
+        QCOMPARE(split("mrn,last name,größe\n1\n"), "1");
+        QCOMPARE(split("mrn,größe,last name\n1\n"), "1?");
     }
 
     void warnsOfWhatItCannotConvert()
@@ -177,7 +333,7 @@ private Q_SLOTS:
         using enum Conversion::Kind;
         const auto convert = [this](const Conversion &conversion, const QString &field) {
             start("HL7V2", "JSON", u"{}"_s);
-            Assignment assignment = copy("PID/PID.1", "v");
+            Assignment assignment = picking(Source::Pick::All, copy("PID/PID.1", "v"));
             assignment.conversions = {conversion};
             table.rows = {{assignment}};
             return run(header + u"PID|%1\r"_s.arg(field));
@@ -220,8 +376,7 @@ private Q_SLOTS:
                  u"value ← OBX-5"_s);
         QCOMPARE(answers(copy("OBR[0]/OBX[0]/NTE[0]/NTE.3[0]", "entry[0]/note[0]/text")),
                  u"One note for each OBX/NTE, text ← OBX/NTE-3 | note[0].text ← OBX/NTE[1]-3"_s);
-        QCOMPARE(answers(copy("PID/PID.3[0]/PID.3.1", "id"), {{1}}),
-                 u"id ← PID-3.1 | id ← PID-3[1].1"_s);
+        QCOMPARE(answers(copy("PID/PID.3[0]/PID.3.1", "id"), {{1}}), u"id ← PID-3.1"_s);
         drop(copy("PID/PID.5[0]/PID.5.2", "name[0]/given[0]"));
         QCOMPARE(answers(copy("PID/PID.5[0]/PID.5.3", "name[0]/given[0]")),
                  u"given[1] ← PID-5.3 | given[0] ← PID-5.3"_s);
@@ -258,10 +413,10 @@ private Q_SLOTS:
         drop(copy("patient/id", "id"));
         for (const QString &input : {uR"([{"patient":{"id":1}},{"patient":{"id":2}}])"_s,
                                      uR"({"n":2,"patient":[{"id":1},{"id":2}]})"_s})
-            QVERIFY(run(input).endsWith(u"whose values were merged."));
+            QVERIFY(run(input).endsWith(u"has 2 values; all were taken."));
         start("XML", "JSON", u"{}"_s);
         drop(copy("patient/@id", "id"));
-        QVERIFY(run(u"<a><patient id='1'/><patient id='2'/></a>"_s).endsWith(u"were merged."));
+        QVERIFY(run(u"<a><patient id='1'/><patient id='2'/></a>"_s).endsWith(u"all were taken."));
         start("DELIMITED", "JSON", u"{}"_s);
         table.inbound.hasHeader = true;
         drop(copy("row[0]/b", "b"));
@@ -308,11 +463,12 @@ private Q_SLOTS:
         start("HL7V2", "HL7V2");
         Assignment whole = copy("PID/PID.3", "PID/PID.4");
         whole.copy = Assignment::Copy::Whole;
-        table.rows = {{constant(u"EHR"_s, "MSH/MSH.5/MSH.5.1")},
-                      {whole},
-                      {constant({}, "PID/PID.1")},
-                      {constant(u"I"_s, "PV1/PV1.2")},
-                      {copy("PID/PID.3/PID.3.2", "PV1/PV1.4/PV1.4.2")}};
+        table.rows = {
+            {constant(u"EHR"_s, "MSH/MSH.5/MSH.5.1")},
+            {whole},
+            {constant({}, "PID/PID.1")},
+            {constant(u"I"_s, "PV1/PV1.2")},
+            {picking(Source::Pick::Joined, copy("PID/PID.3/PID.3.2", "PV1/PV1.4/PV1.4.2"))}};
         QCOMPARE(run(header + u"PID|1||a^ b &c~d^e\rOBX|1\r"_s),
                  u"MSH|^~\\&|A||EHR\rPID|||a^ b &c~d^e|a^ b &c~d^e\rPV1||I||^ b &c~^e\rOBX|1\r"_s);
         QCOMPARE(steps().size(), table.rows.size());
@@ -824,8 +980,9 @@ private Q_SLOTS:
         QVERIFY(problems[0].text.contains(u": value, text."));
         need(updateTable(transformer, {}));
         QVERIFY(checkTables(inChannel()).empty());
-        QCOMPARE(TransformerRunner().run(transformer, {input}).first(),
-                 uR"({"entry":[{"value":5.90,"text":"a^b\nc"}]})"_s);
+        QCOMPARE(TransformerRunner().outcomes(transformer, {input}).front().encoded,
+                 uR"({"entry":[{"value":5.90,"text":"a^b"}]})"_s);
+        QVERIFY(TransformerRunner().run(transformer, {input}).first().contains(u"has 2 values"));
     }
 
     void refusesTheHeaderOfVersion1InABatch()
@@ -850,8 +1007,8 @@ private Q_SLOTS:
         drop(copy("PID/PID.8", "sex"));
         QCOMPARE(run(header + u"PID||||||||F\r"_s), uR"({"sex":"F"})"_s);
         const QByteArray functions = steps()[0].value("script");
-        for (const char *unused :
-             {"Mapping.date", "Mapping.xml", "encode(", "paste", "take", "format.all", "//if"})
+        for (const char *unused : {"Mapping.date", "Mapping.xml", "encode(", "paste", "takeItem",
+                                   "format.take", "format.all", "//if"})
             QVERIFY2(!functions.contains(unused), unused);
         qInfo("%d lines", int(functions.count('\n')));
     }
@@ -969,6 +1126,16 @@ private:
         if (readTable(transformer) != table)
             return u"The table is not read back"_s;
         return TransformerRunner().run(transformer, {input}).first();
+    }
+
+    // Like run(), but returns the output and then the warnings.
+    QString outcome(const QString &input)
+    {
+        need(writeTable(transformer, table));
+        MILLRACE_CHECK(readTable(transformer) == table);
+        const auto [encoded,
+                    complaints] = TransformerRunner().outcomes(transformer, {input}).front();
+        return (QStringList(encoded.trimmed()) + complaints).join(u" ! "_s);
     }
 
     PropertyTree transformer;

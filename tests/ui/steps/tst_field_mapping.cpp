@@ -137,8 +137,8 @@ private Q_SLOTS:
     {
         setFhirResource(m_document, transformer, u"Observation"_s);
         map("OBX.3.1", "['code']['coding'][0]['code']", onlyTheFirst);
-        map("OBX.5.1", "['valueQuantity']['value']", onlyTheFirst);
-        map("OBX.14.1", "['effectiveDateTime']", onlyTheFirst);
+        map("OBX.5.1", "['valueQuantity']['value']");
+        map("OBX.14.1", "['effectiveDateTime']");
         const QByteArray start = "{'resourceType':'Observation','code':{'coding':[{'code':'K'}]},'"
                                  "valueQuantity':{'value':";
         QCOMPARE(json(sample + "OBX|2|NM|NA||140\r"),

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/several_values.h"
+
+#include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/scope.h"
+#include "engine/base/literals.h"
+#include "engine/datatype/hl7v2_strict/structures.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+// A letter for each field, by HL7 2.5.1 or else the nearest version that has it: t for TX and FT, u
+// for an unknown type, and otherwise v. A capital means that it may repeat. This is a fixed extract
+// of resources/hl7/names.txt, because a correction there would turn saved rows into scripts.
+constexpr char hl7FieldLetters[] =
+    " ABS:vvvvvvvvvvvvvv ACC:vvvvvvvvvvvv ADD:v ADJ:vvvvvvvvvvvvvvv AFF:vvvVv AIG:vvvvVvvvvvvvvv"
+    " AIL:vvVvvvvvvvvv AIP:vvVvvvvvvvvv AIS:vvvvvvvvvvVV AL1:vvvvVv APR:VVVvV"
+    " ARQ:vvvvvvvvvvVvvvVVVvVVvvvVV ARV:vvvVVv AUT:vvvvvvvvvvVV BHS:vvvvvvvvvvvvvv BLC:vv BLG:vvvv"
+    " BPO:vvVvvvvvvvvvVv BPX:vvvvvvvvvvvVvvvvvvvvv BTS:vvV BTX:vvvvvvvvvvvvvvvvvVv"
+    " CDM:vVvvvVVvVvVVv CER:vvvvvvvvvvvvvVvvvVvvvVvvvvvvvvv CM0:vvVvVvvvVvV CM1:vvv CM2:vvvV"
+    " CNS:vvvvvv CON:vvvvTTTTTvvvvvvvvvvvvvvVV CSP:vvvv CSR:vvvvvvVVvvVVVvvv CSS:vvV CTD:VVVvVvV"
+    " CTI:vvv DB1:vvVvvvvv DG1:vvvvvvvvvvvvvvvVvvvvvvvvvv DMI:vvvvv"
+    " DRG:vvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvv DSC:vv DSP:vvtvt ECD:vvvvT ECR:vvT EDU:vvvvvvvvV"
+    " EQL:vvvv EQP:vvvvt EQU:vvvvv ERQ:vvV ERR:VVvvvVttVvVV EVN:vvvvVvv FAC:vvVvVVVVVvVv"
+    " FHS:vvvvvvvvvvvvvv FT1:vvvvvvvvvvvvvvvvvvVVVvvVvVvvvvVVvvvVvvvvvvv FTS:vv"
+    " GOL:vvvvvvvvvvvvvvvvVvvVVv GP1:vVvVv GP2:vvvvvVvVvvvvvv"
+    " GT1:vVVVVVVvvvvvvvvVVVVvVvvvvvvvVvvvvVVvvvvvvVvVVVvvvvVvvvVvv"
+    " IAM:vvvvVvvvvvvvvvvvvvvvvvvvvvvvvv IAR:vvvv IIM:vvvvvvvvvvvvvvV ILT:vvvvvvvvvv"
+    " IN1:vvVVVVVvVVVvvvvVvvVvvvvvvvvvvVvvvvvvvvvvvvvVvvvvVvvvvV"
+    " IN2:VvVvVvVvVvvvvvvvvvvvvVvVVVvVVvvVVvvvvvvVvVVvvvvvVVvVVVvVvvvvvvVVvvvvVVVv"
+    " IN3:vvVvvvvVvvvvvVvVvvVVvvvVV INV:vVvvvvvvvvvvvvVvvvvv IPC:vvvvvVvVv IPR:vvvvvvvv ISD:vvv"
+    " ITM:vvvvvvvvvvvvvvvVvVvvvvvvvvvVv IVC:vvvvvvvvvvvvvvvvvvvvvvvVvvvvvv"
+    " IVT:vvvvvvVvvvvvvvvvvvVvvvvvvv LAN:vvVv LCC:vvVV LCH:vvvvv LDP:vvVVVvvvvVvv LOC:vvVVVVVVv"
+    " LRL:vvvvVv MFA:vvvvUV MFE:vvvUVvv MFI:vvvvvv MRG:VVvvvvV MSA:vvvvvvvv"
+    " MSH:vvvvvvvvvvvvvvvvvVvvVvvvv NCK:v NDS:vvvv NK1:vVvVVVvvvvvvVvvvVVVvvvvvvVvVVVVVVvVvvvvvv"
+    " NPU:vv NSC:vvvvvvvvv NST:vvvvvvvvvvvvvvv NTE:vvTvvvvv"
+    " OBR:vvvvvvvvvVvvvvvVVvvvvvvvvvVVvvVvVVVvvVVvvvVvVVVvvvvvVv OBX:vvvvUvvVvVvvvvvVVVvvvvvvvv"
+    " ODS:vVVV ODT:vVv OM1:vvVvvtvVvvvvVVvVvvvvvvvvVvVVvvvtvVtvtvtVtvvtvvv OM2:vvVvtVVvVvv"
+    " OM3:vvvVVVvv OM4:vvtvvvvttvvtVvv OM5:vVvv OM6:vtt OM7:vvVtVvvvvvvvvvvvvvvvVvvV"
+    " ORC:vvvvvvVvvVVVvVvvvvVvVVVVvvvvvvvvV ORG:vvvvvvvvvvvvV ORO:vvVv OVR:vvtvv PAC:vvvvvVVV"
+    " PCE:vvvv PCR:vvvvvvvvvvvVvvvvvvvvVVV PD1:VvVVvvvvvVvvvVVvvvvvvv PDA:Vvvvvvvvv"
+    " PDC:VvvvvVvVvvvvvvv PEO:VVvvvvVVvvVvTTTTTVVVVvvvv PES:VVVVvvTtvvVvV"
+    " PID:vvVVVVvvVVVvVVvvvvvvVVvvvVvvvvvVvvvvvvVV PKG:vvvvvvv PMT:vvvvvvvvvvvv"
+    " PR1:vvvvvvvVvvVVvvvVvVvvvvVvv PRA:vVVvVVVvvvVv PRB:vvvvvvvvvvVvvvvvvvvvvvvvvvvv"
+    " PRC:vVVVVVvvvvvvvVvvvv PRD:VVVvVvVvvvVVVv PRT:vvvvVvvVVVvvvVV PSG:vvvvvv PSH:vvvvvvvvtvvtVV"
+    " PSL:vvvvvvvVvvvvvvvvVVVVvvvvvvvvvvvvvvvvvvvvvvvvvvvv PSS:vvvvv PTH:vvvvvvv"
+    " PV1:vvvvvvVVVvvvvvVvVvvVvvvVVVVvvvvvvvvvvvvvvvvvVvvvvvvVvv"
+    " PV2:vvvvVvVvvvvvVvvvvvvvvvVvvvvvvvvvvvvvvvVvVvvvVvvvVv PYE:vvvVVVv QAK:vvvvvv QCK:v QID:vv"
+    " QPD:vvu QRD:vvvvvvvVVVVv QRF:VvvVVVVVvv QRI:vVv RCP:vvvvvVV RDF:vV RDT:u"
+    " REL:vvvvvvvvvvvvvvvv RF1:vvvVvvvvvVVv RFI:vvvv RGS:vvv RMI:vvv ROL:vvvVvvvvVvVVvv"
+    " RQ1:vvvvvvv RQD:vvvvvvvvvv RX1:vvvvvvvvvvvvvvVvvvvvvvvvvvvTTT"
+    " RXA:vvvvvvvvVVvvvvVVVVVvvvvvvvvv RXC:vvvvvvVvv RXD:vvvvvvvvVVvvvvVvvVVVVvvvVvvvvvvvvV"
+    " RXE:vvvvvvVvvvvvVVvvvvvvVvvvvvVvvvVvvvvvVvvvvvvvV RXG:vvvvvvvvVvvvVvvvvvVVVVvvvvvvvv"
+    " RXO:vvvvvVVvvvvvvVVvvvvVvvvVvvvvvvvvvvvV RXR:vvvvvv"
+    " SAC:vvvvvvvvvvvvvvVvvvvvvvvvvvVvvvvvvvvvvvvVVvVV SCD:vvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvVvvvv"
+    " SCH:vvvvvvvvvvVVvVvVvVvVVvvvvVV SCP:vvvvvvvv SDD:vvvvvvv SFT:vvvvtv SHP:vVvvtvVvVVV SID:vvvv"
+    " SLT:vvvvv SPM:vvVvVVvvVvVvvVVVvvvvVvvVvvvvvVVv SPR:vvvV"
+    " STF:vVVVvvvVVVVVVVVvvvvvvvvvvvvvvVvvvvvVvvVvv STZ:vvvv TCC:vvvvvvvvvvvvvv TCD:vvvvvvvv"
+    " TQ1:vvVVVvvvVttvvv TQ2:vvVVVvvvvv TXA:vvvvVvvVVVVvvVvvvvvvvVVVVv UAC:vv"
+    " UB1:vvvvvvVvvVvvvvvVvvvvvvv UB2:vvVvvVVVVVvVVVvVv URD:vvVVVVv URS:VvvVVVVVv VAR:vvvVvV"
+    " VND:vvvvv VTQ:vvvvV"
+    " ";
+
+const PathPart *hl7FieldIn(const Path &path, Format::Kind kind)
+{
+    const auto field = std::ranges::find_if(
+        path, [](const PathPart &part) { return part.name.contains(u'.'); });
+    return kind == Format::Kind::Hl7 && field != path.end() ? &*field : nullptr;
+}
+
+QChar letterOf(const PathPart &field)
+{
+    const QLatin1String all(hl7FieldLetters);
+    const QString label = u" %1:"_s.arg(field.name.section(u'.', 0, 0));
+    const qsizetype start = all.indexOf(label);
+    const qsizetype at = start + label.size() + field.name.section(u'.', 1).toInt() - 1;
+    return start >= 0 && at > start && at < all.indexOf(u' ', start + 1) ? QChar(all[at])
+                                                                         : QChar(u'U');
+}
+
+// A time stamp has a second component only on paper.
+bool isCompositeField(const PathPart &part)
+{
+    const QStringList names = part.name.split(u'.');
+    const Hl7Type *segment = Hl7Definitions::of("2.5.1")->segment(names[0].toLatin1());
+    const Hl7Type *type = segment && names.size() == 2 ? segment->part(names[1].toInt()) : nullptr;
+    return type && !type->parts.empty() && type->name != "TS";
+}
+
+bool mayHaveSeveralValues(const Path &field, const Assignment &assignment, const Table &table)
+{
+    const Format::Kind kind = table.inbound.kind;
+    const ValueType type = valueTypeOf(field, kind);
+    if (type == ValueType::Text)
+        return false;
+
+    const bool keepsRepetitions = hasRoomForRepetitions(assignment.target,
+                                                        table.targetFormat().kind);
+    const auto mayRepeat = [&](const PathPart &part) {
+        if (part.index != PathPart::single)
+            return false;
+        if (kind != Format::Kind::Hl7)
+            return !keepsRepetitions && !part.name.startsWith(u'@');
+        return !part.name.contains(u'.') && hl7SegmentMayRepeat(part.name);
+    };
+    const bool mayHaveParts = &field.back() == hl7FieldIn(field, kind)
+        && (type != ValueType::Value || isCompositeField(field.back()));
+    return std::any_of(field.begin() + qsizetype(boundLength(field)), field.end(), mayRepeat)
+        || (hasRoomForRepetitions(field, kind) && !keepsRepetitions)
+        || (mayHaveParts && roomForParts(assignment, table) < 2);
+}
+
+} // namespace
+
+ValueType valueTypeOf(const Path &path, Format::Kind kind)
+{
+    static const QRegularExpression firstPart(uR"(\A\w+\.\d+(\.1)*\z)"_s);
+    const PathPart *field = hl7FieldIn(path, kind);
+    if (!field)
+        return ValueType::Unknown;
+    if (field->name == u"OBX.5")
+        return ValueType::ByResultType;
+
+    const QChar letter = letterOf(*field).toLower();
+    if (letter == u't' && path.back().name.contains(firstPart))
+        return ValueType::Text;
+    return letter == u'v' ? ValueType::Value : ValueType::Unknown;
+}
+
+bool hasRoomForRepetitions(const Path &path, Format::Kind kind)
+{
+    const PathPart *field = hl7FieldIn(path, kind);
+    return field && field->index == PathPart::single && letterOf(*field).isUpper();
+}
+
+bool takesPick(const Source &source, const Assignment &assignment, const Table &table)
+{
+    if (source.field.empty() || table.inbound.kind == Format::Kind::Csv)
+        return false;
+    // Any other whole copy takes one item, and warns if there are more.
+    return assignment.copy == Assignment::Copy::Text
+        || (&source.field.back() == hl7FieldIn(source.field, table.inbound.kind)
+            && source.field.back().index == PathPart::single);
+}
+
+int roomForParts(const Assignment &assignment, const Table &table)
+{
+    using enum Conversion::Kind;
+    for (const Conversion &conversion : assignment.conversions) {
+        const Conversion::Kind kind = conversion.kind;
+        if (kind == Expression)
+            return 0;
+        if (kind == Date || kind == Codes || kind == Number || kind == Boolean)
+            return 2; // These have warnings of their own.
+    }
+    if (!hl7FieldIn(assignment.target, table.targetFormat().kind))
+        return 0;
+    return 3 - int(assignment.target.back().name.count(u'.'));
+}
+
+bool mayJoinSilently(const Assignment &assignment, const Table &table)
+{
+    return std::ranges::any_of(assignment.sources, [&](const Source &source) {
+        return source.pick == Source::Pick::Joined
+            && mayHaveSeveralValues(source.field, assignment, table);
+    });
+}
+
+Path qualifierField(const Source &source)
+{
+    const auto &[up, key, value] = source.qualifier;
+    Path path = firstParts(source.field, source.field.size() - std::min(up, source.field.size()));
+    path.insert(path.end(), key.begin(), key.end());
+    return path;
+}
+
+Qualifier qualifierFor(const Path &field, const Path &key, const QString &value)
+{
+    const auto [own, others] = std::ranges::mismatch(field, key, {}, &PathPart::name,
+                                                     &PathPart::name);
+    return {size_t(field.end() - own), {others, key.end()}, value};
+}
+
+} // namespace millrace::authoring::mapping

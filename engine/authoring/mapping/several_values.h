@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// What a row does if its source has several values. This decides what is known beforehand, and
+/// Mapping.choose() in functions.js does the rest. Reentrant.
+
+#include "engine/authoring/mapping/table.h"
+
+namespace millrace::authoring::mapping {
+
+/// What HL7 says about the values of a field.
+enum class ValueType {
+    Text, ///< Its repetitions are lines.
+    Value, ///< Any other known type.
+    ByResultType, ///< OBX-2 decides.
+    Unknown,
+};
+
+/// Returns the type of the field, or the part of one, at `path`.
+ValueType valueTypeOf(const Path &path, Format::Kind kind);
+
+/// Returns whether `path` leads into an HL7 field without an index that may repeat or is unknown.
+bool hasRoomForRepetitions(const Path &path, Format::Kind kind);
+
+/// Returns whether Source::pick applies to `source`, which is one of those of `assignment`.
+bool takesPick(const Source &source, const Assignment &assignment, const Table &table);
+
+/// Returns how many levels of an HL7 value's parts do not silently become one text in `assignment`:
+/// 2 for components and subcomponents, 1 for only the latter, or 0.
+int roomForParts(const Assignment &assignment, const Table &table);
+
+/// Returns whether `assignment` is from version 1.2, and would join values that are not text in a
+/// message that its format allows.
+bool mayJoinSilently(const Assignment &assignment, const Table &table);
+
+/// Returns the whole path of the field that the qualifier of `source` compares.
+Path qualifierField(const Source &source);
+/// Returns the qualifier that selects the items of `field` in which `key` is `value`.
+Qualifier qualifierFor(const Path &field, const Path &key, const QString &value);
+
+} // namespace millrace::authoring::mapping
