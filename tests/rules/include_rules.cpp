@@ -158,7 +158,7 @@ const std::vector<Module> modules = {
              "messages/browser admin"),
     uiModule("servers", "theme widgets core review admin"),
     uiModule("history", "theme widgets core document review"),
-    uiModule("search", "theme widgets core document code problems"),
+    uiModule("search", "theme widgets core document code problems steps"),
     uiModule("start", "theme widgets core commands"),
     uiModule("testing", "theme widgets core review document commands viewer"),
     {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},

@@ -9,6 +9,7 @@
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
 #include "ui/document/step_text.h"
+#include "ui/search/searched_fields.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/widgets/message_bar.h"
 
@@ -63,13 +64,17 @@ class TestMapInATable : public QObject
     {
         return m_user->window()->documents().open(m_channel);
     }
-    // Returns what the edited channel makes of `input`, without an MSH.
-    QByteArrayList outputs(const QByteArray &input) const
+    PreviewResult preview(const QByteArray &input) const
     {
         RawMessage message;
         message.content = input;
-        const PreviewResult result = *await(m_workspace->engine().preview().preview(
+        return *await(m_workspace->engine().preview().preview(
             {{.channel = document()->channel(), .timeout = std::chrono::seconds(60)}, {message}}));
+    }
+    // Returns what the edited channel makes of `input`, without an MSH.
+    QByteArrayList outputs(const QByteArray &input) const
+    {
+        const PreviewResult result = preview(input);
         if (!result.problems.empty())
             return {result.problems.front().sentence().toUtf8()};
         if (!result.errors.empty())
@@ -245,12 +250,83 @@ private Q_SLOTS:
                  "EVN|\rPID|||2||Roe||19500312\rPV1|\rEVN|\rPID|||3||Poe||19610413\rPV1|\r"
                  "EVN|\rPID|||4||O'Neil\rPV1|\r");
 
+        const auto sources = [this](const QByteArray &file) {
+            std::vector<ConnectorMessage> all;
+            const PreviewResult result = preview(file);
+            for (const Message &message : result.outputs.at(0).messages)
+                all.push_back(message.connectorMessages.at(0));
+            return all;
+        };
+        QCOMPARE(sources("\xEF\xBB\xBF\"MRN\",Last Name,dob,ward\n1,Doe,,W\n").at(0).warnings,
+                 QStringList());
+        VERIFY_CONTAINS(sources("last name,mrn,dob\nDoe,1\nRoe,2\n").at(1).warnings.value(0),
+                        u"moved: mrn, last name"_s);
+        const std::vector<ConnectorMessage> headless = sources("1,Doe\n2,Roe\n");
+        QVERIFY(headless.at(0).status == MessageStatus::Error
+                && headless[0].raw->data == "1,Doe\n");
+        QVERIFY(headless.at(1).status != MessageStatus::Error);
+
         // Without the batch, the same setting makes the steps skip the header.
         QVERIFY(document()->edit({}, [](PropertyTree &tree) {
             tree.set("sourceConnector/properties/sourceConnectorProperties/processBatch", "false");
         }));
         VERIFY_CONTAINS(QString::fromUtf8(output("mrn,last_name,dob\n9,Loe,\n")),
                         u"PID|||9||Loe"_s);
+    }
+
+    void twoIdentifiersStayApart()
+    {
+        const QByteArray admission = admitHeader + "PID|1||999^^^SSA^SS~1001^^^GH^MR|7^^^^MR|Doe\r";
+        start(u"HL7V2"_s, admission, {}, admitHeader + "PID|1\r");
+        MappingUser *user = m_user.get();
+        const auto row = [user] { return user->tableRows().value(0); };
+        QVERIFY(user->map(u"PID.3.1"_s, u"PID.19"_s) && user->question().isEmpty());
+        QCOMPARE(row(), u"PID-19|PID-3.1||999  ! PID-3.1 has 2 values; the first was taken."_s);
+        QCOMPARE(user->cellOf(u"PID-19"_s, TargetColumn).data(NumberRole).toString(), u"1"_s);
+        QVERIFY(user->open(u"PID-19"_s, ConversionColumn));
+        user->keepScreen("table-8-several");
+        QVERIFY(user->answer(u"Take the one where…"_s));
+        user->keepScreen("table-9-where");
+        QVERIFY(user->confirm("qualifierDialog", u"MR"_s));
+        QCOMPARE(row(), u"PID-19|PID-3.1 where PID-3.5 is MR||1001"_s);
+
+        QVERIFY(user->open(u"PID-19"_s, SourceColumn)
+                && user->enter(u"\"P/\" + PID-3.1 where PID-3.5 is MR, if any\n"_s));
+        QVERIFY(user->open(u"PID-19"_s, ConversionColumn) && user->answer(u"Expression…"_s));
+        user->keepScreen("table-10-expression");
+        QVERIFY(user->write("conversionExpression", u"value.slice(1)\n"_s) && user->activate()
+                && waitForIdle());
+        QCOMPARE(row(),
+                 u"PID-19|\"P/\" + PID-3.1 where PID-3.5 is MR, if any|value.slice(1)|/1001"_s);
+
+        // A rule takes the same notation.
+        QVERIFY(document()->edit({}, [](PropertyTree &tree) {
+            insertSteps(tree, {0, StepPart::Filter}, {0},
+                        {newStep(StepKind::RuleBuilder, StepPart::Filter)});
+        }));
+        user->window()->navigateTo(targetAt(u"steps"_s, m_channel, {u"0"_s, u"filter"_s, u"0"_s}));
+        const auto accepts = [this](const QByteArray &input) {
+            return preview(input).outputs.at(0).messages.at(0).connectorMessages.at(0).status
+                == MessageStatus::Transformed;
+        };
+        for (const QString &field : {u"PID"_s, u"PID-3.1"_s}) {
+            QVERIFY(waitForIdle() && user->write("step.field", field) && waitForIdle());
+            QVERIFY(accepts(admission) && !accepts(admitHeader));
+        }
+        user->keepScreen("table-11-rule");
+
+        // So do search and replace, which do not see the generated code.
+        std::vector<FieldEdit> edits;
+        for (const authoring::DocumentField &field : searchedFields(document()->tree())) {
+            QVERIFY(!field.text.contains(u"Mapping."));
+            if (field.text.contains(u"PID-3"))
+                edits.push_back({field, QString(field.text).replace(u"PID-3"_s, u"PID-4"_s)});
+        }
+        QCOMPARE(edits.size(), 3u);
+        QVERIFY(document()->edit({}, [&](PropertyTree &tree) {
+            QCOMPARE(applyFieldEdits(tree, edits), QStringList());
+        }));
+        QVERIFY(output(admission).endsWith("|/7\r") && !accepts(admitHeader + "PID|1||1\r"));
     }
 
     void textResultsKeepAllTheirParts()
@@ -351,10 +427,10 @@ private Q_SLOTS:
         QVERIFY(typeTarget(u"PID-8"_s) && user->enter(u"PID5.1\n"_s));
         VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"not an inbound field"_s);
         QVERIFY(press(Qt::Key_Escape) && !document()->isModified());
-        QVERIFY(typeTarget(u"PID-2"_s) && user->enter(u"PID-5\n"_s));
+        QVERIFY(typeTarget(u"PID-4"_s) && user->enter(u"PID-5\n"_s));
         QVERIFY(user->enter(u"PID-8\nU\n"_s));
         QCOMPARE(output(admitHeader + "PID|1||7||Doe^J~Roe||19440211\r"),
-                 "PID|1|Doe^J~Roe|7||Doe^J~Roe||19440211|U\r");
+                 "PID|1||7|Doe^J~Roe|Doe^J~Roe||19440211|U\r");
         QCOMPARE(document()->channel().source.transformer.steps.size(), 2u); // No functions.
         QVERIFY(user->enter(u"PID-3.1\n\"X\" + PID-3.1\n"_s));
         QCOMPARE(output(admitHeader + "PID|||1^a~2^b\r"), "PID|||X1^a~X2^b|||||U\r");

@@ -10,9 +10,11 @@ millrace_add_module(millrace_ui_search AUTOMOC COLD
         millrace_ui_document
         millrace_ui_code
         millrace_ui_problems
+        millrace_ui_steps
     SOURCES
         search_page.cpp
         search_results.cpp
+        searched_fields.cpp
         workspace_edits.cpp
         workspace_search.cpp
         workspace_text.cpp

@@ -135,17 +135,10 @@ void WorkspaceEdits::applyToLibrary(const OwnerEdits &owner)
 
 void WorkspaceEdits::applyTo(PropertyTree &document, const OwnerEdits &owner)
 {
-    const std::vector<authoring::DocumentField> fields = authoring::documentFields(document);
-    for (const FieldEdit &edit : owner.edits) {
-        const auto field = std::ranges::find(fields, edit.field.path,
-                                             &authoring::DocumentField::path);
-        if (field != fields.end() && field->text == edit.field.text
-            && field->location == edit.field.location
-            && authoring::setFieldText(document, *field, edit.text))
-            ++m_changedFields;
-        else
-            m_skipped << owner.name + u" › "_s + edit.field.title;
-    }
+    const QStringList skipped = applyFieldEdits(document, owner.edits);
+    m_changedFields += int(std::ssize(owner.edits) - skipped.size());
+    for (const QString &title : skipped)
+        m_skipped << owner.name + u" › "_s + title;
 }
 
 void WorkspaceEdits::releaseSaved()

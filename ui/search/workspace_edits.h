@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/search/searched_fields.h"
 #include "ui/search/workspace_search.h"
 
 #include <QTimer>
@@ -49,11 +50,6 @@ Q_SIGNALS:
     void saveFailed(const QString &channelName, const QString &reason);
 
 private:
-    struct FieldEdit
-    {
-        authoring::DocumentField field; ///< Has the text before the edit.
-        QString text;
-    };
     struct OwnerEdits
     {
         HistorySubject subject;

@@ -132,6 +132,11 @@ std::vector<SearchHit> searchWorkspace(const TextOwners &owners,
     std::vector<SearchHit> hits;
     for (const auto &owner : owners) {
         for (const authoring::DocumentField &field : owner->fields) {
+            // An expression and its notation are one setting, which can be replaced only once.
+            if (!hits.empty() && hits.back().owner == owner && !field.path.empty()
+                && hits.back().field->path == field.path)
+                continue;
+
             TextPosition position;
             qsizetype counted = 0;
             for (const TextMatch &found : matchesIn(field, expression, scope)) {

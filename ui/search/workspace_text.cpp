@@ -3,6 +3,7 @@
 
 #include "ui/document/channel_documents.h"
 #include "ui/document/shared_code_editors.h"
+#include "ui/search/searched_fields.h"
 
 #include <QPromise>
 #include <QtConcurrentRun>
@@ -16,14 +17,8 @@ namespace {
 std::shared_ptr<const TextOwner> makeTextOwner(const HistorySubject &subject, const QString &name,
                                                const PropertyTree &document, int revision = -1)
 {
-    auto owner = std::make_shared<TextOwner>(TextOwner{subject, name, revision, {}});
-    for (authoring::DocumentField &field : authoring::documentFields(document)) {
-        if (field.kind == authoring::DocumentField::Kind::Fixed || field.text.isEmpty())
-            continue;
-        field.secret.clear();
-        owner->fields.push_back(std::move(field));
-    }
-    return owner;
+    return std::make_shared<TextOwner>(
+        TextOwner{subject, name, revision, searchedFields(document)});
 }
 
 TextOwners collectChannels(const ChannelService &service,
