@@ -172,7 +172,7 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
         outcomes[row.position] = {u"check"_s, Token::Good, text, text};
 }
 
-// The warning of a row begins with its target.
+// The warning of a row is like "Script: PID-19: PID-3.1 has 2 values".
 void addRowWarnings(const std::vector<mapping::Row> &rows, const mapping::Table &table,
                     const QStringList &warnings, std::map<StepPath, OutcomeText> &outcomes)
 {
@@ -184,11 +184,11 @@ void addRowWarnings(const std::vector<mapping::Row> &rows, const mapping::Table 
             || outcome->second.color != Token::Good)
             continue;
 
-        const QString start = targetText(*assignment, table) + u": "_s;
+        const QString start = u": "_s + targetText(*assignment, table) + u": "_s;
         for (const QString &warning : warnings) {
-            if (warning.startsWith(start)) {
+            if (warning.contains(start)) {
                 outcome->second.color = Token::Warning;
-                outcome->second.text += u"  ! "_s + warning.mid(start.size());
+                outcome->second.text += u"  ! "_s + warning.section(start, 1);
             }
         }
     }
