@@ -12,8 +12,7 @@
 
 namespace millrace {
 
-/// Returns the record of the source's last run. An ordinary message stores none at its source, so
-/// this completes it from those of its failed destinations.
+/// Returns the record of the source's last run, completed from those of its destinations.
 RunRecord sourceRunOf(const Message &message);
 
 /// Returns why a destination that lacks `message` restarts where it does, if it is the only one to

@@ -275,8 +275,12 @@ void WriteBatch::storeRun(const ConnectorMessage &owner)
     const bool failsOrWaits = owner.status == MessageStatus::Error
         || owner.status == MessageStatus::Queued
         || (owner.status == MessageStatus::Pending && owner.sendResult < SendResult::Accepted);
-    const bool mayBeRestarted = failsOrWaits && !owner.isSource() && m_settings.storeMaps;
-    if (mayBeRestarted || owner.run->isAlwaysStored())
+    const bool mayBeRestarted = failsOrWaits && !owner.isSource();
+    // After a crash, the destinations that are left can only take these facts from the store.
+    const bool isHandedOn = (owner.isSource() && owner.status == MessageStatus::Transformed)
+        || !owner.run->inexactMaps.empty();
+    const bool mayBeNeeded = m_settings.storeMaps && (mayBeRestarted || isHandedOn);
+    if (mayBeNeeded || owner.run->isAlwaysStored())
         storeContent(owner, ContentType::RunRecord, owner.run->toStored());
 }
 

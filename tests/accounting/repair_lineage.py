@@ -100,6 +100,8 @@ class Lineage:
             was_refused = bool(self.answers) and self.answers.pop(0) != "AA"
         else:
             was_refused = was_refused_on_arrival(channel, row)
+            if was_refused and self._step in self._killed_steps:
+                was_refused = None  # Recovery may have finished it, and answers nobody.
             if row.origin:
                 sender = self._nodes[row.origin["channelId"]].get(row.origin["messageId"])
         return Node(channel, key, row, self._step, original, sender, was_refused)
