@@ -1298,6 +1298,8 @@ ConnectorMessage MessageProcessor::mergedMessage() const
     ConnectorMessage merged = m_source;
     merged.connectorMap.clear();
     for (const SkippedDestination &skipped : runOf(m_source).skipped) {
+        if (skipped.chainId == SkippedDestination::noChain)
+            continue;
         merge(merged.channelMap, skipped.channelMap);
         if (!m_finished)
             merge(merged.responseMap, skipped.responseMap);

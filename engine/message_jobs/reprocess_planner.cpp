@@ -176,6 +176,16 @@ Result<void> checkRawContent(const Message &message)
     return {};
 }
 
+// What a destination has added to the maps cannot be told once the source's maps are overwritten.
+void keepMapsForLaterRepair(RunRecord &run, const SkippedMaps &maps)
+{
+    for (SkippedDestination skipped : maps.skipped) {
+        skipped.chainId = SkippedDestination::noChain;
+        if (!run.skips(skipped.metaDataId))
+            run.skipped.push_back(std::move(skipped));
+    }
+}
+
 } // namespace
 
 // A message, and the others that bear on where it is sent again.
@@ -513,6 +523,9 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
             if (std::ranges::count(decision.destinations, skipped.metaDataId) == 0)
                 run->skipped.push_back(skipped);
         }
+        if (overwrites)
+            keepMapsForLaterRepair(*run,
+                                   skippedMapsOf(message, {}, decision.destinations, m_channel));
     } else if (m_request.recipients != ReprocessRequest::Recipients::Edited) {
         SkippedMaps maps = skippedMapsOf(message, subject.withCopies, decision.destinations,
                                          m_channel);

@@ -21,6 +21,9 @@ inline const QString filteredRepairError = u"The repair was filtered, and has se
 /// A destination that a run leaves out, with what it did to the maps when it last ran.
 struct SkippedDestination
 {
+    /// The `chainId` of one whose maps are hidden from this run, and only kept for a later repair.
+    static constexpr int noChain = -1;
+
     MetaDataId metaDataId = 0;
     int chainId = 0;
     int orderId = 0;
@@ -98,8 +101,8 @@ struct RunRecord
     /// scripts if a skipped destination refers to them.
     QStringList replacedAttachments = {};
 
-    /// Returns whether the record matters even if its connector succeeds. That of an ordinary
-    /// message does not, and is stored only with a destination that fails or waits.
+    /// Returns whether the record matters even if its connector succeeds. For the others, see
+    /// WriteBatch::storeRun().
     bool isAlwaysStored() const;
     bool skips(MetaDataId destination) const;
 

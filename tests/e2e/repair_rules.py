@@ -215,6 +215,20 @@ def a_skipped_destination_without_a_response_brings_no_old_values_back(box):
 
 
 @check
+def a_repair_after_a_resend_in_place_brings_no_old_values_back(box):
+    first, last = Peer(box, Http, reply(200, b"ok")), Peer(box, Http, reply(500))
+    lookup = destination(box, http_sender(first), response="$c('id', '7');")
+    sender = destination(box, http_sender(last, content="${v} ${id}"))
+    box.serve(chain(box, lookup, sender, step="$c('v', 'old');"))
+    box.send_all("out", "a")
+
+    box.serve(chain(box, lookup, sender, step="$c('v', 'new');"))
+    reprocess(box, "--resend", "--overwrite", "--destination", "2")
+    reprocess(box, "--overwrite")
+    expect(last.received, [b"old 7", b"new ${id}", b"new 7"])
+
+
+@check
 def only_a_change_to_its_inputs_restarts_a_stage(box):
     down, up = Peer(box, Http, reply(500)), Peer(box, Http, reply(200))
 
