@@ -114,6 +114,18 @@ kit.userPattern = (value) => {
         kit.userPatterns?.set(value, true);
     return value;
 };
+// In a preview, notes where the JDK would not give the `result` that libxslt has.
+kit.noteStylesheet = (stylesheet, result) => {
+    if (kit.noteDifference === null)
+        return;
+    if (/\bdocument\(\s*(''|"")\s*\)/.test(stylesheet))
+        kit.noteDifference('In OIE, a stylesheet cannot read itself with document().');
+
+    const method = /:output\s[^>]*\bmethod\s*=\s*.(\w+)/.exec(stylesheet)?.[1];
+    const isHtml = method === undefined ? /^\s*<html/i.test(result) : method === 'html';
+    if (isHtml && !/\bindent\s*=\s*.no/.test(stylesheet))
+        kit.noteDifference('OIE indents HTML differently. Use indent="no", or set Java to JVM.');
+};
 let jvm = null;
 kit.jvm = () => jvm ??= native.part('jvm')(kit);
 // Returns the built-in equivalent of an object of the JVM, and any other value itself.

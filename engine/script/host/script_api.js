@@ -172,8 +172,13 @@ const __steps = Object.freeze({
         return '';
     },
     xslt(source, stylesheet, factory) {
-        return native.usesJvm() ? transformOnJvm(markup(source), markup(stylesheet), factory)
-                                : javaString(native.xslt(markup(source), markup(stylesheet)));
+        const sheet = markup(stylesheet);
+        if (native.usesJvm())
+            return transformOnJvm(markup(source), sheet, factory);
+
+        const result = native.xslt(markup(source), sheet);
+        kit.noteStylesheet(sheet, result);
+        return javaString(result);
     },
     passes(rule) {
         const result = rule();

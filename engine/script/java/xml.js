@@ -194,11 +194,11 @@ class Transformer {
         if (isDocument && this.#stylesheet === null && !properties.has('standalone')
             && !source.getNode().isStandalone_)
             properties.set('standalone', 'no'); // Matches Java's identity transformer.
-        write(result,
-              native.transformXml(textOf(source), this.#stylesheet,
-                                  Array.from(this.#parameters).flat(),
-                                  Array.from(properties).flat()),
-              properties.get('encoding'));
+        const text =
+            native.transformXml(textOf(source), this.#stylesheet,
+                                Array.from(this.#parameters).flat(), Array.from(properties).flat());
+        kit.noteStylesheet(this.#stylesheet ?? '', text);
+        write(result, text, properties.get('encoding'));
     }
 }
 class Templates {
