@@ -66,19 +66,38 @@ void appendObjectOfOne(QByteArray &out, QLatin1String tag, const AppendContent &
     out += '}';
 }
 
-// Returns the ValueList of a ScriptArray, the ValueObject of a ScriptRecord, the text of another
-// live object that has nothing else, or null.
-const Value *contentOfScriptObject(const Value &value)
+Value withIntegers(const Value &value)
+{
+    if (const double *number = value.get<double>()) {
+        const bool isInteger = std::abs(*number) <= std::numeric_limits<qint32>::max()
+            && *number == std::trunc(*number);
+        return isInteger ? Value(qint32(*number)) : value;
+    }
+    if (const ValueList *list = value.list()) {
+        ValueList items = *list;
+        std::ranges::transform(items, items.begin(), withIntegers);
+        return items;
+    }
+    if (const auto *object = value.get<std::shared_ptr<const ValueObject>>()) {
+        ValueObject members = **object;
+        for (auto &member : members)
+            member.second = withIntegers(member.second);
+        return members;
+    }
+    return value;
+}
+
+// Returns the content of a ScriptContainer, or the text of another live object that has nothing
+// else.
+std::optional<Value> contentOfScriptObject(const Value &value)
 {
     const StoredObject *stored = StoredObject::in(value);
     const Value &data = stored ? stored->content() : LiveObject::dataOf(value);
-    const auto *object = data.get<std::shared_ptr<const ScriptObject>>();
-    if (!object)
-        return data.get<QString>() && LiveObject::in(value) ? &data : nullptr;
-    if (const auto *array = dynamic_cast<const ScriptArray *>(object->get()))
-        return &array->items();
-    const auto *record = dynamic_cast<const ScriptRecord *>(object->get());
-    return record ? &record->members() : nullptr;
+    if (const ScriptContainer *container = ScriptContainer::in(data))
+        return container->contentWith(container->wholeNumbers());
+    if (data.get<QString>() && LiveObject::in(value))
+        return data;
+    return std::nullopt;
 }
 
 // Reverses contentOfScriptObject().
@@ -94,7 +113,7 @@ Value storedObjectWith(const Value &content)
 
 void appendTagged(QByteArray &out, const Value &value)
 {
-    if (const Value *content = contentOfScriptObject(value))
+    if (const std::optional<Value> content = contentOfScriptObject(value))
         return appendObjectOfOne(out, tagScriptObject, [&] { appendTagged(out, *content); });
     if (const LiveObject *object = LiveObject::in(value))
         return appendTagged(out, object->data());
@@ -365,6 +384,17 @@ qint64 Value::memoryUse() const
         bytes += (*object)->memoryUse();
     }
     return bytes;
+}
+
+const ScriptContainer *ScriptContainer::in(const Value &value)
+{
+    const auto *object = value.get<std::shared_ptr<const ScriptObject>>();
+    return object ? dynamic_cast<const ScriptContainer *>(object->get()) : nullptr;
+}
+
+Value ScriptContainer::contentWith(WholeNumbers wholeNumbers) const
+{
+    return wholeNumbers == WholeNumbers::Integers ? withIntegers(m_content) : m_content;
 }
 
 qint64 entryMemoryUse(const QString &key, const Value &value)

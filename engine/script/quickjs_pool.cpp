@@ -210,6 +210,8 @@ JSValue messageToScript(JSContext *context, const QByteArray &message,
     switch (form) {
     case MessageForm::Xml: return e4x::xmlFromText(context, message);
     case MessageForm::Json:
+        if (HostRun *run = Host::of(context).run())
+            run->hasReadJson = true;
         return JS_ParseJSON(context, message.constData(), size_t(message.size()), "message");
     case MessageForm::Raw: {
         const js::Owned global(context, JS_GetGlobalObject(context));

@@ -10,6 +10,7 @@ import xml.etree.ElementTree as ET
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from driver import reserve_port
 from harness import DESTINATION, TESTS, apply_settings, check, expect, main
+from scripted_peers import Http, Peer, http_sender, reply
 
 HL7 = "MSH|^~\\&|A||B||||ADT^A01|1|P|2.5\rPID|1||%s|||||F\r"
 RULE = "com.mirth.connect.plugins.rulebuilder.RuleBuilderRule"
@@ -83,15 +84,49 @@ def an_array_from_a_reader_is_reported(box):
 
 
 @check
+def a_template_prints_parsed_numbers_as_they_came(box):
+    peer = Peer(box, Http, reply(200))
+    for step, text in {
+        "$c('p', JSON.parse(msg));": b"2 1.5",
+        "$gc('p', JSON.parse(msg));": b"2 1.5",
+        "var o = JSON.parse(msg); $c('p', {a: [{q: o.a[0].q}], b: o.b});": b"2 1.5",
+        "$c('p', {a: [{q: 2}], b: 1.5});": b"2.0 1.5",
+    }.items():
+        sender = http_sender(peer, content="${p.a.get(0).q} ${p.b}")
+        box.serve(box.channel("c", step=step, destination=sender))
+        box.send("c", b'{"a":[{"q":2}],"b":1.5}')
+        expect((step, peer.received[-1]), (step, text))
+
+
+@check
+def stylesheets_that_differ_on_oie_leave_a_note(box):
+    sheet = """<x:transform version="1.0" xmlns:x="http://www.w3.org/1999/XSL/Transform">
+        %s<x:template match="/">%s</x:template></x:transform>"""
+    step = """var X = javax.xml.transform;
+        var source = (text) => new X.stream.StreamSource(new java.io.StringReader(text));
+        X.TransformerFactory.newInstance().newTransformer(source(String(msg)))
+            .transform(source('<a/>'), new X.stream.StreamResult(new java.io.StringWriter()));"""
+    for output, body, differs in (
+        ("", "<html><body/></html>", True),
+        ('<x:output method="html" indent="no"/>', "<html/>", False),
+        ("", """<a b="{count(document(''))}"/>""", True),
+        ("", "<a/>", False),
+    ):
+        done = preview(box, box.channel("c", step=step), sheet % (output, body))
+        expect((body, b"differs on OIE" in done.stderr), (body, differs))
+
+
+@check
 def parsed_numbers_and_helpers_in_loops_leave_a_note(box):
     helper = "Array.prototype.last = function() {};"
     loop = "for each (var x in %s) {}"
     split = loop % "new java.lang.String('a,b').split(',')"
-    number, visit = b"whole number of parsed JSON", b"also visits the helpers"
+    number, visit = b"unless it was parsed from JSON", b"also visits the helpers"
     for step, notes in {
-        "$c('p', JSON.parse(msg));": [number],
-        "channelMap.put('p', {list: JSON.parse(msg).a});": [number],
-        "$c('p', {q: 2}); $c('b', JSON.parse(msg).b);": [],
+        "$c('p', JSON.parse(msg));": [],
+        "channelMap.put('p', {list: JSON.parse(msg).a});": [],
+        "$c('p', {q: JSON.parse(msg).a.length});": [number],
+        "$c('p', {q: 2});": [],
         helper + split: [visit],
         helper + loop % "java.util.Arrays.asList('a', 'b').toArray()": [visit],
         helper + loop % "[1]": [],

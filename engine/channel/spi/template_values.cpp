@@ -530,11 +530,6 @@ struct ToTemplate
     }
     TemplateValue operator()(const std::shared_ptr<const ScriptObject> &v) const
     {
-        if (const auto *array = dynamic_cast<const ScriptArray *>(v.get()))
-            return toTemplateList(*array->items().list(), TemplateList::Kind::JavaScript);
-        if (const auto *record = dynamic_cast<const ScriptRecord *>(v.get()))
-            return toTemplateMap(**record->members().get<std::shared_ptr<const ValueObject>>(),
-                                 TemplateMap::Kind::JavaScript);
         if (const auto *map = dynamic_cast<const MultiMap *>(v.get()))
             return std::shared_ptr<TemplateObject>(std::make_shared<MultiMapObject>(*map));
         if (!operandOf(v).isNull())
@@ -553,7 +548,17 @@ TemplateValue templateValueOf(const Value &value, const Value &data)
     }
     if (const std::shared_ptr<TemplateObject> object = JavaObject::of(value, data))
         return object;
-    return std::visit(ToTemplate(), data.variant());
+    const ScriptContainer *container = ScriptContainer::in(data);
+    if (!container)
+        return std::visit(ToTemplate(), data.variant());
+
+    // Only the run that has put the object into its map knows where the numbers came from.
+    const ScriptContainer *asPut = ScriptContainer::in(LiveObject::dataOf(value));
+    const Value content = container->contentWith((asPut ? asPut : container)->wholeNumbers());
+    if (const ValueList *items = content.list())
+        return toTemplateList(*items, TemplateList::Kind::JavaScript);
+    return toTemplateMap(**content.get<std::shared_ptr<const ValueObject>>(),
+                         TemplateMap::Kind::JavaScript);
 }
 
 } // namespace

@@ -236,6 +236,12 @@ JSValue isCalledByUser(JSContext *context, JSValueConst, int, JSValueConst *)
     return JS_NewBool(context, owner == FrameOwner::User);
 }
 
+// isCalledDirectlyByUser(): likewise, without a standard function in between.
+JSValue isCalledDirectlyByUser(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewBool(context, frameOwner(context, 1) == FrameOwner::User);
+}
+
 // isFirstReport(problem): see ScriptProgram::isFirstReport().
 JSValue isFirstReport(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
@@ -450,10 +456,19 @@ JSValue warn(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return JS_UNDEFINED;
 }
 
+// hasReadJson(): see HostRun::hasReadJson.
+JSValue hasReadJson(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    const HostRun *run = Host::of(context).run();
+    return JS_NewBool(context, run && run->hasReadJson);
+}
+
 // parsedJson(text): see ScriptContext::parsedJson.
 JSValue parsedJson(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const HostRun *run = Host::of(context).run();
+    HostRun *run = Host::of(context).run();
+    if (run)
+        run->hasReadJson = true;
     if (argc < 1 || !run || !run->context || !run->context->parsedJson)
         return JS_UNDEFINED;
     QByteArray json;
@@ -464,6 +479,7 @@ JSValue parsedJson(JSContext *context, JSValueConst, int argc, JSValueConst *arg
 }
 
 const std::vector<NativeFunction> functions = {
+    {"hasReadJson", hasReadJson, 0},
     {"parsedJson", parsedJson, 1},
     {"isXml", isXml, 1},
     {"isJava", isJava, 1},
@@ -495,6 +511,7 @@ const std::vector<NativeFunction> functions = {
     {"explainError", explainCaught, 1},
     {"isCalledByUser", isCalledByUser, 0},
     {"isFirstReport", isFirstReport, 1},
+    {"isCalledDirectlyByUser", isCalledDirectlyByUser, 0},
     {"invalidateRealm", invalidateRealm, 0},
     {"scriptPlace", scriptPlace, 1},
 };

@@ -31,10 +31,12 @@ Value unshared(const Value &value)
         return unshared(live->data());
     using Object = std::shared_ptr<const ScriptObject>;
     if (const auto *array = dynamic_cast<const ScriptArray *>(object->get()))
-        return Object(std::make_shared<ScriptArray>(*unshared(array->items()).list()));
+        return Object(
+            std::make_shared<ScriptArray>(*unshared(array->items()).list(), array->wholeNumbers()));
     if (const auto *record = dynamic_cast<const ScriptRecord *>(object->get()))
         return Object(std::make_shared<ScriptRecord>(
-            **unshared(record->members()).get<std::shared_ptr<const ValueObject>>()));
+            **unshared(record->members()).get<std::shared_ptr<const ValueObject>>(),
+            record->wholeNumbers()));
     return e4x::isXmlObject(**object) ? Value(value.toText()) : value;
 }
 

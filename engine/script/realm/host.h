@@ -78,6 +78,7 @@ struct HostRun
     ThrownValue thrown; ///< The last thrown value that was not an Error object.
     QString throwStack; ///< The stack trace of `thrown`.
     std::vector<LiveValue> live;
+    bool hasReadJson = false; ///< Also through an object in a map. See WholeNumbers.
     qsizetype initialChannelKeys = 0; ///< The size of the channel map when the run began.
     qsizetype initialResponseKeys = 0; ///< Likewise, for the response map.
     /// When each step began. Limited to its capacity, because a script could add to it.

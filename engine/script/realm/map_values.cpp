@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/model/live_object.h"
+#include "engine/model/script_array.h"
 #include "engine/model/stored_object.h"
 #include "engine/script/callable_object.h"
 #include "engine/script/realm/java_errors.h"
@@ -199,6 +200,11 @@ JSValue mapValueToScript(Host &host, const Value &value, const QString &key)
 {
     if (const StoredObject *stored = StoredObject::in(value))
         return mapValueToScript(host, stored->data(), key);
+
+    const ScriptContainer *container = ScriptContainer::in(LiveObject::dataOf(value));
+    if (container && container->wholeNumbers() == WholeNumbers::Integers && host.run())
+        host.run()->hasReadJson = true;
+
     if (const std::optional<size_t> id = boxIdentity(value, key)) {
         JavaBoxTable &boxes = ObjectExchange::current().boxes();
         js::Owned box(host.context(), boxes.find(host.context(), *id, value));

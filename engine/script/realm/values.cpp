@@ -379,8 +379,8 @@ private:
         const QString kind = depth > 0 ? QString() : kindOf(value);
         if (depth > 0 || kind == QLatin1String("JavaList"))
             return Value(std::move(list));
-        return Value(
-            std::shared_ptr<const ScriptObject>(std::make_shared<ScriptArray>(std::move(list))));
+        return Value(std::shared_ptr<const ScriptObject>(
+            std::make_shared<ScriptArray>(std::move(list), wholeNumbers())));
     }
 
     // Nested byte arrays become lists of numbers, as in JSON.
@@ -437,8 +437,14 @@ private:
         }
         if (depth > 0)
             return Value(std::move(object)); // Part of its parent's JSON.
-        return Value(
-            std::shared_ptr<const ScriptObject>(std::make_shared<ScriptRecord>(std::move(object))));
+        return Value(std::shared_ptr<const ScriptObject>(
+            std::make_shared<ScriptRecord>(std::move(object), wholeNumbers())));
+    }
+
+    WholeNumbers wholeNumbers() const
+    {
+        const HostRun *run = m_host.run();
+        return run && run->hasReadJson ? WholeNumbers::Integers : WholeNumbers::Doubles;
     }
 
     Host &m_host;

@@ -53,9 +53,8 @@ const fitsParameter = (map, method, letter, value) => {
     }
 };
 
-// Returns the note for a call, or null.
-// Rhino parses a whole number in JSON as an Integer, and a template prints that without ".0".
-const hasParsedInteger = new kit.builtIns.WeakMap();
+// See WholeNumbers in model/script_array.h.
+const isParsed = new kit.builtIns.WeakMap();
 const isPlainData = (value) => typeof value === 'object' && value !== null
     && (kit.builtIns.Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype);
 // Yields each array and plain object in `root`, with its values. Calls no getters.
@@ -69,25 +68,28 @@ function* containersIn(root) {
     }
 }
 kit.rememberParsed = (root) => {
-    if (hasParsedInteger.has(root))
+    if (isParsed.has(root))
         return;
-    for (const [container, values] of containersIn(root))
-        hasParsedInteger.set(
-            container, values.some((value) => typeof value === 'number' && value === (value | 0)));
+    for (const [container] of containersIn(root))
+        isParsed.set(container, true);
 };
-const noteParsedIntegers = (value) => {
-    if (!isPlainData(value))
+const noteOwnIntegers = (value) => {
+    if (!isPlainData(value) || !native.hasReadJson())
         return;
     kit.rememberParsed(globalThis.msg);
     kit.rememberParsed(globalThis.tmp);
-    if ([...containersIn(value)].some(([container]) => hasParsedInteger.get(container))) {
-        noteDifference('A template that prints a whole number of parsed JSON gives 2 in OIE, and ' +
-                       '2.0 here. Put the number into the map as text.');
+
+    const isWhole = (each) => typeof each === 'number' && each === (each | 0);
+    const hasOwnInteger = ([container, values]) => !isParsed.has(container) && values.some(isWhole);
+    if ([...containersIn(value)].some(hasOwnInteger)) {
+        noteDifference('A template prints a whole number of this object as 2. In OIE, it is 2.0 ' +
+                       'unless it was parsed from JSON. Put the number into the map as text.');
     }
 };
+// Returns the note for a call, or null.
 const differenceOfCall = (map, method, args) => {
     if (method === 'put')
-        noteParsedIntegers(args[1]);
+        noteOwnIntegers(args[1]);
     const isGlobal = native.isSharedMap(map);
     const isClone = method === 'clone' && map === globalThis.connectorMap;
     const overloads = isClone ? '' : (isGlobal ? globalMapMethods : mapMethods)[method];
@@ -122,7 +124,7 @@ for (const name of ['$s', '$co', '$c', '$r', '$gc', '$g', '$cfg']) {
             noteDifference('In OIE, a key of the connector map keeps its type. Use text.');
         else if (name.startsWith('$g') && args[0] === null)
             noteDifference(`In OIE, ${name}() fails if the key is null.`);
-        noteParsedIntegers(args[1]);
+        noteOwnIntegers(args[1]);
         return shortForm(...args);
     };
 }
