@@ -222,6 +222,26 @@ def no_path_from_standard_data_outlasts_the_run(box):
 
 
 @check
+def no_path_from_other_objects_outlasts_the_run(box):
+    step = """var job = JSON.parse(msg), object = job[0], path = job[1], action = job[2];
+        var at = ({OBJECTS})[object], key = path.pop();
+        path.forEach((name) => { at = at && at[name]; });
+        msg = String(!!at && at[key] === 7);
+        try { if (action == 'set') at[key] = 7; } catch (error) {}"""
+    objects = """new Error(); new TypeError(); new Int8Array(1); new WeakMap(); new Namespace()
+        new java.util.HashMap(); new java.util.ArrayList(); new java.util.Date(); new java.lang.String('a')
+        java.lang.Integer(1); new java.math.BigDecimal('1'); java.time.LocalDate.now(); java.util.UUID.randomUUID()
+        new java.lang.String('a').getBytes(); new Response('a'); connectorMessage; channelMap"""
+    paths = "constructor.mrn constructor.prototype.mrn toString.mrn get.mrn getClass.mrn"
+    objects = [each.strip() for each in objects.replace("\n", ";").split(";")]
+    step = step.replace("OBJECTS", ", ".join(f'"{each}": {each}' for each in objects))
+    cases = [(each, path.split(".")) for each in objects for path in paths.split()]
+    jobs = [json.dumps([*case, action]) for case in cases for action in ("set", "read")]
+    results = outputs(box, step, jobs)
+    expect([case for case, seen in zip(cases, results[1::2]) if seen != "false"], [])
+
+
+@check
 def harmless_uses_keep_the_realm(box):
     step = """for each (var x in [{}, [], '', 1, true, new Date(), /r/, new Map(), new Set(), () => 1]) x.constructor;
         function Type() {}

@@ -177,7 +177,9 @@ const nameClass = (name, holder) =>
 const checkMethods = (name, holder) => {
     const {qualifiedName, methods} = classes.get(name);
     nameClass(name, holder);
-    return define(holder, checkedMethods(qualifiedName, methods, holder));
+    define(holder, checkedMethods(qualifiedName, methods, holder));
+    kit.protectPrototype(holder);
+    return holder;
 };
 // Adds Rhino's bean properties, so that `o.name` is `o.getName()`. Returns `holder`.
 const addProperties = (holder) => {

@@ -108,6 +108,49 @@ kit.freezeMethods = () => {
     }
 };
 
+// Protects the other objects that such a merge can meet, such as errors and Java's objects. Scripts
+// rarely read their `constructor`, so a run that does is simply the last one of its realm.
+const protectedPrototypes = new Set(reachable);
+const guardConstructor = (prototype, type) => defineProperty(prototype, 'constructor', {
+    __proto__: null,
+    get() {
+        if (native.isCalledDirectlyByUser())
+            native.invalidateRealm();
+        return type;
+    },
+    set(value) {
+        defineProperty(
+            this, 'constructor',
+            {__proto__: null, value, writable: true, enumerable: true, configurable: true});
+    },
+});
+// Call this when `prototype` has all its methods. It includes the inherited ones.
+kit.protectPrototype = (prototype) => {
+    for (const key of getOwnPropertyNames(prototype)) {
+        const {value, configurable} = getOwnPropertyDescriptor(prototype, key);
+        if (typeof value !== 'function')
+            continue;
+        if (key !== 'constructor')
+            freeze(value);
+        else if (configurable)
+            guardConstructor(prototype, value);
+    }
+
+    protectedPrototypes.add(prototype);
+    const inherited = getPrototypeOf(prototype);
+    if (inherited !== null && !protectedPrototypes.has(inherited))
+        kit.protectPrototype(inherited);
+};
+const {JavaThrowable, JavaList, JavaArray, JavaBytes, JavaMap, JavaDate, RawMessage} = kit;
+const otherTypes = [
+    ...builtIns, JavaThrowable, JavaList, JavaArray, JavaBytes, JavaMap, JavaDate, RawMessage
+].filter((type) => typeof type === 'function' && !reachable.has(type));
+for (const prototype of [...otherTypes.map((type) => type.prototype), ...kit.earlyPrototypes,
+                         native.mapPrototype, ...Object.values(native.javaPrototypes)]) {
+    if (prototype && !native.isXml(prototype))
+        kit.protectPrototype(prototype);
+}
+
 // Changes to the prototype of the global object would outlast the run.
 const revealing = (prototype) => {
     if (prototype === base)

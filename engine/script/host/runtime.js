@@ -99,6 +99,9 @@ const kit = {
     base,
     builtIns,
     userPatterns: null,
+    // realm_reuse.js replaces this function, and protects what it has collected until then.
+    earlyPrototypes: [],
+    protectPrototype: (prototype) => kit.earlyPrototypes.push(prototype),
     // See built_in_changes.js, which replaces these.
     hasSplitProperties: false,
     hasMember: (object, key) => key in object,

@@ -269,6 +269,7 @@ const defineClasses = (table) => {
         classes.set(name, made);
         classesOfTypes.set(type, made);
         types.set(name, type);
+        kit.protectPrototype(prototype);
     }
 };
 const identities = new kit.builtIns.WeakMap();

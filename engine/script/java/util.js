@@ -206,6 +206,8 @@ const mapHandler = {
     get(map, name, self) {
         if (name === unproxied)
             return map;
+        if (name === 'constructor' && native.isCalledDirectlyByUser())
+            native.invalidateRealm(); // The proxy hides the script from kit.protectPrototype().
         if ((splitKeys[name] ? kit.hasMember(map, name) : name in map) || typeof name === 'symbol')
             return Reflect.get(map, name, self);
         if (map.containsKey(name))
@@ -574,6 +576,8 @@ const immutable = () => fail('java.lang.UnsupportedOperationException', null);
 const restricted = (target, deny) => new Proxy(target, {
     __proto__: null,
     get: (object, name, self) => {
+        if (name === 'constructor' && native.isCalledDirectlyByUser())
+            native.invalidateRealm(); // The proxy hides the script from kit.protectPrototype().
         const value = Reflect.get(object, name, object);
         if (value === undefined && typeof name === 'string' && kit.native.isCalledByUser())
             return kit.calls.missingMember(self, name);
