@@ -74,7 +74,7 @@ def an_array_from_a_reader_is_reported(box):
     scripts = {"c": "return ['a', 'b'];", "d": "return java.util.Arrays.asList('a', 'b');"}
     files = []
     for name, script in scripts.items():
-        settings = {"script": script, "pollConnectorProperties/pollOnStart": True}
+        settings = {"script": script, "pollOnStart": True, "pollingFrequency": 86_000_000}
         files.append(box.channel(name, ("JavaScript Reader", "JavaScriptReceiver", settings)))
     box.serve(*files)
     for name in scripts:
