@@ -51,6 +51,11 @@ public:
     /// which is what discovers damage. Can be canceled.
     virtual QFuture<Result<std::vector<SearchGap>>> searchGaps(
         const std::vector<MessageQuery> &queries) = 0;
+    /// Returns those of the values or IDs that a search lists which none of its matches has, in
+    /// their order. Each selection is one channel of that search. If the caller knows all matches
+    /// there, their `ids` save a second search. Can be canceled.
+    virtual QFuture<Result<QStringList>> unmatchedValues(
+        const std::vector<MessageSelection> &searches) = 0;
     /// Returns a message with all stored contents and maps.
     virtual QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) = 0;
     /// Returns an attachment with its content.

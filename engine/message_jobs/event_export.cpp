@@ -3,6 +3,7 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/search/list_columns.h"
 
 #include <QDateTime>
 
@@ -15,7 +16,7 @@ QByteArray eventFileRow(const ServerEvent &event)
     QStringList attributes;
     for (auto it = event.attributes.begin(); it != event.attributes.end(); ++it)
         attributes << it.key() + u'=' + it.value();
-    QStringList cells{
+    const QStringList cells{
         QString::number(event.id),
         QDateTime::fromMSecsSinceEpoch(event.time, Qt::UTC).toString(Qt::ISODateWithMs),
         eventLevelName(event.level),
@@ -25,9 +26,7 @@ QByteArray eventFileRow(const ServerEvent &event)
         event.ipAddress,
         event.serverId,
         attributes.join(u'\n')};
-    for (QString &cell : cells)
-        cell = u"\"%1\""_s.arg(cell.replace(u'"', u"\"\""_s));
-    return cells.join(u',').toUtf8() + "\r\n";
+    return csvRecord(cells);
 }
 
 } // namespace

@@ -165,15 +165,11 @@ Result<std::vector<ErrorGroup>> groupErrors(MessageReader &reader,
         if (!query.hasError.value_or(true))
             continue;
         // With these, hasError would have to apply to the same connector message.
-        if (query.statuses.empty() && query.attempts.isEmpty())
+        if (query.statuses.empty() && query.attempts.isEmpty() && !query.coversEarlierErrors())
             query.hasError = true;
         std::map<QString, ErrorGroup> groups;
         const auto add = [&](const MessageSummary &message) {
-            for (const ConnectorSummary &connector : message.connectors) {
-                if (connector.cause.isEmpty()
-                    || (!query.connectors.empty()
-                        && std::ranges::count(query.connectors, connector.metaDataId) == 0))
-                    continue;
+            for (const ConnectorSummary &connector : errorsOf(message, query)) {
                 ErrorGroup &group = groups[connector.cause];
                 const Timestamp time = connector.receivedDate;
                 if (group.count++ == 0) {

@@ -68,6 +68,8 @@ QString searchCriteria(const MessageQuery &query)
         {!query.causes.isEmpty() || !query.withoutCauses.isEmpty(), "cause"},
         {query.hasFailure.has_value(), "failure"},
         {query.hasWaiting.has_value(), "waiting"},
+        {query.hasRepair.has_value(), "repair"},
+        {!query.delay.isEmpty(), "delay"},
         {query.hasWarning.has_value(), "warning"},
         {query.hasAttachment.has_value(), "attachment"},
         {query.isProcessed.has_value(), "processed"},

@@ -3,6 +3,7 @@
 
 #include "engine/message_jobs/restart_reasons.h"
 #include "engine/model/storage_settings.h"
+#include "engine/search/list_columns.h"
 #include "engine/store/message_relatives.h"
 
 #include <set>
@@ -388,7 +389,7 @@ Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop
     const auto column = std::ranges::find_if(
         m_channel.metaDataColumns, [&wanted](const MetaDataColumn &each) {
             return wanted ? each.name.compare(*wanted, Qt::CaseInsensitive) == 0
-                          : each.name.contains("MRN"_L1) || each.name.contains("PATIENT"_L1);
+                          : isPatientColumn(each);
         });
     if (column == m_channel.metaDataColumns.end()) {
         if (!wanted)

@@ -27,6 +27,7 @@ millrace_add_module(millrace_model
         message.cpp
         message_document.cpp
         message_outcome.cpp
+        message_query.cpp
         message_status.cpp
         multi_map.cpp
         outline.cpp
@@ -34,6 +35,7 @@ millrace_add_module(millrace_model
         preview.cpp
         problem_subject.cpp
         property_tree.cpp
+        quoted_credentials.cpp
         run_record.cpp
         replay_verdict.cpp
         response.cpp

@@ -36,6 +36,13 @@ struct NumberRange
 /// Whether a condition must match or must not match.
 enum class Wanted { Present, Absent };
 
+/// One of the values that a user has listed, as in `ORC-2=a,b`.
+struct ListedValue
+{
+    QString text; ///< As typed.
+    QString pattern; ///< Matches only this value. That of the list joins these with `|`.
+};
+
 /// A case-insensitive search in stored content.
 struct ContentCondition
 {
@@ -49,6 +56,7 @@ struct ContentCondition
     /// If set, only the values at this path are searched; see FieldSelector. A Text must then equal
     /// a whole value, with `*` as a wildcard.
     QString field = {};
+    std::vector<ListedValue> listed = {}; ///< Set if the Pattern stands for a list of values.
 };
 
 /// A condition on a custom metadata column.
@@ -73,7 +81,11 @@ struct ColumnCondition
     Value end = {}; ///< The exclusive upper bound for Within.
     Qt::CaseSensitivity letters = Qt::CaseInsensitive; ///< Applies to text.
     Wanted wanted = Wanted::Present;
+    std::vector<ListedValue> listed = {}; ///< Set if the Pattern stands for a list of values.
 };
+
+/// In MessageQuery::fields, this stands for the name and first identifier in an HL7 v2 message.
+inline const QString patientField = QStringLiteral("Patient");
 
 /// A search in one channel. A message must meet all conditions that are set or non-empty.
 struct MessageQuery
@@ -112,9 +124,17 @@ struct MessageQuery
     std::optional<bool> hasFailure = {};
     /// Whether the message waits in this channel, and not only later on its path.
     std::optional<bool> hasWaiting = {};
+    /// Whether a failed attempt has been replaced in place; see MessageSummary::earlierErrors.
+    std::optional<bool> hasRepair = {};
+    NumberRange delay = {}; ///< In milliseconds; see MessageSummary::delay().
+    /// No condition, but the paths whose values MessageService puts into MessageSummary::fields.
+    QStringList fields = {};
 
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
+    /// Returns whether it asks for repairs or for the text of an error. Then `causes` and the
+    /// groups of errors also cover the attempts that a repair has replaced.
+    bool coversEarlierErrors() const;
 };
 
 /// A connector message without its contents and maps.
@@ -161,9 +181,19 @@ struct MessageSummary
     std::optional<MessageId> importId = {}; ///< See Message::importId.
     bool hasAttachments = false;
     bool isEdited = false; ///< Whether it is an edited copy of `originalId`.
+    /// The failed attempts that repairs have replaced, oldest first. They have only their
+    /// connector, `receivedDate`, `error` and `cause`.
+    std::vector<ConnectorSummary> earlierErrors = {};
+    QStringList fields = {}; ///< One text for each of MessageQuery::fields.
 
     MessageOutcome outcome() const { return outcomeOf(connectors, processed, continuations); }
+    /// Returns the milliseconds from its receipt until the last of its destinations that are SENT
+    /// began its successful attempt, or nothing if none is.
+    std::optional<qint64> delay() const;
 };
+
+/// Returns the errors of `message` that `query` is about, with one for each cause.
+std::vector<ConnectorSummary> errorsOf(const MessageSummary &message, const MessageQuery &query);
 
 /// One page of search results.
 struct MessagePage
@@ -176,25 +206,6 @@ struct MessagePage
     MessageId stoppedAt = 0;
     Timestamp stoppedAtDate = 0; ///< When the newest message below `stoppedAt` was received.
 };
-
-inline bool MessageQuery::isSearch() const
-{
-    using enum MessageStatus;
-    const auto areAll = [this](auto isOne) {
-        return std::all_of(statuses.begin(), statuses.end(), isOne);
-    };
-    const bool hasIndex = areAll([](MessageStatus status) { return status == Received; })
-        || areAll([](MessageStatus status) {
-                              return status == Error || status == Filtered || status == Pending
-                                  || status == Queued;
-                          });
-    return !hasIndex || !withoutStatuses.empty() || (!connectors.empty() && statuses.empty())
-        || !attempts.isEmpty() || !revision.isEmpty() || !originalId.isEmpty()
-        || !importId.isEmpty() || hasError || hasWarning || hasAttachment
-        || isProcessed.value_or(false) || !contents.empty() || !columns.empty() || !causes.isEmpty()
-        || !withoutCauses.isEmpty() || hasFailure == false || hasWaiting == false
-        || (!outcomes.empty() && outcomes != std::vector{MessageOutcome::Failed});
-}
 
 /// The messages that a job works on: `ids` if set, or else all that match `query`, ignoring its
 /// `limit`.

@@ -13,11 +13,12 @@ struct SearchGap
         NotStored, ///< The storage mode does not keep it, or it was removed or pruned.
         Attachment,
         Base64, ///< A binary message other than DICOM, or an embedded document.
+        NoColumn, ///< The channel lacks a custom metadata column that the search names.
     };
 
     Kind kind = Kind::Damaged;
     ChannelId channelId;
-    MessageId example = 0; ///< A message that has such content. Zero if the storage mode says so.
+    MessageId example = 0; ///< A message that has such content. Zero if a setting says so.
 };
 
 } // namespace millrace

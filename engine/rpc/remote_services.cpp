@@ -307,6 +307,11 @@ public:
     {
         return call(__func__, channels, maxFinished);
     }
+    QFuture<Result<QStringList>> unmatchedValues(
+        const std::vector<MessageSelection> &searches) override
+    {
+        return call(__func__, searches);
+    }
     QFuture<Result<std::vector<SearchGap>>> searchGaps(
         const std::vector<MessageQuery> &queries) override
     {

@@ -236,6 +236,7 @@ Methods serviceMethods(const EngineServices &services)
     messages.add("resumeReprocessing", &MessageService::resumeReprocessing, Status);
     messages.add("cancelReprocessing", &MessageService::cancelReprocessing);
     messages.add("reprocessJobs", &MessageService::reprocessJobs);
+    messages.add("unmatchedValues", &MessageService::unmatchedValues);
     messages.add("searchGaps", &MessageService::searchGaps);
     messages.add("deleteMessages", &MessageService::deleteMessages, Status);
     messages.add("deleteAllMessages", &MessageService::deleteAllMessages, Status);

@@ -279,7 +279,7 @@ ENUM(ReprocessRequest::AlreadyResent, LeaveOut, Send);
 ENUM(ReprocessJob::State, Running, Paused, Canceled, Interrupted, Finished);
 ENUM(ReprocessResult, Accepted, Waiting, Filtered, NotSent, Refused, MayHaveArrived, Failed,
      Removed, LeftOut);
-ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64);
+ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64, NoColumn);
 ENUM(ReprocessRequest::Version, Deployed, Saved);
 ENUM(ReprocessRequest::PossiblyReplaced, HoldBack, Send);
 ENUM(RestartReason, SendFailed, SendNotStored, TransformsInQueue, EarlierRepaired,
@@ -383,15 +383,17 @@ STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, se
        errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings, resolvedBy, error,
        cause, errorLocation, sendResult, doubt, routes);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
-       originalId, origin, continuations, resolutionNote, importId, hasAttachments, isEdited);
+       originalId, origin, continuations, resolutionNote, importId, hasAttachments, isEdited,
+       earlierErrors, fields);
 STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
 STRUCT(NumberRange, from, to);
-STRUCT(ContentCondition, text, kind, types, wanted, field);
-STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted);
+STRUCT(ListedValue, text, pattern);
+STRUCT(ContentCondition, text, kind, types, wanted, field, listed);
+STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted, listed);
 STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore, statuses,
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
        isProcessed, contents, columns, limit, routedFrom, hasWarning, outcomes, causes,
-       withoutCauses, maxMillis, revision, hasFailure, hasWaiting);
+       withoutCauses, maxMillis, revision, hasFailure, hasWaiting, hasRepair, delay, fields);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,

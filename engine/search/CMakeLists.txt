@@ -7,5 +7,7 @@ millrace_add_module(millrace_search
         field_search.cpp
         filter_time.cpp
         filter_words.cpp
+        list_columns.cpp
         message_filter.cpp
+        value_lists.cpp
 )

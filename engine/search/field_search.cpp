@@ -207,8 +207,8 @@ QRegularExpression fieldValuePattern(const ContentCondition &condition)
 std::vector<ContentType> fieldContentTypes()
 {
     using enum ContentType;
-    return {Raw,      ProcessedRaw,        Transformed,      Encoded,
-            Response, ResponseTransformed, ProcessedResponse};
+    return {Raw,  ProcessedRaw, Transformed,         Encoded,
+            Sent, Response,     ResponseTransformed, ProcessedResponse};
 }
 
 } // namespace millrace

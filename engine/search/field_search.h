@@ -57,8 +57,7 @@ private:
 QString withoutJsonEscapes(const QString &text);
 /// Returns the expression that the values of a condition with a field must match.
 QRegularExpression fieldValuePattern(const ContentCondition &condition);
-/// Returns the contents that a search by field reads. Sent is not among them, because it is stored
-/// inside the connector's settings.
+/// Returns the contents that a search by field reads.
 std::vector<ContentType> fieldContentTypes();
 
 } // namespace millrace

@@ -63,6 +63,14 @@ void readKey(const QString &line, int &at, FilterTerm &term)
     term.keyLength = at - term.start;
 }
 
+bool startsOtherTerm(const QString &line, int at)
+{
+    FilterTerm term;
+    if (at < line.size())
+        readKey(line, at, term);
+    return !term.key.isEmpty() || term.isNegated;
+}
+
 // Mail programs and word processors replace the quotes around a phrase with these.
 bool isTypographicQuote(QChar c)
 {
@@ -74,7 +82,21 @@ void readValue(const QString &line, int &at, FilterTerm &term)
     const bool isTypographic = at < line.size() && isTypographicQuote(line[at]);
     bool inQuotes = false;
     qsizetype choiceStart = 0;
-    for (; at < line.size() && (inQuotes || !line[at].isSpace()); ++at) {
+    qsizetype spacedCommas = 0;
+    const bool takesList = term.op == FilterOperator::Equal || term.op == FilterOperator::NotEqual
+        || term.op == FilterOperator::ExactlyEqual || term.key.toLower() == u"any"
+        || term.key.toLower() == u"id";
+    for (; at < line.size(); ++at) {
+        if (!inQuotes && line[at].isSpace()) {
+            const bool followsComma = choiceStart > 0 && choiceStart == term.value.size();
+            // In "a, b, c" the spaces belong to the list, but in "a,b, c" the last comma is a slip.
+            spacedCommas += followsComma && line[at - 1] == u',' ? 1 : 0;
+            if (takesList && followsComma && spacedCommas == term.choices.size()
+                && !startsOtherTerm(line, at + 1))
+                continue;
+            break;
+        }
+
         const bool isQuote = isTypographic ? isTypographicQuote(line[at]) : line[at] == u'"';
         if (isQuote && inQuotes && at + 1 < line.size() && line[at + 1] == line[at]) {
             term.value += line[++at];
@@ -140,7 +162,18 @@ const std::vector<FilterKeyword> &filterKeywords()
          FilterKey::Revision,
          {},
          QT_TRANSLATE_NOOP("MessageFilter", "processed by this revision of the channel")},
-        {"has", FilterKey::Has, {}, QT_TRANSLATE_NOOP("MessageFilter", "error or attachment")},
+        {"delay",
+         FilterKey::Delay,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "sent at least this late: 5m")},
+        {"any",
+         FilterKey::AnyOf,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "one of several values: a,b,c")},
+        {"has",
+         FilterKey::Has,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "error, repair, attachment and others")},
         {"processed", FilterKey::Processed, {}, QT_TRANSLATE_NOOP("MessageFilter", "yes or no")},
         {"text",
          FilterKey::Content,
@@ -162,7 +195,7 @@ const std::vector<FilterKeyword> &filterKeywords()
         {"sent",
          FilterKey::Content,
          {Sent},
-         QT_TRANSLATE_NOOP("MessageFilter", "in sent content and settings")},
+         QT_TRANSLATE_NOOP("MessageFilter", "in sent content and its address")},
         {"response",
          FilterKey::Content,
          {Response},
@@ -177,7 +210,7 @@ const std::vector<FilterKeyword> &filterKeywords()
          QT_TRANSLATE_NOOP("MessageFilter", "in the processed response")},
         {"error",
          FilterKey::Content,
-         {ProcessingError, PostprocessorError, ResponseError},
+         {ProcessingError, PostprocessorError, ResponseError, EarlierAttempts},
          QT_TRANSLATE_NOOP("MessageFilter", "in the error text")},
         {"warning",
          FilterKey::Content,
@@ -245,6 +278,22 @@ std::vector<FilterTerm> splitFilter(const QString &line)
         terms.push_back(std::move(term));
     }
     return terms;
+}
+
+QString pastedFilterText(const QString &before, const QString &pasted)
+{
+    static const QRegularExpression separator(QStringLiteral(R"(,? *[\r\n\t]\s*)"));
+    QStringList values = pasted.trimmed().split(separator, Qt::SkipEmptyParts);
+    const bool isInQuotes = before.count(u'"') % 2 == 1;
+    if (values.size() < 2 || isInQuotes)
+        return pasted;
+
+    values.removeDuplicates();
+    std::ranges::transform(values, values.begin(), quotedFilterValue);
+    const QString list = values.join(u',');
+    if (before.isEmpty() || (before.back().isSpace() && !before.trimmed().endsWith(u',')))
+        return QLatin1String("any:") + list;
+    return QStringView(u"=:, ").contains(before.back()) ? list : QString(u',' + list);
 }
 
 QString quotedFilterValue(const QString &value)

@@ -30,6 +30,8 @@ enum class FilterKey {
     Outcome,
     Cause,
     Channel,
+    Delay,
+    AnyOf,
     Content
 };
 
@@ -84,6 +86,11 @@ struct FilterTerm
 /// Splits `line` into terms at spaces outside quotes. Within quotes, "" is a literal quote. An
 /// unclosed quote extends to the end of the line.
 std::vector<FilterTerm> splitFilter(const QString &line);
+
+/// Returns what is to be inserted for `pasted` after the text `before`. Several lines or cells
+/// become a list: of the term that `before` ends in, as `ORC-2=`, or else of a new `any:`. Other
+/// text is returned as it is.
+QString pastedFilterText(const QString &before, const QString &pasted);
 
 /// Returns `value`, quoted if it contains spaces, commas or quotes.
 QString quotedFilterValue(const QString &value);

@@ -6,6 +6,7 @@
 #include "engine/search/filter_time.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/search_pattern.h"
+#include "engine/search/value_lists.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -78,13 +79,13 @@ private:
     {
         using enum FilterKey;
         const bool takesNot = word.key == Status || word.key == Has || word.key == Processed
-            || word.key == Content || word.key == Outcome || word.key == Cause;
+            || word.key == Content || word.key == Outcome || word.key == Cause || word.key == AnyOf;
         if (m_term->isNegated && !takesNot)
             return MessageFilterTr::tr(
                        "“-” negates status:, has:, processed:, columns and text, but not %1:")
                 .arg(word.word());
         const bool takesNumbers = word.key == Id || word.key == Original || word.key == Import
-            || word.key == Attempts || word.key == Revision;
+            || word.key == Attempts || word.key == Revision || word.key == Delay;
         const bool isPattern = m_term->op == FilterOperator::Matches
             || m_term->op == FilterOperator::MatchesNot;
         const bool fits = m_term->op == FilterOperator::Colon
@@ -108,6 +109,8 @@ private:
         case Import: return readRange(m_query.importId, 1);
         case Attempts: return readRange(m_query.attempts, 0);
         case Revision: return readRange(m_query.revision, 1);
+        case Delay: return readDelay();
+        case AnyOf: return readAnyOf();
         case Has: return readHas();
         case Processed: return readProcessed();
         case Content: return readContent(word.types);
@@ -295,6 +298,54 @@ private:
         return problem;
     }
 
+    QString readDelay()
+    {
+        static const QRegularExpression duration(uR"(^(\d{1,6})(ms|s|m|min|h|d)$)"_s);
+        static const QHash<QString, qint64> units{{u"ms"_s, 1},        {u"s"_s, 1000},
+                                                  {u"m"_s, 60'000},    {u"min"_s, 60'000},
+                                                  {u"h"_s, 3'600'000}, {u"d"_s, 86'400'000}};
+        const QRegularExpressionMatch match = duration.match(value().toLower());
+        const bool isEquality = m_term->op == FilterOperator::Equal
+            || m_term->op == FilterOperator::ExactlyEqual;
+        if (!match.hasMatch() || isEquality)
+            return MessageFilterTr::tr(
+                "delay expects a duration, as in delay>30s, delay>5m or delay<2h");
+
+        const qint64 millis = match.captured(1).toLongLong() * units.value(match.captured(2));
+        switch (m_term->op) {
+        case FilterOperator::Less: m_query.delay.to = millis - 1; break;
+        case FilterOperator::LessOrEqual: m_query.delay.to = millis; break;
+        case FilterOperator::Greater: m_query.delay.from = millis + 1; break;
+        default: m_query.delay.from = millis;
+        }
+        return {};
+    }
+
+    // Only whole words match, so that neither O51 nor O5-1 counts as the order O5.
+    QString readAnyOf()
+    {
+        if (m_term->choices.contains(QString()))
+            return MessageFilterTr::tr("any: expects a list of values, as in any:a,b,c");
+
+        ContentCondition condition{{}, ContentCondition::Kind::Pattern, {}, wanted(false)};
+        for (const QString &choice : m_term->choices) {
+            const QString word = QRegularExpression::escape(choice).replace("\\*"_L1,
+                                                                            "\\p{Xan}*"_L1);
+            condition.listed.push_back(
+                {choice, uR"((?<!\p{Xan}|\d[-.])%1(?!\p{Xan}|[-.]\d))"_s.arg(word)});
+        }
+        condition.text = patternOfList(condition.listed);
+        m_query.contents.push_back(condition);
+        return listProblem(condition.text);
+    }
+
+    static QString listProblem(const QString &pattern)
+    {
+        return compileSearchPattern(pattern).isValid()
+            ? QString()
+            : MessageFilterTr::tr("This list is too long: search for a part of it at a time");
+    }
+
     QString readHas()
     {
         const bool has = !m_term->isNegated;
@@ -306,11 +357,13 @@ private:
             m_query.hasWaiting = has;
         else if (value().compare(QLatin1String("warning"), Qt::CaseInsensitive) == 0)
             m_query.hasWarning = has;
+        else if (value().compare(QLatin1String("repair"), Qt::CaseInsensitive) == 0)
+            m_query.hasRepair = has;
         else if (value().compare(QLatin1String("attachment"), Qt::CaseInsensitive) == 0)
             m_query.hasAttachment = has;
         else
             return MessageFilterTr::tr(
-                "has: expects error, failure, waiting, warning or attachment");
+                "has: expects error, failure, waiting, warning, repair or attachment");
         return {};
     }
 
@@ -357,7 +410,10 @@ private:
             return MessageFilterTr::tr(
                 "Commas list values, as in PID-8=F,M; quote a value that contains one");
         } else if (m_term->choices.size() > 1 || op == ExactlyEqual) {
-            condition.text = choicePattern();
+            condition.listed = listedValues();
+            condition.text = patternOfList(condition.listed);
+            if (const QString problem = listProblem(condition.text); !problem.isEmpty())
+                return problem;
         } else {
             condition.kind = ContentCondition::Kind::Text;
         }
@@ -410,7 +466,10 @@ private:
                 return MessageFilterTr::tr("Commas list values of a text column, as in name=a,b; "
                                            "quote a value that contains one");
             condition.comparison = Comparison::Pattern;
-            condition.value = choicePattern();
+            condition.listed = listedValues();
+            condition.value = patternOfList(condition.listed);
+            if (const QString problem = listProblem(condition.value.toText()); !problem.isEmpty())
+                return problem;
         } else if (const QString problem = readComparison(column, condition); !problem.isEmpty()) {
             return problem;
         }
@@ -419,18 +478,18 @@ private:
     }
 
     // Matches each choice as readComparison() would match it alone.
-    QString choicePattern() const
+    std::vector<ListedValue> listedValues() const
     {
         const bool isExact = m_term->op == FilterOperator::ExactlyEqual;
-        QStringList patterns;
+        const QString whole = isExact ? uR"(\A(?-i:%1)\z)"_s : uR"(\A(?s:%1)\z)"_s;
+        std::vector<ListedValue> values;
         for (const QString &choice : m_term->choices) {
             QStringList parts = isExact ? QStringList(choice) : choice.split(u'*');
             for (QString &part : parts)
                 part = QRegularExpression::escape(part);
-            patterns += parts.join(u".*"_s);
+            values.push_back({choice, whole.arg(parts.join(u".*"_s))});
         }
-        return (isExact ? u"(?-i)"_s : u"(?s)"_s)
-            + QRegularExpression::anchoredPattern(patterns.join(u'|'));
+        return values;
     }
 
     QString readComparison(const MetaDataColumn &column, ColumnCondition &condition) const

@@ -12,6 +12,8 @@
 /// - `after:2h`, `before:2026-11-30`, `on:today`: the received date (see filter_time.h).
 /// - `id:120`, `id:100..200`, `id>=100`: likewise `original`, `import` and `attempts`.
 /// - `has:error`, `has:failure`, `has:waiting`, `has:warning`, `has:attachment`, `processed:no`.
+/// - `has:repair`; `delay>5m`, `delay:5m` (at least): see MessageSummary::delay().
+/// - `any:a,b`: one of these whole words in any content.
 /// - `raw:smith`, `sent:"a b"`: text in that content. `text:` and free text search all content.
 /// - `jane doe`: both words, in any order. `"jane doe"`: this phrase.
 /// - `raw~"OBX\|5"`: a PCRE pattern. ^ and $ match at each line; (?-i) makes case matter.

@@ -14,6 +14,7 @@ millrace_add_module(millrace_services COLD
         change_notifier.cpp
         damaged_items.cpp
         engine.cpp
+        field_values.cpp
         local_as4_service.cpp
         local_broker_service.cpp
         local_channel_service.cpp

@@ -10,6 +10,8 @@
 #include "engine/message_jobs/reprocess_jobs.h"
 #include "engine/model/storage_settings.h"
 #include "engine/runtime/message_router.h"
+#include "engine/search/value_lists.h"
+#include "engine/services/field_values.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
 #include "engine/workspace/channel_repository.h"
@@ -37,6 +39,36 @@ bool searchesUnstoredStages(const MessageQuery &query, StorageMode mode)
             return condition.types.empty() ? mode == StorageMode::Disabled
                                            : std::ranges::none_of(condition.types, isStored);
         });
+}
+
+bool searchesMissingColumn(const MessageQuery &query, const ChannelConfig &channel)
+{
+    return std::ranges::any_of(query.columns, [&channel](const ColumnCondition &condition) {
+        return std::ranges::none_of(channel.metaDataColumns, [&](const MetaDataColumn &column) {
+            return column.name.compare(condition.column, Qt::CaseInsensitive) == 0;
+        });
+    });
+}
+
+// Like MessageReader::findIds(), in short steps so that it can be stopped.
+Result<std::vector<MessageId>> findIdsUntilStopped(MessageReader &reader, std::stop_token stop,
+                                                   MessageQuery query)
+{
+    query.maxMillis = 200;
+    std::vector<MessageId> ids;
+    while (!stop.stop_requested()) {
+        const Result<MessagePage> page = reader.find(query);
+        if (!page && page.error().code == ErrorCode::NotFound)
+            return ids; // The channel has never been deployed.
+        RETURN_IF_ERROR(page);
+
+        std::ranges::transform(page->messages, std::back_inserter(ids), &MessageSummary::messageId);
+        query.limit -= int(page->messages.size());
+        query.before = page->stoppedAt;
+        if (page->stoppedAt == 0 || query.limit <= 0)
+            return ids;
+    }
+    return Error{ErrorCode::Stopped, JobControl::reason()};
 }
 
 // Returns a guard that emits messagesChanged(). A deletion needs it, because it leaves the counts
@@ -80,13 +112,18 @@ QFuture<Result<MessagePage>> LocalMessageService::findMessages(const MessageQuer
 {
     // The reader thread outlives this service, so the query must not capture `this`.
     return m_reader.read([&repository = m_repository, &audit = m_audit, actor = Actor::current(),
-                          query](MessageReader &reader) {
+                          query](MessageReader &reader) -> Result<MessagePage> {
         Result<MessagePage> page = reader.find(query);
         // A channel that was never deployed has no tables yet.
         if (!page && page.error().code == ErrorCode::NotFound && repository.find(query.channelId))
             page = MessagePage();
-        if (page)
-            audit.searched(actor, query, *page);
+        RETURN_IF_ERROR(page);
+        audit.searched(actor, query, *page);
+        if (query.fields.isEmpty())
+            return page;
+
+        if (const auto channel = repository.find(query.channelId))
+            RETURN_IF_ERROR(addFieldValues(reader, *channel, query.fields, page->messages));
         return page;
     });
 }
@@ -108,11 +145,23 @@ QFuture<Result<std::vector<SearchGap>>> LocalMessageService::searchGaps(
             if (channel && searchesUnstoredStages(query, channel->storageMode)
                 && std::ranges::count(*gaps, SearchGap::Kind::NotStored, &SearchGap::kind) == 0)
                 gaps->push_back({SearchGap::Kind::NotStored, query.channelId});
+            if (channel && searchesMissingColumn(query, *channel))
+                gaps->push_back({SearchGap::Kind::NoColumn, query.channelId});
             all.insert(all.end(), gaps->begin(), gaps->end());
         }
         return all;
     };
     return m_runner.runCancelable(std::nullopt, work);
+}
+
+QFuture<Result<QStringList>> LocalMessageService::unmatchedValues(
+    const std::vector<MessageSelection> &searches)
+{
+    return m_runner.runCancelable(std::nullopt, [this, searches](std::stop_token stop) {
+        const std::unique_ptr<MessageReader> reader = m_store.openReader();
+        return findUnmatchedValues(searches,
+                                   std::bind_front(findIdsUntilStopped, std::ref(*reader), stop));
+    });
 }
 
 QFuture<Result<Message>> LocalMessageService::loadMessage(const ChannelId &id, MessageId messageId)

@@ -30,6 +30,8 @@ public:
 
     QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) override;
     QFuture<Result<MessagePage>> findMessages(const MessageQuery &query) override;
+    QFuture<Result<QStringList>> unmatchedValues(
+        const std::vector<MessageSelection> &searches) override;
     QFuture<Result<std::vector<SearchGap>>> searchGaps(
         const std::vector<MessageQuery> &queries) override;
     QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) override;

@@ -6,6 +6,7 @@ millrace_add_module(millrace_store
         millrace_db
         millrace_search
     PRIVATE_DEPENDS
+        millrace_channel_xml
         millrace_datatype
         PkgConfig::libcrypto
         PkgConfig::zlib
@@ -48,6 +49,7 @@ millrace_add_module(millrace_store
         search/search_queries.cpp
         search/search_terms.cpp
         search/searchable_content.cpp
+        search/shown_text.cpp
         spool/spool.cpp
         spool/spool_copy.cpp
         spool/spooled_attachments.cpp

@@ -134,7 +134,16 @@ Result<void> markEditedCopies(const ChannelRows &channel, Summaries &rows)
     return {};
 }
 
-// Adds the filter rules, the warnings and the resolution note.
+ConnectorSummary summaryOfAttempt(const EarlierAttempt &attempt)
+{
+    return {.metaDataId = attempt.metaDataId,
+            .connectorName = attempt.connectorName,
+            .receivedDate = attempt.time,
+            .error = attempt.reason,
+            .cause = errorCause(attempt.reason, attempt.metaDataId, {})};
+}
+
+// Adds the filter rules, the warnings, the resolution note and the earlier attempts.
 Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
     ASSIGN_OR_RETURN(
@@ -143,7 +152,7 @@ Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summarie
             u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type IN (%4)"_s.arg(
                 contentColumns, QString::number(channel.local), ids,
                 sqlList(std::array{ContentType::FilteredBy, ContentType::Warnings,
-                                   ContentType::ResolutionNote}))));
+                                   ContentType::ResolutionNote, ContentType::EarlierAttempts}))));
     while (found.next()) {
         const auto row = rows.find(found.value(0).toLongLong());
         const Result<QByteArray> content = contentOf(channel, found);
@@ -151,6 +160,11 @@ Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summarie
             continue;
         if (ContentType(found.value(2).toInt()) == ContentType::ResolutionNote) {
             row->second.resolutionNote = QString::fromUtf8(*content);
+            continue;
+        }
+        if (ContentType(found.value(2).toInt()) == ContentType::EarlierAttempts) {
+            std::ranges::transform(attemptsFromStored(*content),
+                                   std::back_inserter(row->second.earlierErrors), summaryOfAttempt);
             continue;
         }
         for (ConnectorSummary &connector : row->second.connectors) {

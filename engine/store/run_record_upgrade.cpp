@@ -6,6 +6,7 @@
 #include "engine/store/load_queries.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
+#include "engine/store/search/search_index.h"
 
 namespace millrace {
 
@@ -185,6 +186,13 @@ Result<void> convertToVersion13(SqlConnection &connection, const ContentCodec &c
         const ChannelRows channel{connection, codec, id, local, {}};
         RETURN_IF_ERROR(convertSourceMaps(channel));
         RETURN_IF_ERROR(restoreStartsOfRuns(channel));
+    }
+
+    // Searches now decode more of Sent content and responses, so the indexes are built again.
+    ASSIGN_OR_RETURN(const auto indexed, SearchIndex::enabledChannels(connection));
+    for (const auto &[id, local] : indexed) {
+        RETURN_IF_ERROR(SearchIndex::disable(connection, local));
+        RETURN_IF_ERROR(SearchIndex::enable(connection, local));
     }
     return connection.execute("UPDATE schema_version SET version = 13");
 }

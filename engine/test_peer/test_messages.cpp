@@ -21,7 +21,7 @@ QByteArray acknowledgmentCodeOf(const QByteArray &content)
     return {};
 }
 
-QByteArray withoutCredentials(const QByteArray &name, const QByteArray &value)
+QByteArray maskedHeaderValue(const QByteArray &name, const QByteArray &value)
 {
     ConnectorMessage holder;
     holder.sourceMap.insert(QString::fromLatin1(name), QString::fromUtf8(value));
@@ -44,7 +44,7 @@ TestMessage httpTestMessage(const QString &summary, const QByteArray &startLine,
 {
     QByteArray head = startLine + '\n';
     for (const auto &[name, value] : headers)
-        head += name + ": " + withoutCredentials(name, value) + '\n';
+        head += name + ": " + maskedHeaderValue(name, value) + '\n';
     return {summary, head, body, body};
 }
 

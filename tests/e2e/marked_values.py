@@ -303,6 +303,7 @@ def use_messages(w, message):
     w.do("send --channel lab", w.input("failing", "fail " + MESSAGE), code=None)
     until(lambda: re.search(r'"lastError": ?"[^"]', w.do("queues")), "the first attempt")
     until(lambda: w.do("events").count("Alert Dispatched") >= 2, "the alert")
+    w.do("messages --channel lab --csv --column Patient --column $.token --column MSH-8")
     w.do("export-messages --channel lab --all messages.xml")
     w.do("export-messages --channel lab --all --connector 1 --content sent contents")
     w.do(

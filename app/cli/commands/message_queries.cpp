@@ -69,8 +69,9 @@ void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQ
 {
     // In the order of SearchGap::Kind.
     constexpr const char *contents[] = {"damaged content", "content that is not stored",
-                                        "attachments", "Base64 content"};
-    if (queries.empty() || queries.front().contents.empty())
+                                        "attachments", "Base64 content",
+                                        "a metadata column that this channel lacks"};
+    if (queries.empty() || (queries.front().contents.empty() && queries.front().columns.empty()))
         return;
     const Result<std::vector<SearchGap>> gaps = awaitResult(services.messages.searchGaps(queries));
     if (!gaps)

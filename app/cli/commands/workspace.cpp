@@ -9,6 +9,9 @@
 #include "app/cli/monitor_json.h"
 #include "engine/api/message_search.h"
 #include "engine/base/literals.h"
+#include "engine/search/list_columns.h"
+#include "engine/search/message_filter.h"
+#include "engine/search/value_lists.h"
 #include "engine/services/engine.h"
 
 #include <QEventLoop>
@@ -67,9 +70,12 @@ Result<void> failIfDamaged(qint64 damaged)
                         : Error{ErrorCode::Corrupt, u"damaged messages: %1"_s.arg(damaged)};
 }
 
+using MatchPrinter =
+    std::function<Result<void>(const MessageSearch::Match &, const QString &channelName)>;
+
 // Prints the matches of several channels, newest first.
-Result<void> printNewestFirst(const EngineAccess &engine, const EngineServices &services,
-                              const std::vector<MessageQuery> &queries, Listing &listing)
+Result<void> printNewestFirst(const EngineServices &services,
+                              const std::vector<MessageQuery> &queries, const MatchPrinter &print)
 {
     constexpr size_t messagesPerStep = 200;
     QHash<ChannelId, QString> names;
@@ -91,14 +97,49 @@ Result<void> printNewestFirst(const EngineAccess &engine, const EngineServices &
         if (search.isRunning())
             return Error{ErrorCode::Stopped, u"the command was interrupted"_s};
         const size_t count = std::min(messagesPerStep, search.matches().size());
-        for (const auto &[id, message] : std::span(search.matches()).first(count)) {
-            RETURN_IF_ERROR(countIfDamaged(
-                printMessage(engine, services, id, message.messageId, listing, names.value(id)),
-                damaged));
-        }
+        for (const MessageSearch::Match &match : std::span(search.matches()).first(count))
+            RETURN_IF_ERROR(countIfDamaged(print(match, names.value(match.channelId)), damaged));
         search.discard(count);
     } while (!search.isComplete() || !search.matches().empty());
     return searched ? failIfDamaged(damaged) : searched;
+}
+
+Result<void> printMessageCsv(const EngineAccess &engine, const EngineServices &services,
+                             std::vector<MessageQuery> queries, const QStringList &chosenFields)
+{
+    std::vector<ChannelConfig> channels;
+    for (const MessageQuery &query : queries) {
+        ASSIGN_OR_RETURN(channels.emplace_back(), services.channels.channelConfig(query.channelId));
+    }
+    MessageCsv csv{combinedChannel(channels).metaDataColumns, {}};
+    if (!queries.empty())
+        csv.fields = automaticFields(channels, csv.metaData, queries.front());
+    csv.fields += chosenFields;
+    csv.fields.removeDuplicates();
+    for (MessageQuery &query : queries)
+        query.fields = csv.fields;
+
+    RETURN_IF_ERROR(writeOut(csv.header()));
+    return printNewestFirst(services, queries, [&](const auto &match, const QString &channelName) {
+        engine.flushEvents();
+        return writeOut(csv.record(channelName, match.message));
+    });
+}
+
+Result<void> warnOfUnmatchedValues(const EngineServices &services,
+                                   const std::vector<MessageQuery> &queries)
+{
+    if (queries.empty() || !listsValues(queries.front()))
+        return {};
+    std::vector<MessageSelection> searches;
+    for (const MessageQuery &query : queries)
+        searches.push_back({query});
+
+    ASSIGN_OR_RETURN(const QStringList values,
+                     awaitResult(services.messages.unmatchedValues(searches)));
+    if (!values.isEmpty())
+        printError(u"warning: none found for "_s + values.join(u", "_s), LogLevel::Warning);
+    return {};
 }
 
 enum class Listed { All, Matches };
@@ -136,6 +177,8 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
     const bool hasOneChannel = line.has(u"--channel"_s);
     if (!hasOneChannel && (line.has(u"--id"_s) || line.has(u"--since"_s)))
         return misused({ErrorCode::Invalid, u"--id and --since go with --channel"_s});
+    if (line.has(u"--column"_s) && !line.has(u"--csv"_s))
+        return misused({ErrorCode::Invalid, u"--column goes with --csv"_s});
     const auto id = messageIdOption(line, u"--id"_s, 0);
     const auto since = messageIdOption(line, u"--since"_s, 1);
     if (!id || !since)
@@ -151,17 +194,27 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
         if (line.has(u"--warnings"_s))
             query.hasWarning = true;
     }
-    Listing listing(line);
+    std::optional<Listing> listing;
+    if (!line.has(u"--csv"_s))
+        listing.emplace(line);
+
     Result<void> printed;
-    if (!hasOneChannel || queries.empty()) {
-        printed = printNewestFirst(engine, services, queries, listing);
+    if (!listing) {
+        printed = printMessageCsv(engine, services, queries, line.values(u"--column"_s));
+    } else if (!hasOneChannel || queries.empty()) {
+        printed = printNewestFirst(services, queries, [&](const auto &match, const QString &name) {
+            return printMessage(engine, services, match.channelId, match.message.messageId,
+                                *listing, name);
+        });
     } else if (line.has(u"--id"_s)) {
-        printed = printMessage(engine, services, queries.front().channelId, *id, listing);
+        printed = printMessage(engine, services, queries.front().channelId, *id, *listing);
     } else {
         const bool filters = line.has(u"--query"_s) || queries.front().isSearch();
         printed = printMessages(engine, services, queries.front(),
-                                filters ? Listed::Matches : Listed::All, listing);
+                                filters ? Listed::Matches : Listed::All, *listing);
     }
+    if (printed)
+        printed = warnOfUnmatchedValues(services, queries);
     warnOfSearchGaps(services, queries);
     return printed ? ExitCode::Done : failed(printed.error());
 }
@@ -214,6 +267,9 @@ void addWorkspaceCommands(CommandList &list)
         .option("--since", "N", "Start at this ID")
         .field()
         .flag("--warnings", "Only messages that have a warning")
+        .flag("--csv", "Print one row for each message, newest first, without masking")
+        .option("--column", "FIELD", "With --csv, add a field such as ORC-2 (repeatable)")
+        .exclusive("--id", "--csv")
         .exclusive("--id", "--warnings")
         .exclusive("--id", "--since")
         .exclusive("--id", "--query")

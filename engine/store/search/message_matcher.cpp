@@ -2,11 +2,9 @@
 #include "engine/store/search/message_matcher.h"
 
 #include "engine/base/literals.h"
-#include "engine/datatype/data_type.h"
-#include "engine/datatype/hl7v2/hl7v2_outline.h"
-#include "engine/datatype/xml/xml_outline.h"
-#include "engine/model/response.h"
 #include "engine/search/search_pattern.h"
+#include "engine/store/search/searchable_content.h"
+#include "engine/store/search/shown_text.h"
 
 #include <QStringList>
 
@@ -50,13 +48,45 @@ bool containsIgnoringCase(const QByteArray &content, const QByteArray &lower)
     return false;
 }
 
-QByteArray withoutEntities(QByteArray xml)
+// Returns the longest run of ASCII letters and digits, in lower case. No wrapper escapes those.
+QByteArray longestLiteral(const QString &text)
 {
-    return xml.replace("&lt;", "<")
-        .replace("&gt;", ">")
-        .replace("&quot;", "\"")
-        .replace("&apos;", "'")
-        .replace("&amp;", "&");
+    static const QRegularExpression other(u"[^A-Za-z0-9]+"_s);
+    return std::ranges::max(text.split(other), {}, &QString::size).toLatin1().toLower();
+}
+
+QByteArrayList literalsOf(const ContentCondition &condition)
+{
+    // The text of an XML element is joined from the parts between its children.
+    if (condition.field.startsWith(u'/') && !condition.field.contains(u"/@"))
+        return {};
+
+    QByteArrayList literals;
+    if (condition.kind == ContentCondition::Kind::Text)
+        literals += longestLiteral(condition.text);
+    for (const ListedValue &value : condition.listed)
+        literals += longestLiteral(value.text);
+
+    constexpr qsizetype maxLiterals = 50; // Beyond that, parsing is faster than looking for each.
+    const bool isUseless = literals.contains(QByteArray()) || literals.size() > maxLiterals;
+    return isUseless ? QByteArrayList() : literals;
+}
+
+// Returns whether decoding the values of `stored` may give letters or digits that it does not have.
+bool mayHideLiterals(const QByteArray &stored)
+{
+    const auto has = [&stored](std::string_view escape,
+                               std::initializer_list<const char *> except) {
+        std::string_view rest(stored.constData(), size_t(stored.size()));
+        for (size_t at = 0; (at = rest.find(escape)) != rest.npos;) {
+            rest.remove_prefix(at + escape.size());
+            if (std::ranges::none_of(except, [rest](const char *s) { return rest.starts_with(s); }))
+                return true;
+        }
+        return false;
+    };
+    return has("&#", {"xd;", "xD;", "xa;", "xA;", "13;", "10;"}) || has("&amp;#", {})
+        || has("\\u", {"000", "001"}) || has("![CDATA[", {}) || has("!--", {});
 }
 
 QRegularExpression wholeText(const QString &text, ColumnCondition::Comparison comparison,
@@ -113,28 +143,6 @@ std::partial_ordering compareColumnValues(const Value &stored, const Value &want
     return toNumber(stored) <=> toNumber(wanted);
 }
 
-// Content in another syntax has no parts.
-Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content)
-{
-    constexpr size_t maxParts = 2'000'000;
-    const qsizetype start = content.startsWith("\xef\xbb\xbf") ? 3 : 0;
-    const bool isXml = QByteArrayView(content).sliced(start).trimmed().startsWith('<');
-    Outline outline;
-    switch (syntax) {
-    case FieldSelector::Syntax::Hl7:
-        if (!isXml)
-            return er7Outline(content, "\r", maxParts);
-        outline.fields = hl7XmlFields(content);
-        break;
-    case FieldSelector::Syntax::Xml: return isXml ? xmlOutline(content, maxParts) : outline;
-    case FieldSelector::Syntax::Json: {
-        static const auto json = DataTypeRegistry().create(u"JSON"_s, {});
-        return (*json)->outline(content, ContentDirection::Inbound, maxParts);
-    }
-    }
-    return outline;
-}
-
 template<typename Number>
 QString numberList(const std::vector<Number> &numbers)
 {
@@ -186,8 +194,7 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
         } else if (isAscii(condition.text)) {
             text.lower = condition.text.toLatin1().toLower();
         }
-        text.mayBeEscaped = std::ranges::any_of(
-            condition.text, [](QChar c) { return QStringView(u"&<>'\"\\\t").contains(c); });
+        text.literals = literalsOf(condition);
         if (!condition.field.isEmpty()) {
             ASSIGN_OR_RETURN(const FieldSelector field, FieldSelector::parse(condition.field));
             text.field = field;
@@ -222,10 +229,12 @@ QString MessageMatcher::contentClause() const
                      [](const Text &text) { return text.condition.types.empty(); }))
         clause += u" AND content_type IN (%1)"_s.arg(numberList(types));
     else
-        clause += u" AND content_type NOT IN (%1)"_s.arg(numberList(std::vector{
-            ContentType::FilteredBy, ContentType::EarlierAttempts, ContentType::RunRecord}));
-    if (!m_connectors.empty())
-        clause += u" AND metadata_id IN (%1)"_s.arg(numberList(m_connectors));
+        clause += u" AND content_type NOT IN (%1)"_s.arg(
+            numberList(std::vector{ContentType::FilteredBy, ContentType::RunRecord}));
+    if (!m_connectors.empty()) { // The source holds the earlier attempts of all connectors.
+        clause += u" AND (metadata_id IN (%1) OR content_type = %2)"_s.arg(numberList(m_connectors))
+                      .arg(int(ContentType::EarlierAttempts));
+    }
     return clause;
 }
 
@@ -265,31 +274,27 @@ Result<bool> MessageMatcher::Text::isInField(const QByteArray &content) const
     return false;
 }
 
-Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &content) const
+bool MessageMatcher::Text::mayBeIn(const QByteArray &stored) const
 {
-    if (field && (type == ContentType::Response || type == ContentType::ProcessedResponse)) {
-        const Result<Response> response = Response::fromStored(content);
-        return response ? isInField(response->message) : Result<bool>(response.error());
-    }
-    if (field)
-        return isInField(content);
-    if (condition.kind == ContentCondition::Kind::Pattern)
-        return isFound(pattern, condition.text, QString::fromUtf8(content));
-    const auto isInText = [this](const QByteArray &text) {
-        return lower.isEmpty()
-            ? QString::fromUtf8(text).contains(condition.text, Qt::CaseInsensitive)
-            : containsIgnoringCase(text, lower);
-    };
-    if (isInText(content))
-        return true;
-    // What was sent and received is stored inside XML and JSON, which escape some characters.
-    if (!mayBeEscaped)
+    return literals.isEmpty()
+        || std::ranges::any_of(literals, std::bind_front(containsIgnoringCase, std::cref(stored)))
+        || (field && mayHideLiterals(stored)) || hasBinaryResponse(stored);
+}
+
+Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &stored,
+                                        const std::vector<MetaDataId> &connectors) const
+{
+    const bool needsDecoding = field || isWrappedContent(type) || !condition.listed.empty();
+    if (needsDecoding && !mayBeIn(stored))
         return false;
-    if (type == ContentType::Sent)
-        return isInText(withoutEntities(content));
-    const bool isResponse = type == ContentType::Response || type == ContentType::ProcessedResponse;
-    const Result<Response> response = isResponse ? Response::fromStored(content) : Response();
-    return response && isInText(response->message);
+    if (field)
+        return isInField(shownMessage(type, stored));
+
+    const QByteArray text = shownText(type, stored, connectors);
+    if (condition.kind == ContentCondition::Kind::Pattern)
+        return isFound(pattern, condition.text, QString::fromUtf8(text));
+    return lower.isEmpty() ? QString::fromUtf8(text).contains(condition.text, Qt::CaseInsensitive)
+                           : containsIgnoringCase(text, lower);
 }
 
 Result<bool> MessageMatcher::Column::isMet(const Value &value) const
@@ -327,7 +332,7 @@ Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArra
             continue;
         if (recurs && std::exchange(m_lastScanned[i], content) == content)
             continue;
-        ASSIGN_OR_RETURN(const bool found, text.isIn(type, content));
+        ASSIGN_OR_RETURN(const bool found, text.isIn(type, content, m_matcher.m_connectors));
         m_found[i] = found;
     }
     return {};

@@ -64,9 +64,13 @@ private:
         QByteArray lower; ///< The lowercase search text if it is ASCII, otherwise empty.
         QRegularExpression pattern;
         std::optional<FieldSelector> field = {};
-        bool mayBeEscaped = false; ///< The text has a character that XML or JSON escapes.
+        /// Stored content can match only if it has one of these, in any case. Empty if none is
+        /// known.
+        QByteArrayList literals = {};
 
-        Result<bool> isIn(ContentType type, const QByteArray &content) const;
+        bool mayBeIn(const QByteArray &stored) const;
+        Result<bool> isIn(ContentType type, const QByteArray &stored,
+                          const std::vector<MetaDataId> &connectors) const;
         Result<bool> isInField(const QByteArray &content) const;
     };
     struct Column

@@ -99,7 +99,18 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
             where);
     };
     const QString atConnectors = connectorClause(u"x.id"_s, query.connectors);
-    if (!query.causes.isEmpty())
+    addRange(
+        clauses, values,
+        u"(SELECT max(x.send_date) FROM d_mm%1 x WHERE x.message_id = m.id AND x.status = 'S'"
+        " AND x.send_date > 0%2) - m.received_date"_s.arg(QString::number(local), atConnectors),
+        query.delay);
+    if (query.hasRepair) {
+        add("d_mc",
+            u" AND x.metadata_id = 0 AND x.content_type = %1"_s.arg(
+                int(ContentType::EarlierAttempts)),
+            *query.hasRepair);
+    }
+    if (!query.causes.isEmpty() && !query.coversEarlierErrors())
         add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, true);
     if (query.hasFailure) {
         const QString isOpenEntry = u"outcome = %1 AND resolved_by IS NULL"_s.arg(
@@ -420,10 +431,8 @@ Result<void> keepMatchingCauses(const ChannelRows &channel, const MessageQuery &
 {
     ASSIGN_OR_RETURN(const auto messages, LoadQueries::summaries(channel, ids));
     const auto hasAny = [&query](const MessageSummary &message, const QStringList &causes) {
-        return std::ranges::any_of(message.connectors, [&](const ConnectorSummary &connector) {
-            return causes.contains(connector.cause)
-                && (query.connectors.empty()
-                    || std::ranges::count(query.connectors, connector.metaDataId) > 0);
+        return std::ranges::any_of(errorsOf(message, query), [&](const ConnectorSummary &error) {
+            return causes.contains(error.cause);
         });
     };
     ids.clear();

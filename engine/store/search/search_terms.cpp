@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
+#include "engine/store/search/shown_text.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>
@@ -80,8 +81,8 @@ bool hasEscapedText(const QByteArray &folded)
         return false;
     };
     return has("&#", {"xd;", "xa;", "x9;", "13;", "10;", "9;"}) || has("\\u", {"000", "001"})
-        || has("<![cdata[", {}) // It may divide a value.
-        || has("\"messagebase64\"", {}); // See Response::toStored().
+        || has("![cdata[", {}) // It may divide a value.
+        || has("&amp;#", {}); // Sent content is escaped once more.
 }
 
 // The text of an XML element is joined from the parts between its children.
@@ -135,6 +136,9 @@ Result<std::vector<SearchTerm>> hashPieces(const QSet<quint64> &pieces,
 
 void MessageTerms::addContent(const QByteArray &content)
 {
+    if (hasBinaryResponse(content))
+        return setIncomplete();
+
     const QByteArray folded = caseFolded(content);
     if (!m_isIncomplete && hasEscapedText(folded))
         m_pieces.insert(escapesMarker);
@@ -187,7 +191,8 @@ Result<QueryTerms> QueryTerms::of(const MessageQuery &query,
         if (condition.wanted != Wanted::Present || condition.kind != ContentCondition::Kind::Text)
             continue;
         if (condition.field.isEmpty()) {
-            requireText(condition.text);
+            // The path of a file that was written is stored as its folder and its name.
+            requireText(QString(condition.text).replace(u'/', u'*'));
         } else if (isStoredInOnePart(condition.field)) {
             // A space may be stored as a line break in XML, and a slash with a backslash in JSON.
             requireText(QString(condition.text).replace(u' ', u'*').replace(u'/', u'*'));

@@ -2,10 +2,13 @@
 #include "engine/store/search/searchable_content.h"
 
 #include "engine/base/literals.h"
+#include "engine/datatype/data_type.h"
 #include "engine/datatype/dicom/dicom_charset.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_values.h"
+#include "engine/datatype/hl7v2/hl7v2_outline.h"
+#include "engine/datatype/xml/xml_outline.h"
 
 #include <algorithm>
 
@@ -59,6 +62,27 @@ QByteArray searchableContent(const QByteArray &content, const QString &dataType)
     DicomCharset undeclared;
     appendDicomText(file->data, undeclared, text);
     return text;
+}
+
+Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content)
+{
+    constexpr size_t maxParts = 2'000'000;
+    const qsizetype start = content.startsWith("\xef\xbb\xbf") ? 3 : 0;
+    const bool isXml = QByteArrayView(content).sliced(start).trimmed().startsWith('<');
+    Outline outline;
+    switch (syntax) {
+    case FieldSelector::Syntax::Hl7:
+        if (!isXml)
+            return er7Outline(content, "\r", maxParts);
+        outline.fields = hl7XmlFields(content);
+        break;
+    case FieldSelector::Syntax::Xml: return isXml ? xmlOutline(content, maxParts) : outline;
+    case FieldSelector::Syntax::Json: {
+        static const auto json = DataTypeRegistry().create(u"JSON"_s, {});
+        return (*json)->outline(content, ContentDirection::Inbound, maxParts);
+    }
+    }
+    return outline;
 }
 
 Base64Part base64PartOf(QByteArrayView content)

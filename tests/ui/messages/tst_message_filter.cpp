@@ -209,13 +209,14 @@ void tst_MessageFilter::asks_data()
     row("\"not closed", "text 'not closed'");
     row("text:\"a b\"", "text 'a b'");
     row("raw:x sent:y", "text 1 'x'; text 5 'y'");
-    row("response:AE error:refused", "text 6 'AE'; text 12 13 14 'refused'");
+    row("response:AE error:refused", "text 6 'AE'; text 12 13 14 19 'refused'");
     row("map:v sourcemap:w", "text 9 10 11 15 'v'; text 15 'w'");
     row("raw~\"OBX\\|5\"", "pattern 1 'OBX\\|5'");
     row("text!~^ZPD", "not pattern '^ZPD'");
     row("-raw~x", "not pattern 1 'x'");
-    row("mrn=146,12*", "MRN ~ (?s)\\A(?:146|12.*)\\z");
-    row("-mrn==\"a,b\",c*", "not MRN ~ (?-i)\\A(?:a\\,b|c\\*)\\z");
+    row("mrn=146,12*", "MRN ~ \\A(?s:146)\\z|\\A(?s:12.*)\\z");
+    row("mrn=1, 2", "MRN ~ \\A(?s:1)\\z|\\A(?s:2)\\z");
+    row("-mrn==\"a,b\",c*", "not MRN ~ \\A(?-i:a\\,b)\\z|\\A(?-i:c\\*)\\z");
     row("mrn=\"a,b\"", "MRN = a,b");
     row("PID-5.1=Probanda", "text PID-5.1 'Probanda'");
     row("-OBX[2]-5:\"a b\"", "not text OBX[2]-5 'a b'");
@@ -284,7 +285,8 @@ void tst_MessageFilter::reportsErrors_data()
     row("connector:", "not a connector of this channel");
     row("-id:5", "not id:");
     row("after:someday", "after: expects a time: today, yesterday");
-    row("has:nothing", "has: expects error, failure, waiting, warning or attachment");
+    row("has:nothing", "has: expects error, failure, waiting, warning, repair or attachment");
+    row("delay>5", "delay expects a duration");
     row("processed:perhaps", "yes or no");
     row("attempts:-1", "expects a number");
     row("raw:", "raw: expects search text");
@@ -296,7 +298,9 @@ void tst_MessageFilter::reportsErrors_data()
     row("urgent=7", "urgent expects true or false");
     row("urgent>true", "urgent expects true or false");
     row("admitted=never", "admitted expects a time");
-    row("mrn=1, 2", "Commas list values");
+    row("mrn=1,2, smith", "Commas list values");
+    row("mrn=1, -smith", "Commas list values");
+    row("mrn=1, status:E", "Commas list values");
     row("weight=1,2", "Commas list values");
     row("PID-0=Probanda", "Write a path as in");
     row("msg['PID']=x", "Write a path as in");

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/model/message_query.h"
+
+namespace millrace {
+
+bool MessageQuery::isSearch() const
+{
+    using enum MessageStatus;
+    const auto areAll = [this](auto isOne) {
+        return std::all_of(statuses.begin(), statuses.end(), isOne);
+    };
+    const bool hasIndex = areAll([](MessageStatus status) { return status == Received; })
+        || areAll([](MessageStatus status) {
+                              return status == Error || status == Filtered || status == Pending
+                                  || status == Queued;
+                          });
+    return !hasIndex || !withoutStatuses.empty() || (!connectors.empty() && statuses.empty())
+        || !attempts.isEmpty() || !revision.isEmpty() || !originalId.isEmpty()
+        || !importId.isEmpty() || hasRepair || !delay.isEmpty() || hasError || hasWarning
+        || hasAttachment || isProcessed.value_or(false) || !contents.empty() || !columns.empty()
+        || !causes.isEmpty() || !withoutCauses.isEmpty() || hasFailure == false
+        || hasWaiting == false
+        || (!outcomes.empty() && outcomes != std::vector{MessageOutcome::Failed});
+}
+
+bool MessageQuery::coversEarlierErrors() const
+{
+    const auto searchesErrors = [](const ContentCondition &condition) {
+        return condition.wanted == Wanted::Present
+            && std::ranges::count(condition.types, ContentType::EarlierAttempts) > 0;
+    };
+    return hasRepair.value_or(std::ranges::any_of(contents, searchesErrors));
+}
+
+std::optional<qint64> MessageSummary::delay() const
+{
+    Timestamp last = 0;
+    for (const ConnectorSummary &connector : connectors) {
+        if (connector.status == MessageStatus::Sent)
+            last = std::max(last, connector.sendDate);
+    }
+    return last > 0 ? std::optional(last - receivedDate) : std::nullopt;
+}
+
+std::vector<ConnectorSummary> errorsOf(const MessageSummary &message, const MessageQuery &query)
+{
+    std::vector<ConnectorSummary> errors;
+    const auto add = [&](const ConnectorSummary &connector) {
+        const bool isSearched = query.connectors.empty()
+            || std::ranges::count(query.connectors, connector.metaDataId) > 0;
+        const bool isNew = std::ranges::count(errors, connector.cause, &ConnectorSummary::cause)
+            == 0;
+        if (!connector.cause.isEmpty() && isSearched && isNew)
+            errors.push_back(connector);
+    };
+    std::ranges::for_each(message.connectors, add);
+    if (query.coversEarlierErrors())
+        std::ranges::for_each(message.earlierErrors, add);
+    return errors;
+}
+
+} // namespace millrace

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/search/list_columns.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/credentials.h"
+#include "engine/model/error_text.h"
+#include "engine/model/quoted_credentials.h"
+
+#include <QDateTime>
+#include <QLocale>
+#include <QRegularExpression>
+
+namespace millrace {
+
+namespace {
+
+QString metaDataCell(const MetaDataColumn &column, const Value &value)
+{
+    if (!value.isNull() && isCredentialName(column.name.toUtf8()))
+        return QString::fromLatin1(credentialMask);
+    if (const DateValue *date = value.get<DateValue>())
+        return timeWithOffset(date->time);
+    if (const double *number = value.get<double>())
+        return QString::number(*number, 'f', QLocale::FloatingPointShortest);
+    return value.isNull() ? QString() : withoutCredentials(value.toText());
+}
+
+QStringList reasonsAt(const std::vector<ConnectorSummary> &connectors)
+{
+    QStringList reasons;
+    for (const ConnectorSummary &connector : connectors) {
+        if (!connector.error.isEmpty())
+            reasons += connector.connectorName + u": "_s
+                + errorReason(withoutCredentials(connector.error));
+    }
+    reasons.removeDuplicates();
+    return reasons;
+}
+
+} // namespace
+
+bool isPatientColumn(const MetaDataColumn &column)
+{
+    return column.name.contains("MRN"_L1, Qt::CaseInsensitive)
+        || column.name.contains("PATIENT"_L1, Qt::CaseInsensitive);
+}
+
+QStringList automaticFields(const std::vector<ChannelConfig> &channels,
+                            const std::vector<MetaDataColumn> &shown, const MessageQuery &query)
+{
+    const auto showsPatient = [&shown](const MetaDataColumn &column) {
+        return isPatientColumn(column)
+            && std::ranges::count(shown, column.name, &MetaDataColumn::name) > 0;
+    };
+    const auto needsPatient = [&showsPatient](const ChannelConfig &channel) {
+        return channel.source.transformer.inbound.name == "HL7V2"_L1
+            && std::ranges::none_of(channel.metaDataColumns, showsPatient);
+    };
+
+    QStringList fields;
+    if (std::ranges::any_of(channels, needsPatient))
+        fields += patientField;
+    for (const ContentCondition &condition : query.contents) {
+        const QString &path = condition.field;
+        if (!path.isEmpty())
+            fields += path.front().isLetter() ? path.toUpper() : path;
+    }
+    fields.removeDuplicates();
+    return fields;
+}
+
+QByteArray csvRecord(const QStringList &cells)
+{
+    static const QRegularExpression number(uR"(\A-\d+(\.\d+)?\z)"_s);
+    static const QRegularExpression formula(
+        uR"((\A|[;\t\r\n])(?=[\p{Z}\p{C}"]*+[-=+@\x{FF0D}\x{FF1D}\x{FF0B}\x{FF20}]))"_s);
+
+    QStringList quoted;
+    for (const QString &original : cells) {
+        // PCRE matches nothing in a text with a lone surrogate.
+        QString cell = original.isValidUtf16() ? original : QString::fromUtf8(original.toUtf8());
+        if (!number.match(cell).hasMatch())
+            cell.replace(formula, u"\\1'"_s);
+        quoted += u'"' + cell.replace(u'"', u"\"\""_s) + u'"';
+    }
+    return quoted.join(u',').toUtf8() + "\r\n";
+}
+
+QByteArray MessageCsv::header() const
+{
+    QStringList titles{u"Received"_s, u"Channel"_s, u"ID"_s};
+    for (const MetaDataColumn &column : metaData)
+        titles += column.name;
+    titles += fields;
+    titles += {u"Outcome"_s, u"Destinations"_s,   u"Last sent"_s, u"Delay in seconds"_s,
+               u"Errors"_s,  u"Earlier errors"_s, u"Note"_s};
+    return csvRecord(titles);
+}
+
+QByteArray MessageCsv::record(const QString &channelName, const MessageSummary &message) const
+{
+    QStringList cells{timeWithOffset(message.receivedDate), channelName,
+                      QString::number(message.messageId)};
+    for (const MetaDataColumn &column : metaData)
+        cells += metaDataCell(column, message.metaData.value(column.name.toUpper()));
+    for (qsizetype at = 0; at < fields.size(); ++at)
+        cells += message.fields.value(at);
+
+    QStringList statuses;
+    for (const ConnectorSummary &connector : message.connectors) {
+        if (connector.metaDataId != sourceMetaDataId)
+            statuses += connector.connectorName + u": "_s + statusName(connector.status);
+    }
+    const QString separator = u" | "_s;
+    cells += {outcomeName(message.outcome()), statuses.join(separator)};
+
+    const std::optional<qint64> delay = message.delay();
+    cells += delay ? timeWithOffset(message.receivedDate + *delay) : QString();
+    cells += delay ? QString::number(*delay / 1000) : QString();
+
+    QStringList errors = reasonsAt(message.connectors);
+    for (const Continuation &next : message.continuations) {
+        if (!next.place.error.isEmpty())
+            errors += errorReason(withoutCredentials(next.place.error));
+    }
+    cells += {errors.join(separator), reasonsAt(message.earlierErrors).join(separator),
+              withoutCredentials(message.resolutionNote)};
+    return csvRecord(cells);
+}
+
+QString timeWithOffset(Timestamp time)
+{
+    const QDateTime local = QDateTime::fromMSecsSinceEpoch(time);
+    return time == 0 ? QString()
+                     : local.toOffsetFromUtc(local.offsetFromUtc()).toString(Qt::ISODateWithMs);
+}
+
+} // namespace millrace

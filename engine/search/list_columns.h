@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Chooses the fields that a list of messages shows, and writes such a list as CSV. The functions
+/// are thread-safe and cannot fail.
+
+#include "engine/model/channel_config.h"
+#include "engine/model/message_query.h"
+
+namespace millrace {
+
+/// Returns whether the name of a column suggests that it identifies the patient.
+bool isPatientColumn(const MetaDataColumn &column);
+/// Returns the fields that a list shows unasked. These are `patientField`, if one of `channels`
+/// receives HL7 v2 and has no column for the patient among `shown`, and those that `query`
+/// searches.
+QStringList automaticFields(const std::vector<ChannelConfig> &channels,
+                            const std::vector<MetaDataColumn> &shown, const MessageQuery &query);
+
+/// Returns one record of RFC 4180, in UTF-8. An apostrophe precedes whatever a spreadsheet could
+/// take for a formula, also if it splits the line at semicolons or tabs.
+QByteArray csvRecord(const QStringList &cells);
+
+/// The columns of a list of messages in CSV. Times are local, with their offset from UTC.
+struct MessageCsv
+{
+    std::vector<MetaDataColumn> metaData;
+    QStringList fields; ///< See MessageQuery::fields.
+
+    QByteArray header() const;
+    QByteArray record(const QString &channelName, const MessageSummary &message) const;
+};
+
+/// Returns a text such as "2026-03-02T09:41:07.120+01:00", or an empty one for 0.
+QString timeWithOffset(Timestamp time);
+
+} // namespace millrace

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/channel_config.h"
+#include "engine/model/message_query.h"
+
+namespace millrace {
+
+class MessageReader;
+
+/// Sets MessageSummary::fields of `messages`, which belong to `channel`, from their stored content.
+///
+/// A field is `patientField`, a path that a search takes, or the name that the Message Browser
+/// gives a value of any data type. Its values come from Raw, or else from the first later stage
+/// that has any, and are joined by " ~ ". Blocks, and fails only if the store cannot be read.
+Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
+                            const QStringList &fields, std::vector<MessageSummary> &messages);
+
+} // namespace millrace
