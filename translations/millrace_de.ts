@@ -611,10 +611,6 @@
         <translation>Sendeversuche: 3 oder 2..5</translation>
     </message>
     <message>
-        <source>error or attachment</source>
-        <translation>error oder attachment</translation>
-    </message>
-    <message>
         <source>yes or no</source>
         <translation>yes oder no</translation>
     </message>
@@ -637,10 +633,6 @@
     <message>
         <source>in encoded content</source>
         <translation>in der ausgehenden Form</translation>
-    </message>
-    <message>
-        <source>in sent content and settings</source>
-        <translation>im Gesendeten und wohin es ging</translation>
     </message>
     <message>
         <source>in the response</source>
@@ -823,8 +815,36 @@
         <translation>id: erwartet eine einzige Liste von Zahlen, etwa id:5,8,13</translation>
     </message>
     <message>
-        <source>has: expects error, failure, waiting, warning or attachment</source>
-        <translation>has: erwartet error, failure, waiting, warning oder attachment</translation>
+        <source>sent at least this late: 5m</source>
+        <translation>mindestens so spät gesendet: 5m</translation>
+    </message>
+    <message>
+        <source>one of several values: a,b,c</source>
+        <translation>einer von mehreren Werten: a,b,c</translation>
+    </message>
+    <message>
+        <source>error, repair, attachment and others</source>
+        <translation>error, repair, attachment und weitere</translation>
+    </message>
+    <message>
+        <source>in sent content and its address</source>
+        <translation>im gesendeten Inhalt und seiner Adresse</translation>
+    </message>
+    <message>
+        <source>delay expects a duration, as in delay&gt;30s, delay&gt;5m or delay&lt;2h</source>
+        <translation>delay erwartet eine Dauer, etwa delay&gt;30s, delay&gt;5m oder delay&lt;2h</translation>
+    </message>
+    <message>
+        <source>any: expects a list of values, as in any:a,b,c</source>
+        <translation>any: erwartet eine Liste von Werten, etwa any:a,b,c</translation>
+    </message>
+    <message>
+        <source>This list is too long: search for a part of it at a time</source>
+        <translation>Diese Liste ist zu lang: Suchen Sie jeweils nach einem Teil</translation>
+    </message>
+    <message>
+        <source>has: expects error, failure, waiting, warning, repair or attachment</source>
+        <translation>has: erwartet error, failure, waiting, warning, repair oder attachment</translation>
     </message>
 </context>
 <context>
@@ -5735,6 +5755,97 @@
     </message>
 </context>
 <context>
+    <name>TicketReport</name>
+    <message>
+        <source>Message %1 of channel %2</source>
+        <translation>Nachricht %1 des Kanals %2</translation>
+    </message>
+    <message>
+        <source>Patient data is masked. This report is not de-identified.</source>
+        <translation>Patientendaten sind maskiert. Dieser Bericht ist nicht anonymisiert.</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Empfangen</translation>
+    </message>
+    <message>
+        <source>Connector</source>
+        <translation>Konnektor</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Received message</source>
+        <translation>Empfangene Nachricht</translation>
+    </message>
+    <message>
+        <source>Response</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(leer)</translation>
+    </message>
+    <message>
+        <source>(not stored)</source>
+        <translation>(nicht gespeichert)</translation>
+    </message>
+    <message>
+        <source>(cut after %1 of %2 characters)</source>
+        <translation>(gekürzt nach %1 von %2 Zeichen)</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Last attempt</source>
+        <translation>Letzter Versuch</translation>
+    </message>
+    <message>
+        <source>End of that attempt</source>
+        <translation>Ende dieses Versuchs</translation>
+    </message>
+    <message>
+        <source>Status message</source>
+        <translation>Statusmeldung</translation>
+    </message>
+    <message>
+        <source>Sent message</source>
+        <translation>Gesendete Nachricht</translation>
+    </message>
+    <message>
+        <source>Message that was not sent</source>
+        <translation>Nicht gesendete Nachricht</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>unknown, because this destination is a script</source>
+        <translation>unbekannt, weil dieses Ziel ein Skript ist</translation>
+    </message>
+    <message>
+        <source>left out, because it cannot be told from the connector&apos;s settings</source>
+        <translation>ausgelassen, weil sie sich nicht von den Einstellungen des Konnektors trennen lässt</translation>
+    </message>
+    <message>
+        <source>Earlier attempts</source>
+        <translation>Frühere Versuche</translation>
+    </message>
+</context>
+<context>
     <name>WriteFile</name>
     <message>
         <source>The file was not saved: %1</source>
@@ -9714,6 +9825,10 @@
         <source>The Content setting was not sent. The request has no body, or its parameters as the body. See All settings in the menu.</source>
         <translation>Die Einstellung Inhalt wurde nicht gesendet. Die Anfrage hat keinen Body oder ihre Parameter als Body. Siehe „Alle Einstellungen“ im Menü.</translation>
     </message>
+    <message>
+        <source>Show %1 as column</source>
+        <translation>%1 als Spalte anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ContentPreview</name>
@@ -12921,6 +13036,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Always run all scripts again</source>
         <translation>Immer alle Skripte erneut ausführen</translation>
     </message>
+    <message>
+        <source>Patient data is not masked in the files, even with Mask on. For a ticket, use Copy as report.</source>
+        <translation>Patientendaten werden in den Dateien nie maskiert. Verwenden Sie für ein Ticket „Als Bericht kopieren“.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::KeysPage</name>
@@ -13039,6 +13158,37 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Search all channels</source>
         <translation>Alle Kanäle durchsuchen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ListExport</name>
+    <message>
+        <source>Exporting the list…</source>
+        <translation>Liste wird exportiert…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Exporting the list: %1 so far…</source>
+        <translation>Liste wird exportiert: bisher %1…</translation>
+    </message>
+    <message>
+        <source>Saved a list of %1 to %2</source>
+        <translation>Liste mit %1 Zeilen in %2 gespeichert</translation>
+    </message>
+    <message>
+        <source>Patient data is masked. This is not de-identification.</source>
+        <translation>Patientendaten sind maskiert. Das ist keine Anonymisierung.</translation>
+    </message>
+    <message>
+        <source>Patient data is not masked.</source>
+        <translation>Patientendaten sind nicht maskiert.</translation>
+    </message>
+    <message>
+        <source>The list was not exported.</source>
+        <translation>Die Liste wurde nicht exportiert.</translation>
     </message>
 </context>
 <context>
@@ -14535,6 +14685,78 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Message %1 is no longer in the list.</source>
         <translation>Nachricht %1 ist nicht mehr in der Liste.</translation>
     </message>
+    <message>
+        <source>Show a field as column…</source>
+        <translation>Feld als Spalte anzeigen…</translation>
+    </message>
+    <message>
+        <source>Show a field of each message in the list</source>
+        <translation>Ein Feld jeder Nachricht in der Liste anzeigen</translation>
+    </message>
+    <message>
+        <source>Show a field as column</source>
+        <translation>Feld als Spalte anzeigen</translation>
+    </message>
+    <message>
+        <source>Field, such as ORC-2, $.subject.reference or //id/@extension:</source>
+        <translation>Feld, etwa ORC-2, $.subject.reference oder //id/@extension:</translation>
+    </message>
+    <message>
+        <source>Copy as report</source>
+        <translation>Als Bericht kopieren</translation>
+    </message>
+    <message>
+        <source>Copy what the selected destination sent and got back, for a ticket</source>
+        <translation>Für ein Ticket kopieren, was das gewählte Ziel gesendet und zurückerhalten hat</translation>
+    </message>
+    <message>
+        <source>Copy as report for the sender</source>
+        <translation>Als Bericht für den Absender kopieren</translation>
+    </message>
+    <message>
+        <source>Copy what the channel received and answered, for a ticket</source>
+        <translation>Für ein Ticket kopieren, was der Kanal empfangen und geantwortet hat</translation>
+    </message>
+    <message>
+        <source>Export list as CSV…</source>
+        <translation>Liste als CSV exportieren…</translation>
+    </message>
+    <message>
+        <source>Save one row for each match, for a spreadsheet</source>
+        <translation>Für eine Tabellenkalkulation je Treffer eine Zeile speichern</translation>
+    </message>
+    <message>
+        <source>Export the list, masked</source>
+        <translation>Liste maskiert exportieren</translation>
+    </message>
+    <message>
+        <source>Export the list, with patient data</source>
+        <translation>Liste mit Patientendaten exportieren</translation>
+    </message>
+    <message>
+        <source>Copied a report of message %1 at %2.</source>
+        <translation>Bericht über Nachricht %1 bei %2 kopiert.</translation>
+    </message>
+    <message>
+        <source>It is masked, but not de-identified.</source>
+        <translation>Er ist maskiert, aber nicht anonymisiert.</translation>
+    </message>
+    <message>
+        <source>Patient data is not masked.</source>
+        <translation>Patientendaten sind nicht maskiert.</translation>
+    </message>
+    <message>
+        <source>None found for:</source>
+        <translation>Nichts gefunden für:</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>To find each value of a list, put any: or a field such as ORC-2= before it.</source>
+        <translation>Um jeden Wert einer Liste zu finden, stellen Sie ihr any: oder ein Feld wie ORC-2= voran.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageDetails</name>
@@ -14789,6 +15011,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Edited and resent from %1</source>
         <translation>Bearbeitet und erneut gesendet von %1</translation>
     </message>
+    <message>
+        <source>Partly sent %1 later</source>
+        <translation>Teilweise %1 später gesendet</translation>
+    </message>
+    <message>
+        <source>Repaired; sent %1 later</source>
+        <translation>Repariert; %1 später gesendet</translation>
+    </message>
+    <message>
+        <source>Sent %1 later</source>
+        <translation>%1 später gesendet</translation>
+    </message>
+    <message>
+        <source>Patient</source>
+        <translation>Patient</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageLoader</name>
@@ -14972,6 +15210,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Only %1</source>
         <translation>Nur %1</translation>
+    </message>
+    <message>
+        <source>Add a field…</source>
+        <translation>Feld hinzufügen…</translation>
     </message>
 </context>
 <context>
@@ -18582,6 +18824,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1, some content not searched</source>
         <translation>%1, nicht alles durchsucht</translation>
+    </message>
+    <message>
+        <source>a metadata column that is missing</source>
+        <translation>eine fehlende Metadatenspalte</translation>
+    </message>
+    <message>
+        <source>checking the list…</source>
+        <translation>Liste wird geprüft…</translation>
+    </message>
+    <message>
+        <source>none for %1 values</source>
+        <translation>keine für %1 Werte</translation>
+    </message>
+    <message>
+        <source>none for %1</source>
+        <translation>keine für %1</translation>
     </message>
 </context>
 <context>

@@ -325,6 +325,13 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
 {
     QMenu menu(this);
     addCopyActions(menu, text());
+    const FieldRange *field = text()->fieldAtCaret();
+    if (field && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::columnRequested))) {
+        const QString name = field->name();
+        menu.addAction(tr("Show %1 as column").arg(name), this,
+                       [this, name] { Q_EMIT columnRequested(name); })
+            ->setObjectName(u"showAsColumn"_s);
+    }
     if (!m_mask && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::filterRequested)))
         addFilterTerms(menu, *text(), m_stage,
                        [this](const QString &terms) { Q_EMIT filterRequested(terms); });

@@ -108,6 +108,8 @@ Q_SIGNALS:
     void storageRequested();
     /// The user wants `terms` added to the filter.
     void filterRequested(const QString &terms);
+    /// The user wants a field as a column of the list; see MessageQuery::fields.
+    void columnRequested(const QString &field);
     /// The text has changed later than setContent(), as when it was prepared in the background.
     void contentArrived();
     void hitsChanged();

@@ -476,6 +476,7 @@ void MessagePanes::addPane(ContentType type)
     });
     connect(pane, &ContentPane::storageRequested, this, &MessagePanes::storageRequested);
     connect(pane, &ContentPane::filterRequested, this, &MessagePanes::filterRequested);
+    connect(pane, &ContentPane::columnRequested, this, &MessagePanes::columnRequested);
     connect(pane, &ContentPane::caretMoved, this, [this, pane] { caretMoved(pane); });
     pane->setSearch(m_search);
     connect(pane, &ContentPane::hitsChanged, this, &MessagePanes::updateHits);

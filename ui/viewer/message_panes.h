@@ -103,6 +103,8 @@ Q_SIGNALS:
     void messageChanged();
     void statusTextChanged();
     void filterRequested(const QString &terms);
+    /// The user wants a field as a column of the list; see MessageQuery::fields.
+    void columnRequested(const QString &field);
     /// The user wants to open a script in the channel of message().
     void scriptRequested(millrace::MetaDataId connector, const millrace::SourceLocation &location);
     /// An attachment of message() is needed. Reply with details()->attachments()->showContent().

@@ -9,12 +9,17 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/messages/browser/ticket_report.h"
 #include "ui/viewer/changes_page.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
+#include "ui/widgets/mask_switch.h"
+#include "ui/widgets/message_bar.h"
 
+#include <QClipboard>
 #include <QHeaderView>
 #include <QLabel>
+#include <QLineEdit>
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTreeWidget>
@@ -101,6 +106,105 @@ private Q_SLOTS:
     void initTestCase() { useTheme(); }
     void cleanup() { m_window.reset(); }
 
+    void theListSaysWhichOrdersNeverCame()
+    {
+        start({});
+        const auto sendOrder = [this](const char *number) {
+            send(resultMessage(2).replace("O1", number));
+        };
+        sendOrder("O51");
+        sendOrder("O52");
+        MessageBrowser *browser = open(targetForSearch({}));
+        const MessageListModel *list = browser->table()->messages();
+        const auto says = [browser](const QString &text) {
+            return std::ranges::count(browser->findChildren<QLabel *>(), text, &QLabel::text) > 0;
+        };
+
+        auto *line = browser->findChild<QLineEdit *>(u"filterLine"_s);
+        line->setText(u"ORC-2="_s);
+        QApplication::clipboard()->setText(u"O51\r\nO52\r\nO53\r\n"_s);
+        line->paste();
+        QCOMPARE(line->text(), u"ORC-2=O51,O52,O53"_s);
+        QTest::keyClick(line, Qt::Key_Return);
+        QTRY_VERIFY(says(u"2 found; none for O53"_s));
+
+        const int patient = list->columnOf(MessageListModel::Column::Field);
+        QCOMPARE(list->fieldColumns(), (QStringList{patientField, u"ORC-2"_s}));
+        QTRY_COMPARE(list->index(0, patient).data().toString(), u"Sampleson, Robin · 000123"_s);
+        QCOMPARE(list->index(0, patient + 1).data().toString(), u"O52"_s);
+        keepScreen(**m_window, u"messages-list-of-values"_s);
+
+        sendOrder("O53");
+        QTRY_VERIFY(says(u"3 found"_s));
+        browser->setFilterText(u"any:O51,O5,O6,O7,O8"_s);
+        QTRY_VERIFY(browser->findChild<MessageBar *>(u"unmatchedBar"_s)
+                        ->text()
+                        .contains(u"O5, O6, O7, O8"));
+        QCOMPARE(list->fieldColumns(), QStringList{patientField});
+    }
+
+    void fieldsAreReadOnlyForVisibleRows_andOutputsObeyMask()
+    {
+        start({});
+        send(resultMessage(1), 205);
+        MessageBrowser *browser = open(targetForMessages(m_id));
+        const MessageListModel *list = browser->table()->messages();
+        QSignalSpy needed(list, &MessageListModel::fieldValuesNeeded);
+        Q_EMIT browser->panes()->columnRequested(u"PID-5.1"_s);
+        const QModelIndex name = list->index(0, list->columnCount() - 1);
+        QTRY_COMPARE(name.data().toString(), u"Sampleson"_s);
+        QVERIFY(needed.size() < 30);
+
+        const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
+        for (const bool isMasked : {false, true}) {
+            setMasking(isMasked ? Masking::On : Masking::Off);
+            QFile file(m_folder.filePath(u"list%1.csv"_s.arg(isMasked)));
+            browser->exportList(file.fileName());
+            QTRY_VERIFY(file.exists());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const QString csv = QString::fromUtf8(file.readAll());
+            QCOMPARE(csv.count(u'\n'), 206);
+
+            QApplication::clipboard()->clear();
+            browser->findChild<QAction *>(u"messages.copyReport"_s)->trigger();
+            QTRY_VERIFY(!QApplication::clipboard()->text().isEmpty());
+            const QString report = QApplication::clipboard()->text();
+            QCOMPARE(report.contains(u"not de-identified"), isMasked);
+            for (const QString &output : {csv, report, name.data().toString()})
+                QCOMPARE(output.contains(u"Sampleson", Qt::CaseInsensitive), !isMasked);
+        }
+        Q_EMIT browser->table()->columnsReset();
+    }
+
+    void aReportHasOneExchangeAndNoCredentials()
+    {
+        Message message;
+        message.connectorMessages.resize(2);
+        message.connectorMessages[0].raw = Content{"only for us", {}};
+        message.connectorMessages[0].earlierAttempts = {
+            {1, u"EHR"_s, 1000, SendResult::Refused, u"Unknown unit at https://me:MARKED@ehr"_s},
+            {2, u"Billing"_s, 1000, SendResult::Refused, u"only for us"_s}};
+        ConnectorMessage &row = message.connectorMessages[1];
+        row.metaDataId = 1;
+        row.sendResult = SendResult::Accepted;
+
+        for (const char *text :
+             {"{\"a\": \"kept\", \"access_token\": \"x\\\"MARKED\"}", "a=kept&client_secret=MARKED",
+              "<a b='kept'><w:Password Type='t'>MARKED</w:Password></a>",
+              "<kept apiKey=\"x MARKED\"/>", "<kept/><name>Set-Cookie</name><value>MARKED</value>",
+              "kept\r\nX-Api-Key: MARKED", "<a href=\"/kept?token=MARKED\"/>",
+              "kept Bearer MARKED.MARKED", "kept: Authorization: Basic MARKED",
+              "ISA*03*MARKED    *01*MARKED    *ZZ*kept", "MSH|^~\\&|kept|||||MARKED|ACK"}) {
+            row.sent = Content{text, {}};
+            row.response.emplace().message = text;
+            const QString report = ticketReport(message, 1, u"Lab"_s, nullptr);
+            QVERIFY2(!report.contains(u"MARKED") && !report.contains(u"only for us"),
+                     qPrintable(report));
+            QCOMPARE(report.count(u"kept"), 2);
+            QVERIFY(report.contains(u"Refused: Unknown unit"));
+        }
+    }
+
     void stagesHaveRoom_data()
     {
         QTest::addColumn<QSize>("size");
@@ -127,7 +231,8 @@ private Q_SLOTS:
             QCOMPARE(table->model()->rowCount(), 6);
             QCOMPARE(table->height(), table->heightForRows(6));
             QCOMPARE(table->horizontalScrollBar()->maximum(), 0);
-            QVERIFY(table->columnWidth(table->model()->columnCount() - 1) > 300); // The note.
+            QVERIFY(table->columnWidth(table->messages()->columnOf(MessageListModel::Column::Note))
+                    > 300);
             QVERIFY(m_window->find("filterLine")->width() > 400);
             for (int number = 1; number <= 4; ++number) { // A file has no response to measure.
                 const ContentText *text = browser->panes()->pane(number)->text();

@@ -16,10 +16,12 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         compare_page.cpp
         earlier_jobs.cpp
         error_groups_view.cpp
+        field_columns.cpp
         fields_view.cpp
         job_panel.cpp
         job_scope.cpp
         list_area.cpp
+        list_export.cpp
         message_actions.cpp
         message_browser.cpp
         message_list_model.cpp
@@ -35,4 +37,5 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         search_status.cpp
         stage_comparison.cpp
         status_legend.cpp
+        ticket_report.cpp
 )

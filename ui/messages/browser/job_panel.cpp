@@ -475,6 +475,11 @@ void JobPanel::addExport()
     m_includeCredentials->setObjectName(u"includeCredentials"_s);
     m_includeCredentials->setAccessibleName(m_includeCredentials->text());
     addRow({}, m_includeCredentials);
+    auto *privacy = new QLabel(tr("Patient data is not masked in the files, even with Mask on. For "
+                                  "a ticket, use Copy as report."));
+    privacy->setObjectName(u"jobPrivacy"_s);
+    privacy->setWordWrap(true);
+    addRow({}, privacy);
     suggestExportPath();
     connect(m_archive, &QComboBox::currentIndexChanged, this, &JobPanel::suggestExportPath);
     connect(m_how, &QButtonGroup::idToggled, this, [this, one](int, bool isChecked) {

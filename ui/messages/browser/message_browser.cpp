@@ -5,10 +5,13 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/run_record.h"
+#include "engine/search/filter_words.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/error_groups_view.h"
+#include "ui/messages/browser/field_columns.h"
 #include "ui/messages/browser/fields_view.h"
 #include "ui/messages/browser/list_area.h"
+#include "ui/messages/browser/list_export.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_loader.h"
 #include "ui/messages/browser/message_reports.h"
@@ -17,6 +20,7 @@
 #include "ui/messages/browser/search_results_model.h"
 #include "ui/messages/browser/search_status.h"
 #include "ui/messages/browser/status_legend.h"
+#include "ui/messages/browser/ticket_report.h"
 #include "ui/messages/filter/filter_line.h"
 #include "ui/messages/filter/search_bar.h"
 #include "ui/theme/fonts.h"
@@ -31,8 +35,11 @@
 
 #include <QActionGroup>
 #include <QApplication>
+#include <QClipboard>
+#include <QFileDialog>
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QInputDialog>
 #include <QItemSelectionModel>
 #include <QMenu>
 #include <QPushButton>
@@ -43,6 +50,7 @@
 #include <QStackedWidget>
 #include <QTimer>
 #include <QToolButton>
+#include <QtConcurrentRun>
 
 #include <utility>
 
@@ -85,6 +93,10 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_newBar = new MessageBar;
     m_newBar->setDismissable(false);
     m_failedBar = new MessageBar;
+    m_unmatchedBar = new MessageBar;
+    m_unmatchedBar->setObjectName(u"unmatchedBar"_s);
+    m_sharingBar = new MessageBar;
+    m_sharingBar->setObjectName(u"sharingBar"_s);
     if (m_hasSeveralChannels) {
         m_model = new SearchResultsModel(messageService, this);
     } else {
@@ -102,6 +114,8 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     layout->addWidget(m_actions->bar());
     layout->addWidget(m_newBar);
     layout->addWidget(m_failedBar);
+    layout->addWidget(m_unmatchedBar);
+    layout->addWidget(m_sharingBar);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
     m_body = new QStackedWidget;
@@ -112,6 +126,7 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
             [this](int position) { m_tableHeight = position; });
     addViewCommands();
     connectTable();
+    connectFieldColumns();
     connectSearchBar();
     connectActions();
     connectState();
@@ -168,6 +183,9 @@ MessageBrowser::~MessageBrowser()
     // These emit signals while they are destroyed, when this is only a QWidget.
     for (const QObject *part : std::initializer_list<QObject *>{m_body, m_viewer, m_list, m_panes})
         part->disconnect(this);
+    m_table->selectionModel()->disconnect(this);
+    m_table->disconnect(this);
+    m_model->setFieldColumns({}); // They are no part of the saved layout.
     saveLayout();
 }
 
@@ -427,12 +445,15 @@ void MessageBrowser::connectActions()
                               tr("Compare two messages stage by stage"), this);
     connect(m_compare, &QAction::triggered, this, &MessageBrowser::compare);
     addAction(m_compare);
-    m_table->setActions(QList{m_compare} + m_actions->actions());
+    const QList<QAction *> sharing = createSharingCommands();
+    m_table->setActions(m_reportActions + QList{m_compare} + m_actions->actions());
     QToolButton *more = createMoreButton(u"moreActions"_s, tr("More message actions"));
     QMenu *menu = more->menu();
     m_searchBar->addToMenu(menu);
     addAction(m_searchBar->liveAction());
     menu->addMenu(m_panes->tools()->viewMenu());
+    menu->addSeparator();
+    menu->addActions(sharing);
     menu->addSeparator();
     menu->addAction(m_compare);
     for (const Command command :
@@ -492,6 +513,7 @@ void MessageBrowser::connectActions()
     maskTexts();
     onMaskChanged(this, [this, maskTexts] {
         maskTexts();
+        showUnmatched();
         updateState();
         if (isMaskOn())
             m_actions->panel()->dismiss(); // It quotes the filter.
@@ -522,6 +544,112 @@ void MessageBrowser::connectActions()
     });
     connect(m_actions->panel(), &JobPanel::dismissed, m_table,
             [this] { m_table->setFocus(Qt::OtherFocusReason); });
+}
+
+void MessageBrowser::connectFieldColumns()
+{
+    m_fieldColumns = new FieldColumns(m_messageService, *m_model, settingsKey("fields"), this);
+    connect(m_panes, &MessagePanes::columnRequested, m_fieldColumns, &FieldColumns::add);
+    connect(m_table, &MessageTableView::fieldColumnClosed, m_fieldColumns, &FieldColumns::remove);
+    connect(m_table, &MessageTableView::columnsReset, m_fieldColumns, &FieldColumns::reset);
+
+    QAction *add = createCommand("messages.addColumn", tr("Show a field as column…"), {}, {},
+                                 tr("Show a field of each message in the list"), this);
+    addAction(add);
+    connect(m_table, &MessageTableView::fieldColumnRequested, add, &QAction::trigger);
+    connect(add, &QAction::triggered, this, [this] {
+        const QString field =
+            QInputDialog::getText(
+                this, tr("Show a field as column"),
+                tr("Field, such as ORC-2, $.subject.reference or //id/@extension:"))
+                .trimmed();
+        if (!field.isEmpty())
+            m_fieldColumns->add(field);
+    });
+}
+
+QList<QAction *> MessageBrowser::createSharingCommands()
+{
+    QAction *report = createCommand(
+        "messages.copyReport", tr("Copy as report"), {}, {},
+        tr("Copy what the selected destination sent and got back, for a ticket"), this);
+    connect(report, &QAction::triggered, this, [this] { copyReport(m_panes->destination()); });
+    QAction *forSender = createCommand(
+        "messages.copySourceReport", tr("Copy as report for the sender"), {}, {},
+        tr("Copy what the channel received and answered, for a ticket"), this);
+    connect(forSender, &QAction::triggered, this, [this] { copyReport(sourceMetaDataId); });
+    m_reportActions = {report, forSender};
+
+    QAction *csv = createCommand("messages.exportList", tr("Export list as CSV…"), {}, {},
+                                 tr("Save one row for each match, for a spreadsheet"), this);
+    connect(csv, &QAction::triggered, this, [this] {
+        const QString title = isMaskOn() ? tr("Export the list, masked")
+                                         : tr("Export the list, with patient data");
+        const QString path = QFileDialog::getSaveFileName(this, title, u"messages.csv"_s,
+                                                          u"CSV (*.csv)"_s);
+        if (!path.isEmpty())
+            exportList(path);
+    });
+
+    const QList<QAction *> commands{report, forSender, csv};
+    addActions(commands);
+    return commands;
+}
+
+void MessageBrowser::exportList(const QString &path)
+{
+    // Each export has a bar of its own, so that nothing takes its Cancel away.
+    auto *bar = new MessageBar;
+    static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_sharingBar), bar);
+    connect(bar, &MessageBar::dismissed, bar, &QObject::deleteLater);
+
+    MessageCsv columns{{}, m_model->fieldColumns()};
+    int column = m_model->columnOf(MessageListModel::Column::MetaData);
+    for (const MetaDataColumn &metaData : m_model->metaDataColumns()) {
+        if (!m_table->isColumnHidden(column++))
+            columns.metaData.push_back(metaData);
+    }
+    ListExport::start(m_messageService, {m_queries, columns, m_channelNames, path}, *bar);
+}
+
+void MessageBrowser::copyReport(MetaDataId connector)
+{
+    const Message &message = *m_panes->message();
+    const bool isMasked = isMaskOn();
+    const auto write = [message, connector, isMasked, name = m_panes->channel().name] {
+        const PatientMask mask = isMasked ? PatientMask(message) : PatientMask();
+        return ticketReport(message, connector, name, isMasked ? &mask : nullptr);
+    };
+
+    const ConnectorMessage *row = connectorAt(message, connector);
+    const QString lead = tr("Copied a report of message %1 at %2.")
+                             .arg(grouped(message.messageId),
+                                  row ? row->connectorName : connectorLabel(sourceMetaDataId, {}));
+    whenReady(this, QtConcurrent::run(&m_conversions, write),
+              [this, lead, isMasked](const QString &text) {
+                  QApplication::clipboard()->setText(text);
+                  m_sharingBar->show(MessageBar::Kind::Good, lead,
+                                     isMasked ? tr("It is masked, but not de-identified.")
+                                              : tr("Patient data is not masked."));
+              });
+}
+
+// The search row has room for only a few values.
+void MessageBrowser::showUnmatched()
+{
+    const QStringList &values = m_status->unmatched();
+    if (values.size() <= SearchStatus::maxNamedValues)
+        return m_unmatchedBar->dismiss();
+
+    const auto shown = [](const QString &text) { return isMaskOn() ? masked(text) : text; };
+    const auto copy = [values, shown] {
+        QApplication::clipboard()->setText(shown(values.join(u'\n')));
+    };
+    constexpr qsizetype maxShown = 30;
+    const QString list = values.mid(0, maxShown).join(u", "_s)
+        + (values.size() > maxShown ? u", …"_s : QString());
+    m_unmatchedBar->show(MessageBar::Kind::Warning, tr("None found for:"), shown(list),
+                         {{tr("Copy"), copy}});
 }
 
 void MessageBrowser::addViewCommands()
@@ -616,6 +744,7 @@ void MessageBrowser::connectState()
 {
     connect(m_model, &MessageListModel::loadFailed, this, &MessageBrowser::updateState);
     connect(m_reports, &MessageReports::ended, this, &MessageBrowser::updateState);
+    connect(m_status, &SearchStatus::unmatchedChanged, this, &MessageBrowser::showUnmatched);
     connect(m_status, &SearchStatus::gapsFound, this, &MessageBrowser::updateState);
     connect(m_loader, &MessageLoader::loaded, this, [this] {
         updateState();
@@ -666,7 +795,13 @@ void MessageBrowser::showEmpty()
             ? m_filterLine->displayText().trimmed()
             : isMaskOn() ? masked(m_ranLine)
                          : m_ranLine;
-        const QString text = tr("No messages match: all are hidden by %1.").arg(filter);
+        QString text = tr("No messages match: all are hidden by %1.").arg(filter);
+        const auto looksLikeList = [](const FilterTerm &term) {
+            return term.key.isEmpty() && term.choices.size() > 1;
+        };
+        if (std::ranges::any_of(splitFilter(m_ranLine), looksLikeList))
+            text += u'\n'
+                + tr("To find each value of a list, put any: or a field such as ORC-2= before it.");
         m_list->showNotice((QStringList{text} + m_status->gaps()).join(u'\n'),
                            m_hasSeveralChannels ? Links::ClearFilter : Links::WiderSearch);
     } else if (!m_hasSeveralChannels && m_channel.storageMode == StorageMode::Disabled) {
@@ -690,6 +825,8 @@ void MessageBrowser::updateActions()
 {
     const Message *message = view() == View::Fields ? nullptr : m_panes->message();
     m_compare->setEnabled(message != nullptr);
+    for (QAction *report : std::as_const(m_reportActions))
+        report->setEnabled(message != nullptr);
     m_actions->action(MessageActions::Command::Trace)->setEnabled(message != nullptr);
     const ConnectorMessage *source = message ? findConnector(*message, sourceMetaDataId) : nullptr;
     m_actions->update(source && source->raw ? MessageActions::Message::Shown
@@ -838,6 +975,8 @@ void MessageBrowser::runFilter()
     m_status->start(m_queries);
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
     m_model->setQueries(m_queries);
+    m_fieldColumns->setAutomatic(
+        automaticFields(m_searched, m_model->metaDataColumns(), filter.conditions));
     if (view() != View::List)
         showView();
     updateState();
@@ -1017,6 +1156,7 @@ void MessageBrowser::restoreLayout()
 
 void MessageBrowser::restoreColumns()
 {
+    m_model->setFieldColumns({}); // The next search brings them back.
     m_table->resetColumns();
     m_table->restoreColumns(settingsKey("columns"));
 }

@@ -25,6 +25,7 @@ class QTimer;
 namespace millrace::ui {
 
 class ErrorGroupsView;
+class FieldColumns;
 class FieldsView;
 class FilterLine;
 struct JobScope;
@@ -72,6 +73,8 @@ public:
     void setPreviewService(PreviewService &service, HistoryService &history);
     /// Sets the key that encrypts the saved searches. There are none without it.
     void setSearchKey(const SecretKey &key);
+    /// Starts writing all matches to a CSV file; see ListExport.
+    void exportList(const QString &path);
     View view() const;
     void setView(View view);
     /// Shows a message and selects its row. If the row is not loaded and no filter is set, the
@@ -149,6 +152,10 @@ private:
     void loadMessage(MessageId id);
     void restoreLayout();
     void restoreColumns();
+    void connectFieldColumns();
+    QList<QAction *> createSharingCommands();
+    void copyReport(MetaDataId connector);
+    void showUnmatched();
     void saveLayout() const;
     QString settingsKey(const char *name) const;
 
@@ -192,6 +199,10 @@ private:
     bool m_repairsMatches = false; ///< repairMatches() is waiting for the first rows.
     MessageLoader *m_loader = nullptr;
     SearchStatus *m_status = nullptr;
+    FieldColumns *m_fieldColumns = nullptr;
+    MessageBar *m_unmatchedBar = nullptr;
+    MessageBar *m_sharingBar = nullptr; ///< Says that a report has been copied.
+    QList<QAction *> m_reportActions;
     MessageReports *m_reports = nullptr;
     QTimer *m_refreshPause; ///< Limits refreshes to four per second.
     /// Declared last so that it is destroyed first, which waits for running conversions.

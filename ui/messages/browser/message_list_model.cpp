@@ -9,6 +9,7 @@
 #include "ui/widgets/text.h"
 
 #include <QLocale>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -35,13 +36,102 @@ QString columnValueText(const Value &value)
     return number ? QString::number(*number, 'f', QLocale::FloatingPointShortest) : value.toText();
 }
 
+// The final status does not tell when and how it was reached.
+QString deliveryNote(const MessageSummary &message)
+{
+    constexpr qint64 lateMillis = 60'000;
+    const std::optional<qint64> delay = message.delay();
+    const auto hasRecovered = [&message](const ConnectorSummary &earlier) {
+        return std::ranges::any_of(message.connectors, [&earlier](const ConnectorSummary &now) {
+            return now.metaDataId == earlier.metaDataId
+                && (now.status == MessageStatus::Sent || now.status == MessageStatus::Transformed);
+        });
+    };
+    const bool isRepaired = !message.earlierErrors.empty()
+        && std::ranges::all_of(message.earlierErrors, hasRecovered);
+
+    if (message.outcome() >= MessageOutcome::Waiting) { // Others still lack it.
+        const bool isNoted = delay && (isRepaired || *delay >= lateMillis);
+        return isNoted ? MessageListModel::tr("Partly sent %1 later").arg(durationText(*delay))
+                       : QString();
+    }
+    if (delay && isRepaired)
+        return MessageListModel::tr("Repaired; sent %1 later").arg(durationText(*delay));
+    if (delay >= lateMillis)
+        return MessageListModel::tr("Sent %1 later").arg(durationText(*delay));
+    return {};
+}
+
 } // namespace
+
+bool isShownUnderMask(const MetaDataColumn &column)
+{
+    static const QStringList headerVariables{u"mirth_source"_s, u"mirth_type"_s,
+                                             u"mirth_version"_s};
+    return column.type == MetaDataColumnType::Boolean
+        || headerVariables.contains(column.mappingName);
+}
+
+bool isShownUnderMask(const QString &field)
+{
+    // A control ID is sometimes made from that of the patient.
+    static const QRegularExpression header(uR"(^(MSH-([3-79]|1[12])|MSA-1)(?!\d))"_s);
+    return header.match(field).hasMatch();
+}
+
+void MessageListModel::setFieldColumns(const QStringList &fields)
+{
+    if (fields == m_fields)
+        return;
+    for (Row &row : m_rows) {
+        row.fieldValues.clear();
+        row.hasAskedForFields = false;
+    }
+
+    const int first = firstFieldColumn();
+    const auto kept = int(std::ranges::mismatch(fields, m_fields).in1 - fields.begin());
+    if (kept < m_fields.size()) {
+        beginRemoveColumns({}, first + kept, columnCount() - 1);
+        m_fields.resize(kept);
+        m_columns.resize(size_t(first + kept));
+        endRemoveColumns();
+    }
+    if (kept < fields.size()) {
+        beginInsertColumns({}, first + kept, first + int(fields.size()) - 1);
+        m_fields = fields;
+        m_columns.resize(size_t(first + fields.size()), Column::Field);
+        endInsertColumns();
+    }
+}
+
+void MessageListModel::setFieldValues(const ChannelId &channel, MessageId id,
+                                      const QStringList &values)
+{
+    const int row = indexOf(id, channel).row();
+    if (row < 0 || m_fields.isEmpty())
+        return;
+    m_rows[size_t(row)].fieldValues = values;
+    Q_EMIT dataChanged(index(row, firstFieldColumn()), index(row, columnCount() - 1));
+}
+
+QString MessageListModel::fieldText(int row, int column) const
+{
+    const Row &known = m_rows[size_t(row)];
+    if (!std::exchange(known.hasAskedForFields, true))
+        Q_EMIT fieldValuesNeeded(channelAt(row), known.id);
+    if (known.fieldValues.isEmpty())
+        return u"…"_s;
+
+    const QString text = known.fieldValues.value(column - firstFieldColumn()).simplified();
+    return m_texts == Texts::Shown || isShownUnderMask(fieldAt(column)) ? text : masked(text);
+}
 
 void MessageListModel::setColumns(std::vector<Column> kinds, std::vector<MetaDataColumn> metaData)
 {
     const auto place = kinds.erase(std::ranges::find(kinds, Column::MetaData));
     m_firstMetaDataColumn = int(place - kinds.begin());
     kinds.insert(place, metaData.size(), Column::MetaData);
+    m_fields.clear();
     m_columns = std::move(kinds);
     m_metaDataColumns = std::move(metaData);
 }
@@ -88,6 +178,14 @@ void MessageListModel::updateRow(int row, MessageSummary message)
     const int oldChildren = known.summary ? int(known.summary->connectors.size()) : 0;
     const int newChildren = int(message.connectors.size());
     const QModelIndex first = index(row, 0);
+    const auto progress = [](const ConnectorSummary &connector) {
+        return std::tuple(connector.status, connector.receivedDate, connector.responseDate);
+    };
+    if (!known.summary
+        || !std::ranges::equal(known.summary->connectors, message.connectors, {}, progress,
+                               progress))
+        known.hasAskedForFields = false; // A field can come from a response.
+
     if (newChildren > oldChildren)
         beginInsertRows(first, oldChildren, newChildren - 1);
     else if (newChildren < oldChildren)
@@ -246,12 +344,8 @@ QVariant MessageListModel::messageText(int row, int column) const
         if (value == message.metaData.constEnd() || value->isNull())
             return QString();
         const QString text = columnValueText(*value);
-        // The data type fills these variables from the message's header.
-        static const QStringList headerVariables{u"mirth_source"_s, u"mirth_type"_s,
-                                                 u"mirth_version"_s};
         const bool isShown = m_texts == Texts::Shown || value->get<bool>()
-            || headerVariables.contains(
-                m_metaDataColumns[size_t(column - m_firstMetaDataColumn)].mappingName);
+            || isShownUnderMask(m_metaDataColumns[size_t(column - m_firstMetaDataColumn)]);
         return isShown ? text : masked(text);
     }
     case Column::Source:
@@ -265,6 +359,7 @@ QVariant MessageListModel::messageText(int row, int column) const
         return duration < 0 ? u"–"_s : durationText(duration);
     }
     case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
+    case Column::Field: return fieldText(row, column);
     case Column::Channel: return m_channelNames.value(channelAt(row));
     case Column::Outcome: return outcomeLabel(message.outcome());
     case Column::Note: {
@@ -343,6 +438,7 @@ QString MessageListModel::noteText(int row) const
                       m_texts == Texts::Shown ? message.resolutionNote
                                               : masked(message.resolutionNote)};
     parts += outcomeParts(row);
+    parts += deliveryNote(message);
     if (message.importId)
         parts += tr("Imported, originally %1").arg(grouped(*message.importId));
     if (message.originalId)
@@ -372,6 +468,7 @@ QVariant MessageListModel::connectorText(const MessageSummary &message,
         return m_texts == Texts::Shown ? connectorNote(connector)
                                        : withoutWarnings(connectorNote(connector), message);
     case Column::Channel:
+    case Column::Field:
     case Column::MetaData:
     case Column::Outcome:
     case Column::Size: break;
@@ -416,6 +513,7 @@ QVariant MessageListModel::headerData(int section, Qt::Orientation orientation, 
     case Column::Channel: return tr("Channel");
     case Column::Outcome: return tr("Outcome");
     case Column::Note: return tr("Note");
+    case Column::Field: return fieldAt(section) == patientField ? tr("Patient") : fieldAt(section);
     }
     return {};
 }

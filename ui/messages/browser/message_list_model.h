@@ -23,7 +23,8 @@ class MessageListModel : public QAbstractItemModel
     Q_OBJECT
 
 public:
-    /// The kinds of column. MetaData occurs once per custom metadata column.
+    /// The kinds of column. MetaData occurs once per custom metadata column, and Field once for
+    /// each of fieldColumns().
     enum class Column {
         Id,
         Received,
@@ -34,7 +35,8 @@ public:
         Time,
         Size,
         Outcome,
-        Note
+        Note,
+        Field
     };
     /// Whether new messages are inserted as they arrive.
     enum class Live { Off, On };
@@ -79,6 +81,15 @@ public:
     void setChannelNames(const QHash<ChannelId, QString> &names) { m_channelNames = names; }
     const QHash<ChannelId, QString> &channelNames() const { return m_channelNames; }
 
+    /// Replaces the last columns, which show fields; see MessageQuery::fields. A change of the
+    /// metadata columns removes them.
+    void setFieldColumns(const QStringList &fields);
+    const QStringList &fieldColumns() const { return m_fields; }
+    /// Returns the field that a column shows, or an empty string.
+    QString fieldAt(int column) const { return m_fields.value(column - firstFieldColumn()); }
+    /// Answers fieldValuesNeeded(), with one text for each of fieldColumns().
+    void setFieldValues(const ChannelId &channel, MessageId id, const QStringList &values);
+
     const std::vector<MetaDataColumn> &metaDataColumns() const { return m_metaDataColumns; }
     Column kindOf(int column) const { return m_columns[size_t(column)]; }
     /// Returns the first column of a kind, or -1 if the model has none.
@@ -115,6 +126,8 @@ Q_SIGNALS:
     void pageLoaded();
     void loadFailed(const QString &message);
     void waitingCountChanged();
+    /// A view has asked for a field of a message for the first time, or since the message changed.
+    void fieldValuesNeeded(const millrace::ChannelId &channel, millrace::MessageId id) const;
 
 protected:
     struct Row
@@ -124,6 +137,8 @@ protected:
         /// These are set if the rows come from several channels, whose IDs repeat.
         ChannelId channelId = {};
         qint64 serial = 0;
+        QStringList fieldValues = {}; ///< Empty until they have been read.
+        mutable bool hasAskedForFields = false;
 
         /// Returns a positive number that identifies the row while others come and go.
         qint64 key() const { return serial > 0 ? serial : id; }
@@ -147,6 +162,8 @@ private:
     static constexpr quintptr messageRow = 0;
 
     int messageRowOf(const QModelIndex &index) const;
+    int firstFieldColumn() const { return int(std::ssize(m_columns) - m_fields.size()); }
+    QString fieldText(int row, int column) const;
     QVariant messageText(int row, int column) const;
     QStringList outcomeParts(int row) const;
     QString noteText(int row) const;
@@ -157,6 +174,7 @@ private:
     std::vector<Column> m_columns;
     std::vector<MetaDataColumn> m_metaDataColumns;
     int m_firstMetaDataColumn = 0;
+    QStringList m_fields;
     QHash<ChannelId, QString> m_channelNames;
     QHash<ChannelId, MessageQuery> m_searched;
     Texts m_texts = Texts::Shown;
@@ -166,5 +184,8 @@ private:
 
 /// Returns a destination's name, shortened in the middle if it would leave a reason no room.
 QString nameInNote(const QString &name);
+/// These return whether Mask leaves a column as it is, because it shows the header of a message.
+bool isShownUnderMask(const MetaDataColumn &column);
+bool isShownUnderMask(const QString &field);
 
 } // namespace millrace::ui

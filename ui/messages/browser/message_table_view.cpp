@@ -159,7 +159,8 @@ protected:
     }
 };
 
-// Aligns the first column's title with its text instead of the expand arrows.
+// Aligns the first column's title with its text instead of the expand arrows, and gives the
+// column of a field a button that closes it.
 class Header : public QHeaderView
 {
 public:
@@ -182,11 +183,37 @@ protected:
             painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1),
                               tokens[Token::Line]);
         }
+        painter->save();
         QHeaderView::paintSection(
             painter, isFirst ? rect.adjusted(m_view->indentation(), 0, 0, 0) : rect, section);
+        painter->restore();
+        if (const QRect button = closeButton(section); button.isValid()) {
+            const Tokens &tokens = Tokens::of(palette());
+            painter->fillRect(button, tokens[Token::Header]);
+            painter->setPen(tokens[Token::Text2]);
+            painter->drawText(button, Qt::AlignCenter, u"×"_s);
+        }
+    }
+    void mousePressEvent(QMouseEvent *event) override
+    {
+        const int section = logicalIndexAt(event->pos());
+        if (event->button() == Qt::LeftButton && closeButton(section).contains(event->pos()))
+            Q_EMIT m_view->fieldColumnClosed(m_view->messages()->fieldAt(section));
+        else
+            QHeaderView::mousePressEvent(event);
     }
 
 private:
+    QRect closeButton(int section) const
+    {
+        const QString field = m_view->messages() ? m_view->messages()->fieldAt(section) : QString();
+        if (field.isEmpty() || field == patientField)
+            return {};
+        const int afterTitle = fontMetrics().horizontalAdvance(field) + scaled(12, this);
+        const int left = std::min(afterTitle, sectionSize(section) - scaled(22, this));
+        return {sectionViewportPosition(section) + left, 1, scaled(18, this), height() - 2};
+    }
+
     MessageTableView *m_view;
 };
 
@@ -255,7 +282,10 @@ void MessageTableView::addColumnActions(QMenu *menu)
     for (int column = 1; column < header()->count(); ++column) {
         const QString title = m_messages->headerData(column, Qt::Horizontal).toString();
         QAction *action = menu->addAction(title, this, [this, column](bool isShown) {
-            setColumnHidden(column, !isShown);
+            if (m_messages->kindOf(column) == Column::Field)
+                Q_EMIT fieldColumnClosed(m_messages->fieldAt(column));
+            else
+                setColumnHidden(column, !isShown);
             if (!m_hasUserWidths)
                 applyMetrics();
         });
@@ -263,7 +293,22 @@ void MessageTableView::addColumnActions(QMenu *menu)
         action->setChecked(!isColumnHidden(column));
     }
     menu->addSeparator();
-    menu->addAction(tr("Reset columns"), this, &MessageTableView::resetColumns);
+    menu->addAction(tr("Add a field…"), this, &MessageTableView::fieldColumnRequested);
+    menu->addAction(tr("Reset columns"), this, [this] {
+        Q_EMIT columnsReset();
+        resetColumns();
+    });
+}
+
+// Fields are the last columns of the model, so that the saved layout does not depend on them.
+void MessageTableView::placeFieldColumns(int first)
+{
+    const QScopedValueRollback guard(m_isApplyingMetrics, true);
+    for (int column = first; column >= 0 && column < m_messages->columnCount(); ++column) {
+        header()->moveSection(header()->visualIndex(column),
+                              header()->visualIndex(m_messages->columnOf(Column::Destinations)));
+        header()->resizeSection(column, preferredWidth(column));
+    }
 }
 
 void MessageTableView::resetColumns()
@@ -277,6 +322,7 @@ void MessageTableView::resetColumns()
     // The ID follows the time and the channel.
     header()->moveSection(m_messages->columnOf(Column::Id),
                           m_messages->columnOf(Column::MetaData) - 1);
+    placeFieldColumns(m_messages->columnOf(Column::Field));
     m_hasUserWidths = false;
     applyMetrics();
 }
@@ -315,9 +361,28 @@ void MessageTableView::setModel(QAbstractItemModel *model)
         if (!m_hasUserWidths)
             applyMetrics();
     });
+
+    // The header resizes its last section while columns come and go. That is not the user's doing.
+    const auto beginChange = [this] { m_isApplyingMetrics = true; };
+    const auto endChange = [this] {
+        m_isApplyingMetrics = false;
+        setDelegates();
+        if (!m_hasUserWidths)
+            applyMetrics();
+    };
+    connect(m_messages, &QAbstractItemModel::columnsAboutToBeInserted, this, beginChange);
+    connect(m_messages, &QAbstractItemModel::columnsAboutToBeRemoved, this, beginChange);
+    connect(m_messages, &QAbstractItemModel::columnsRemoved, this, endChange);
+    connect(m_messages, &QAbstractItemModel::columnsInserted, this,
+            [this, endChange](const QModelIndex &, int first) {
+                placeFieldColumns(first);
+                endChange();
+            });
+
     connect(m_messages, &QAbstractItemModel::modelReset, this,
-            [this, columns = m_messages->columnCount()]() mutable {
-                if (std::exchange(columns, m_messages->columnCount()) == m_messages->columnCount())
+            [this, columns = m_messages->metaDataColumns().size()]() mutable {
+                const size_t now = m_messages->metaDataColumns().size();
+                if (std::exchange(columns, now) == now)
                     return;
                 setDelegates();
                 applyMetrics();
@@ -347,6 +412,10 @@ int MessageTableView::preferredWidth(int column) const
     case Column::Id: return text(grouped(888888));
     case Column::Received: return text(u"00-00 00:00:00"_s);
     case Column::MetaData: return std::max(title, text(u"MMMMMMMM"_s));
+    case Column::Field:
+        if (m_messages->fieldAt(column) == patientField)
+            return text(u"Sampleson, Robin · 00012345"_s);
+        return std::clamp(title + scaled(18, this), scaled(110, this), scaled(240, this));
     case Column::Source: break;
     case Column::Destinations: {
         int widest = 0;
@@ -417,12 +486,18 @@ void MessageTableView::applyMetrics()
         lacking += widths[column];
     }
     const std::pair<Column, int> narrowest[] = {
-        {Column::MetaData, scaled(76, this)}, {Column::Destinations, scaled(100, this)},
-        {Column::Note, leastNoteWidth()},     {Column::MetaData, scaled(24, this)},
-        {Column::Note, scaled(100, this)},    {Column::Channel, scaled(80, this)}};
+        {Column::MetaData, scaled(76, this)},
+        {Column::Destinations, scaled(100, this)},
+        {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
+        {Column::Field, scaled(130, this)},
+        {Column::Note, leastNoteWidth()},
+        {Column::MetaData, scaled(24, this)},
+        {Column::Field, scaled(40, this)},
+        {Column::Note, scaled(100, this)},
+        {Column::Channel, scaled(80, this)}};
     for (const auto &[kind, least] : narrowest) {
-        const auto isOfKind = [this, wanted = kind](const auto &entry) {
-            return m_messages->kindOf(entry.first) == wanted;
+        const auto isOfKind = [this, wanted = kind, floor = least](const auto &entry) {
+            return m_messages->kindOf(entry.first) == wanted && entry.second > floor;
         };
         auto remaining = int(std::ranges::count_if(widths, isOfKind));
         for (auto &entry : widths) {

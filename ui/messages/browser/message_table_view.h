@@ -70,6 +70,11 @@ Q_SIGNALS:
     void connectorChosen(millrace::MessageId id, millrace::MetaDataId connector);
     /// The user wants `terms` merged into the filter (see withFilterTerms()).
     void filterRequested(const QString &terms);
+    /// The user wants to name a field for a new column.
+    void fieldColumnRequested();
+    void fieldColumnClosed(const QString &field);
+    /// The user has chosen Reset columns.
+    void columnsReset();
     /// The user wants to open a rule that filtered a message.
     void ruleRequested(millrace::MetaDataId connector, const millrace::SourceLocation &rule);
 
@@ -96,6 +101,7 @@ private:
     int leastNoteWidth() const;
     void applyMetrics();
     void setDelegates();
+    void placeFieldColumns(int first);
 
     QAbstractItemDelegate *m_chips;
     QAbstractItemDelegate *m_figures;

@@ -3,8 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/search/value_lists.h"
 #include "ui/messages/browser/message_list_model.h"
 #include "ui/messages/filter/search_bar.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <map>
@@ -22,6 +24,7 @@ QString gapLabel(SearchGap::Kind kind)
     case SearchGap::Kind::NotStored: return SearchStatus::tr("content that is not stored");
     case SearchGap::Kind::Attachment: return SearchStatus::tr("attachments");
     case SearchGap::Kind::Base64: return SearchStatus::tr("Base64 content");
+    case SearchGap::Kind::NoColumn: return SearchStatus::tr("a metadata column that is missing");
     }
     Q_UNREACHABLE();
 }
@@ -29,7 +32,7 @@ QString gapLabel(SearchGap::Kind kind)
 // Returns one line for each kind, such as "Not searched: attachments in Lab, as in message 7."
 QStringList gapLines(const std::vector<SearchGap> &gaps, const QHash<ChannelId, QString> &names)
 {
-    constexpr qsizetype maxNames = 3;
+    constexpr qsizetype maxNames = 12;
     std::map<SearchGap::Kind, QStringList> places;
     for (const SearchGap &gap : gaps) {
         const QString name = names.value(gap.channelId);
@@ -60,6 +63,19 @@ SearchStatus::SearchStatus(MessageService &service, MessageListModel &model, Sea
         update();
     });
     connect(&model, &MessageListModel::pageLoaded, this, &SearchStatus::findGaps);
+    connect(&model, &MessageListModel::pageLoaded, this, &SearchStatus::findUnmatched);
+    connect(&model, &MessageListModel::loadFailed, this, [this] { m_hasFailed = true; });
+    const auto noteChange = [this] {
+        if (!std::exchange(m_haveRowsChanged, true))
+            QTimer::singleShot(0, this, &SearchStatus::findUnmatched);
+    };
+    connect(&model, &QAbstractItemModel::rowsInserted, this, noteChange);
+    connect(&model, &QAbstractItemModel::rowsRemoved, this, noteChange);
+    connect(&model, &QAbstractItemModel::modelReset, this, noteChange);
+    connect(&model, &MessageListModel::waitingCountChanged, this, [this, noteChange] {
+        m_knowsUnmatched = false; // New matches have been counted, but are no rows yet.
+        noteChange();
+    });
     connect(&model, &MessageListModel::loadingChanged, this, &SearchStatus::update);
     connect(&model, &MessageListModel::searchProgressed, this, &SearchStatus::update);
     connect(&model, &QAbstractItemModel::rowsInserted, this, &SearchStatus::update);
@@ -69,6 +85,7 @@ SearchStatus::SearchStatus(MessageService &service, MessageListModel &model, Sea
 SearchStatus::~SearchStatus()
 {
     m_findingGaps.cancel();
+    m_findingUnmatched.cancel();
 }
 
 void SearchStatus::start(const std::vector<MessageQuery> &queries)
@@ -77,6 +94,11 @@ void SearchStatus::start(const std::vector<MessageQuery> &queries)
     m_findingGaps.cancel();
     m_awaitingGaps.reset();
     m_gaps.clear();
+
+    m_findingUnmatched.cancel();
+    m_awaitingUnmatched.reset();
+    m_hasFailed = m_knowsUnmatched = false;
+    setUnmatched({});
 }
 
 void SearchStatus::setMode(Mode mode)
@@ -107,6 +129,10 @@ void SearchStatus::update()
     m_isSlow = false;
     QString result = m_model.hasOlder() ? tr("More than %1 found").arg(found)
                                         : tr("%1 found").arg(found);
+    if (!m_unmatched.isEmpty())
+        result += u"; "_s + unmatchedText();
+    else if (m_awaitingUnmatched && !m_knowsUnmatched)
+        result += u"; "_s + tr("checking the list…");
     if (m_model.searchedPercent() < 100 && !m_model.hasOlder())
         result = tr("%1 found, stopped at %2 %").arg(found).arg(m_model.searchedPercent());
     else if (!m_gaps.isEmpty())
@@ -119,9 +145,13 @@ void SearchStatus::update()
 // damage.
 void SearchStatus::findGaps()
 {
-    if (m_awaitingGaps || m_model.isLoading() || m_model.hasOlder() || m_queries.empty()
-        || m_queries.front().contents.empty())
+    if (m_awaitingGaps || m_model.isLoading() || m_queries.empty())
         return;
+    const MessageQuery &query = m_queries.front();
+    const bool readsContent = !query.contents.empty();
+    if (readsContent ? m_model.hasOlder() && !listsValues(query) : query.columns.empty())
+        return;
+
     m_awaitingGaps = std::make_unique<QObject>();
     const auto finding = m_service.searchGaps(m_queries);
     m_findingGaps = QFuture<void>(finding);
@@ -132,6 +162,59 @@ void SearchStatus::findGaps()
         update();
         Q_EMIT gapsFound();
     });
+}
+
+QString SearchStatus::unmatchedText() const
+{
+    if (m_unmatched.size() > maxNamedValues)
+        return tr("none for %1 values").arg(grouped(m_unmatched.size()));
+    const QString values = m_unmatched.join(u", "_s);
+    return tr("none for %1").arg(isMaskOn() ? masked(values) : values);
+}
+
+void SearchStatus::setUnmatched(const QStringList &values)
+{
+    if (std::exchange(m_unmatched, values) != values)
+        Q_EMIT unmatchedChanged();
+}
+
+// This runs again when the rows change, since the missing order may just have come.
+void SearchStatus::findUnmatched()
+{
+    const bool wasStopped = m_hasFailed || (m_model.searchedPercent() < 100 && !m_model.hasOlder());
+    if (!m_haveRowsChanged || m_awaitingUnmatched || m_model.isLoading() || wasStopped
+        || m_queries.empty() || !listsValues(m_queries.front()))
+        return;
+
+    std::map<ChannelId, std::vector<MessageId>> listed;
+    for (int row = 0; row < m_model.rowCount(); ++row)
+        listed[m_model.channelAt(row)].push_back(m_model.idAt(row));
+    // The engine searches beyond the loaded rows only once. Later rows can just add values.
+    const bool isPartial = m_model.hasOlder() || m_model.waitingCount() > 0;
+    const bool searchesAll = isPartial && !m_knowsUnmatched;
+    std::vector<MessageSelection> searches;
+    for (const MessageQuery &query : m_queries)
+        searches.push_back(
+            {query, searchesAll ? std::nullopt : std::optional(listed[query.channelId])});
+
+    const auto take = [this, onlyRemoves = isPartial && !searchesAll](Result<QStringList> values) {
+        m_awaitingUnmatched.release()->deleteLater();
+        m_knowsUnmatched = values.ok();
+        m_hasFailed = m_hasFailed || !values;
+        if (!values)
+            m_gaps += values.error().message;
+        else if (onlyRemoves)
+            values->removeIf([this](const QString &value) { return !m_unmatched.contains(value); });
+        setUnmatched(values ? *values : QStringList());
+        update();
+        findUnmatched();
+    };
+    m_haveRowsChanged = false;
+    m_awaitingUnmatched = std::make_unique<QObject>();
+    const auto finding = m_service.unmatchedValues(searches);
+    m_findingUnmatched = QFuture<void>(finding);
+    whenReady(m_awaitingUnmatched.get(), finding, take);
+    update();
 }
 
 } // namespace millrace::ui

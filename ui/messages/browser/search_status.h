@@ -27,6 +27,9 @@ public:
         Reporting, ///< That a report is being read, however far the search is.
     };
 
+    /// The bar names at most this many of unmatched().
+    static constexpr qsizetype maxNamedValues = 3;
+
     /// The references must outlive this object.
     SearchStatus(MessageService &service, MessageListModel &model, SearchBar &bar, QObject *parent);
     ~SearchStatus() override;
@@ -38,14 +41,20 @@ public:
     bool isSlow() const { return m_isSlow; }
     /// Returns one line for each kind of content that was not searched.
     const QStringList &gaps() const { return m_gaps; }
+    /// Returns the values of a searched list that no match has.
+    const QStringList &unmatched() const { return m_unmatched; }
 
 Q_SIGNALS:
     /// gaps() is no longer empty.
     void gapsFound();
+    void unmatchedChanged();
 
 private:
     void update();
     void findGaps();
+    void findUnmatched();
+    void setUnmatched(const QStringList &values);
+    QString unmatchedText() const;
 
     MessageService &m_service;
     MessageListModel &m_model;
@@ -57,6 +66,12 @@ private:
     std::unique_ptr<QObject> m_awaitingGaps; ///< Null until the search is complete.
     QFuture<void> m_findingGaps;
     QStringList m_gaps;
+    std::unique_ptr<QObject> m_awaitingUnmatched; ///< Set while they are looked for.
+    QFuture<void> m_findingUnmatched;
+    QStringList m_unmatched;
+    bool m_knowsUnmatched = false;
+    bool m_hasFailed = false; ///< Whether a part of the search has failed.
+    bool m_haveRowsChanged = false; ///< Since `m_unmatched` was asked for.
 };
 
 } // namespace millrace::ui

@@ -73,12 +73,10 @@ std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelC
                            FilterCompletionTr::tr("a date, or \"date time\"")});
         break;
     case FilterKey::Has:
-        choices = {{u"error"_s, {}},
-                   {u"failure"_s, {}},
-                   {u"waiting"_s, {}},
-                   {u"warning"_s, {}},
-                   {u"attachment"_s, {}}};
+        choices = {{u"error"_s, {}},   {u"failure"_s, {}}, {u"waiting"_s, {}},
+                   {u"warning"_s, {}}, {u"repair"_s, {}},  {u"attachment"_s, {}}};
         break;
+    case FilterKey::Delay: choices = {{u"1m"_s, {}}, {u"15m"_s, {}}, {u"1h"_s, {}}}; break;
     case FilterKey::Processed:
         choices = {{u"yes"_s, {}}, {u"no"_s, FilterCompletionTr::tr("still processing")}};
         break;

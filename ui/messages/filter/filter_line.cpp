@@ -8,8 +8,10 @@
 #include "ui/widgets/small_rows.h"
 
 #include <QAbstractItemView>
+#include <QClipboard>
 #include <QCompleter>
 #include <QCoreApplication>
+#include <QGuiApplication>
 #include <QInputMethodEvent>
 #include <QKeyEvent>
 #include <QPainter>
@@ -68,7 +70,11 @@ FilterLine::FilterLine(QWidget *parent)
         if (text.isEmpty())
             Q_EMIT run();
     });
-    connect(this, &QLineEdit::textEdited, this, [this] { complete(Ask::Typed); });
+    connect(this, &QLineEdit::textEdited, this, [this] {
+        listPastedValues();
+        complete(Ask::Typed);
+    });
+    setMaxLength(std::numeric_limits<int>::max()); // A pasted list must not be cut.
 }
 
 void FilterLine::setChannel(const ChannelConfig &channel)
@@ -83,6 +89,25 @@ void FilterLine::addTerms(const QString &terms)
     setText(withFilterTerms(text(), terms));
     if (m_problem.isEmpty() && !text().isEmpty())
         Q_EMIT run();
+}
+
+// QLineEdit has no hook for pasting, so this recognizes what it has just inserted.
+void FilterLine::listPastedValues()
+{
+    const QString head = text().first(cursorPosition());
+    if (!head.contains(u'\n') && !head.contains(u'\r') && !head.contains(u'\t'))
+        return;
+
+    for (const QClipboard::Mode mode : {QClipboard::Clipboard, QClipboard::Selection}) {
+        const QString pasted = QGuiApplication::clipboard()->text(mode);
+        if (pasted.isEmpty() || !head.endsWith(pasted))
+            continue;
+        const QString before = head.chopped(pasted.size());
+        const QString listed = before + pastedFilterText(before, pasted);
+        setText(listed + text().sliced(head.size()));
+        setCursorPosition(int(listed.size()));
+        return;
+    }
 }
 
 void FilterLine::read()

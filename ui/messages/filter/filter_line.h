@@ -42,6 +42,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void listPastedValues();
     void read();
     void highlight();
     /// Wanted is an explicit request, which also completes an empty prefix.

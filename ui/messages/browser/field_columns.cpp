@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messages/browser/field_columns.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
+#include "engine/search/field_search.h"
+#include "ui/messages/browser/message_list_model.h"
+
+#include <QSettings>
+
+namespace millrace::ui {
+
+FieldColumns::FieldColumns(MessageService &service, MessageListModel &model, QString settingsKey,
+                           QObject *parent)
+    : QObject(parent), m_service(service), m_model(model), m_settingsKey(std::move(settingsKey))
+{
+    const QSettings settings;
+    m_chosen = settings.value(m_settingsKey).toStringList();
+    m_hidesPatient = settings.value(m_settingsKey + u"HidePatient"_s).toBool();
+
+    m_pause.setSingleShot(true);
+    connect(&m_pause, &QTimer::timeout, this, &FieldColumns::readWanted);
+    connect(&model, &MessageListModel::fieldValuesNeeded, this,
+            [this](const ChannelId &channel, MessageId id) {
+                m_wanted[channel].push_back(id);
+                m_pause.start();
+            });
+}
+
+void FieldColumns::setAutomatic(const QStringList &fields)
+{
+    m_automatic = fields;
+    apply();
+}
+
+void FieldColumns::add(const QString &field)
+{
+    const Result<FieldSelector> selector = FieldSelector::parse(field);
+    const bool isHl7 = selector && selector->syntax() == FieldSelector::Syntax::Hl7;
+    m_chosen += isHl7 ? field.toUpper() : field;
+    m_chosen.removeDuplicates();
+    save();
+}
+
+void FieldColumns::remove(const QString &field)
+{
+    m_chosen.removeAll(field);
+    if (field == patientField)
+        m_hidesPatient = true;
+    else
+        m_automatic.removeAll(field);
+    save();
+}
+
+void FieldColumns::reset()
+{
+    m_chosen.clear();
+    m_hidesPatient = false;
+    save();
+}
+
+void FieldColumns::save()
+{
+    QSettings settings;
+    settings.setValue(m_settingsKey, m_chosen);
+    settings.setValue(m_settingsKey + u"HidePatient"_s, m_hidesPatient);
+    apply();
+}
+
+void FieldColumns::apply()
+{
+    QStringList searched = m_automatic;
+    const bool showsPatient = searched.removeAll(patientField) > 0 && !m_hidesPatient;
+    QStringList fields = m_chosen + searched;
+    if (showsPatient)
+        fields.prepend(patientField);
+    fields.removeDuplicates();
+    m_model.setFieldColumns(fields);
+}
+
+void FieldColumns::readWanted()
+{
+    for (const auto &[channel, ids] : std::exchange(m_wanted, {})) {
+        MessageQuery query;
+        query.channelId = channel;
+        query.ids = ids;
+        query.limit = int(ids.size());
+        query.fields = m_model.fieldColumns();
+
+        whenReady(this, m_service.findMessages(query),
+                  [this, query](const Result<MessagePage> &page) {
+                      if (query.fields != m_model.fieldColumns())
+                          return;
+                      QHash<MessageId, QStringList> values;
+                      for (const MessageSummary &message :
+                           page ? page->messages : std::vector<MessageSummary>())
+                          values.insert(message.messageId, message.fields);
+
+                      const QStringList unread(query.fields.size(), u"?"_s);
+                      for (const MessageId id : query.ids)
+                          m_model.setFieldValues(query.channelId, id, values.value(id, unread));
+                  });
+    }
+}
+
+} // namespace millrace::ui
+
+#include "moc_field_columns.cpp"

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/message_service.h"
+
+#include <QTimer>
+
+#include <map>
+
+namespace millrace::ui {
+
+class MessageListModel;
+
+/// Decides which fields a list of messages shows as columns, and has the engine read their values
+/// for the rows that are painted. A value that cannot be read is shown as "?". UI thread only.
+class FieldColumns : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// The user's choices are kept in QSettings under `settingsKey`. The references must outlive
+    /// this object.
+    FieldColumns(MessageService &service, MessageListModel &model, QString settingsKey,
+                 QObject *parent);
+
+    /// Sets the result of automaticFields() for a new search.
+    void setAutomatic(const QStringList &fields);
+    void add(const QString &field);
+    /// A searched field returns with the next search for it. Others stay away.
+    void remove(const QString &field);
+    /// Forgets the user's choices.
+    void reset();
+
+private:
+    void apply();
+    void save();
+    void readWanted();
+
+    MessageService &m_service;
+    MessageListModel &m_model;
+    const QString m_settingsKey;
+    QStringList m_automatic;
+    QStringList m_chosen;
+    bool m_hidesPatient = false;
+    std::map<ChannelId, std::vector<MessageId>> m_wanted;
+    QTimer m_pause; ///< Collects the rows of one repaint.
+};
+
+} // namespace millrace::ui
