@@ -53,7 +53,7 @@ SourceLocation SourceLocation::fromStored(const QString &stored)
         codeContextFromName(fields[0].toLatin1()).value_or(CodeContext::None),
         Kind(fields[1].toInt()), fields[2].toInt(), fields.mid(4).join(u':'), fields[3].toInt()};
     const bool isValid = location.kind >= Kind::Script && location.kind <= Kind::CodeTemplate
-        && location.index >= 0 && location.line > 0;
+        && location.index >= (location.kind == Kind::Step ? -1 : 0) && location.line > 0;
     return isValid ? location : SourceLocation();
 }
 

@@ -205,8 +205,11 @@ void StepForm::addRow(const StepField &field)
     connect(row.input, &StepInput::entered, this, [this, input = row.input] { m_entered = input; });
     connect(row.input, &StepInput::left, this, [this, location] {
         m_document.endMerging();
-        if (step() && location < m_rows.size()) // Otherwise the form is being rebuilt.
-            check(m_rows[location], *step());
+        if (!step() || location >= m_rows.size()) // The form is being rebuilt.
+            return;
+        if (m_rows[location].input->field().path == "field")
+            showCondition(*m_rows[location].input, *step());
+        check(m_rows[location], *step());
     });
 }
 
@@ -390,16 +393,18 @@ QString StepForm::storedCondition(const QString &typed) const
     return ruleExpressionIn(m_inbound->fieldAt(*path), iterators);
 }
 
-// What the user has typed stays as long as it means what is stored.
+// What the user has typed stays while it means what is stored. Afterwards, PV1-3 is shown as the
+// PV1-3.1 that is tested.
 void StepForm::showCondition(StepInput &input, const PropertyTree &step)
 {
     const QString stored = step.string("field");
     PropertyTree shown = step;
     input.write(shown);
-    if (storedCondition(shown.string("field")) == stored)
+    const QString notation = hl7RuleNotation(stored);
+    if (storedCondition(shown.string("field")) == stored
+        && (input.isTyping() || notation.isEmpty()))
         return;
 
-    const QString notation = hl7RuleNotation(stored);
     shown.set("field", (storedCondition(notation) == stored ? notation : stored).toUtf8());
     input.read(shown, m_document.channel());
 }

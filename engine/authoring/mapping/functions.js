@@ -22,7 +22,7 @@ Mapping.warn = function(text) {
 
 // A script reads HL7 with its escape sequences, but a row takes each value as text.
 Mapping.checkEscapes = function(text) {
-    if (text.indexOf('\\') >= 0 && /\\([FSTREHN]|\.br|X([0-9A-F]{2})+)\\/.test(text))
+    if (text.indexOf('\\') >= 0 && /\\([FSTREHN]|\.(br|sp|in|ti|sk|ce|fi|nf)[ +\d-]*|[XCM]([0-9A-F]{2})+)\\/.test(text))
         Mapping.warn('The value has an escape sequence of HL7, which was written as ordinary text.');
 };
 
@@ -104,7 +104,10 @@ Mapping.compute = function(text, expression) {
         if (result === value)
             return repetition;
     //if hl7
-        if (repetition.indexOf('\\') < 0)
+        var isForHl7 = Mapping.outbound && Mapping.outbound.bySegment && Mapping.row.charAt(0) !== '$';
+        if (isForHl7 && /[\ufdd1-\ufdd3]/.test(repetition) && /[&^\\]/.test(result))
+            Mapping.warn('The expression has turned components or formatting into ordinary text.');
+        else if (repetition.indexOf('\\') < 0)
             Mapping.checkEscapes(result);
     //end
         return result;
@@ -314,6 +317,7 @@ Mapping.choose = function(node, path, rule) {
     var format = Mapping.inbound, lists = Mapping.candidates(node, path), name = rule.name;
     function hasText(value) { return value.text !== ''; }
     function isPresent(value) { return !value.isBlank; }
+    function hasItem(list) { return list.some(isPresent); }
     function isFilled(list) { return list.some(hasText); }
     function joined(some) {
         var all = [];
@@ -351,29 +355,32 @@ Mapping.choose = function(node, path, rule) {
     //end
 
     // The first is that of the first item, even if it is empty, so that all rows read the same item.
-    var filled = rule.take === 'first' ? lists.filter(function(list) { return list.some(isPresent); }).slice(0, 1)
-                                       : lists.filter(isFilled);
+    var filled = rule.take === 'first' ? lists.filter(hasItem).slice(0, 1) : lists.filter(isFilled);
     if (filled.length === 0)
         return [];
     var first = filled[0], values = joined(filled).filter(hasText), taken = joined(filled);
     var isWhole = isText(first) || (rule.repeats && rule.take !== 'first');
     var problem = matches.length > 1 ? name + ' has ' + matches.length + ' values that meet the condition; '
                                      : name + ' has ' + values.length + ' values; ';
+    var skipped = name + ' is empty in the first item; a later one was taken.';
     if (rule.take === 'first') {
         taken = isWhole ? first : first.filter(isPresent).slice(0, 1);
     } else if (matches.length < 2 && filled.every(function(list) { return typeOf(list) === 'text'; })) {
         taken = joined(lists.filter(isText)); // An empty segment is an empty line.
     } else if (matches.length < 2 && filled.length === 1 && isWhole) {
-        if (format.checkRecords && !rule.key)
+        if (lists.filter(hasItem)[0] !== first)
+            Mapping.warn(skipped);
+        else if (format.checkRecords && !rule.key)
             format.checkRecords(node, path);
+    } else if (values.length < 2 && matches.length < 2) {
+        taken = values;
+        if (joined(lists).filter(isPresent)[0] !== values[0])
+            Mapping.warn(skipped);
     } else if (filled.some(function(list) { return typeOf(list) === 'value'; })) {
         taken = isWhole ? first : [values[0]];
         filled = [first];
-        if (matches.length > 1 || values.some(function(value) { return value.text !== values[0].text; }))
-            Mapping.warn(problem + 'the first was taken.');
-        else if (joined(lists).filter(isPresent)[0] !== values[0])
-            Mapping.warn(name + ' is empty in the first item; a later one was taken.');
-    } else if (values.length > 1 || matches.length > 1) {
+        Mapping.warn(problem + 'the first was taken.');
+    } else {
         Mapping.warn(problem + 'all were taken.');
     }
 
@@ -1337,6 +1344,7 @@ Mapping.hl7 = function(structure) {
     var groups;
     function segments() { return groups = groups || Mapping.segments(structure); }
     var codes = ['F', 'S', 'R', 'E', 'T', '.br', 'X0D'];
+    var end = {}; // The last field and component of the segment that writeDirectly() has filled last.
     var delimiters; // In the order of their codes.
 
     function delimitersOf(node) {
@@ -1397,7 +1405,6 @@ Mapping.hl7 = function(structure) {
         var last = path[path.length - 1];
         return typeof last === 'string' && depthOf(last) === 1;
     }
-    var end = {}; // The last field and component of the segment that writeDirectly() has filled last.
     function appendPart(node, name) {
         end = {};
         var prefix = e4x.nameOf(node) + '.', number = Number(name.slice(prefix.length));
@@ -1471,6 +1478,7 @@ Mapping.hl7 = function(structure) {
         if (!part.field || (delimiters || delimitersOf(node)) !== '|^~\\&\n\r' || text === '' || special.test(text))
             return false;
         if (path[0] === part.segment) {
+            end = {}; // Outside loops, steps without these functions may have added fields.
             var list = format.list(node, path[n++]);
             node = list[1] === undefined ? list[0] : undefined;
         }
@@ -1629,6 +1637,7 @@ Mapping.hl7 = function(structure) {
     // A script may have reordered the segments since the last loop.
     var all = format.all;
     format.all = function(node, path) {
+        end = {};
         if (e4x.isRoot(node))
             segments().forget();
         return all(node, path);

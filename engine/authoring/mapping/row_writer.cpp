@@ -206,7 +206,8 @@ Result<QString> pickRule(const Source &source, const Assignment &assignment, con
     const bool repeats = hasRoomForRepetitions(assignment.target, scope.format(Side::Target).kind);
     ValueType type = valueTypeOf(source.field, scope.table.inbound.kind);
     // A whole copy cannot turn repetitions into lines.
-    if (assignment.copy == Assignment::Copy::Whole && !repeats && type != ValueType::Value)
+    if (assignment.copy == Assignment::Copy::Whole && !repeats && type != ValueType::Value
+        && source.pick != Source::Pick::First)
         type = ValueType::Unknown;
     members << u"name: %1, type: '%2'"_s.arg(literal(scope.text(source.field, Side::Source)),
                                              types[int(type)]);

@@ -87,8 +87,9 @@ QChar letterOf(const PathPart &field)
 bool isCompositeField(const PathPart &part)
 {
     const QStringList names = part.name.split(u'.');
-    const Hl7Type *segment = Hl7Definitions::of("2.5.1")->segment(names[0].toLatin1());
-    const Hl7Type *type = segment && names.size() == 2 ? segment->part(names[1].toInt()) : nullptr;
+    const Hl7Type *type = Hl7Definitions::of("2.5.1")->segment(names[0].toLatin1());
+    for (qsizetype at = 1; type && at < names.size(); ++at)
+        type = type->part(names[at].toInt());
     return type && !type->parts.empty() && type->name != "TS";
 }
 
@@ -108,11 +109,12 @@ bool mayHaveSeveralValues(const Path &field, const Assignment &assignment, const
             return !keepsRepetitions && !part.name.startsWith(u'@');
         return !part.name.contains(u'.') && hl7SegmentMayRepeat(part.name);
     };
-    const bool mayHaveParts = &field.back() == hl7FieldIn(field, kind)
-        && (type != ValueType::Value || isCompositeField(field.back()));
+    const qsizetype depth = kind == Format::Kind::Hl7 ? field.back().name.count(u'.') : 0;
+    const bool mayHaveParts = (depth == 1 && type != ValueType::Value)
+        || (depth > 0 && isCompositeField(field.back()));
     return std::any_of(field.begin() + qsizetype(boundLength(field)), field.end(), mayRepeat)
         || (hasRoomForRepetitions(field, kind) && !keepsRepetitions)
-        || (mayHaveParts && roomForParts(assignment, table) < 2);
+        || (mayHaveParts && depth + roomForParts(assignment, table) < 3);
 }
 
 } // namespace
@@ -181,8 +183,10 @@ Path qualifierField(const Source &source)
 
 Qualifier qualifierFor(const Path &field, const Path &key, const QString &value)
 {
-    const auto [own, others] = std::ranges::mismatch(field, key, {}, &PathPart::name,
-                                                     &PathPart::name);
+    const auto [own, others] = std::ranges::mismatch(
+        field, key, [](const PathPart &one, const PathPart &other) {
+            return one.name == other.name && (other.index < 0 || other.index == one.index);
+        });
     return {size_t(field.end() - own), {others, key.end()}, value};
 }
 

@@ -121,14 +121,21 @@ bool hasTableSteps(const PropertyTree *steps)
            });
 }
 
-// Returns the Column names if a batch drops the header of `table` unread, or else none.
+// The user may rename a column, but one that has moved needs a new record.
+bool fitsColumnNames(const QStringList &titles, const QStringList &names)
+{
+    return !titles.isEmpty() && HeaderComparison(names, titles).moved.isEmpty();
+}
+
+// Returns the Column names if a batch drops the header of `table` unread, or compares it with
+// another order of them. Otherwise returns none.
 QStringList uncheckedHeader(const PropertyTree &transformer, const Table &table)
 {
     const PropertyTree *properties = transformer.child("inboundProperties");
     const bool isUnchecked = properties && table.arrival == Arrival::Split
         && properties->number("batchProperties/batchSkipRecords", 0) == 1
         && properties->trimmed("batchProperties/splitType") != u"JavaScript"
-        && recordedHeader(*properties).isEmpty();
+        && !fitsColumnNames(recordedHeader(*properties), table.inbound.columnNames);
     return isUnchecked ? table.inbound.columnNames : QStringList();
 }
 
@@ -229,7 +236,8 @@ private:
             || (destinations && std::ranges::any_of(destinations->children, hasTable))) {
             report(
                 ProblemSeverity::Warning, outdatedTableField,
-                u"the header of a batch is skipped unread, so moved columns go unnoticed. Update the table to compare it with the Column names."_s);
+                u"the header of a batch is not compared with the present Column names, so moved columns go unnoticed. If those are its titles, update the table. If not: %1"_s
+                    .arg(splitAdvice()));
         }
     }
 

@@ -206,7 +206,8 @@ Result<QByteArray> DelimitedSplitter::readHeader()
     // titles.
     ASSIGN_OR_RETURN(const BatchRecord following, peekFilledRecord());
     const bool mayBeWholeFile = following.length == 0
-        && (!header.missing.isEmpty() || header.hasNumber);
+        && (!header.missing.isEmpty() || header.hasNumber
+            || cells.size() >= 2 * m_rule->titles.size() || cells.last().contains(u'\n'));
     if (!header.isData() && !mayBeWholeFile)
         return QByteArray();
 
@@ -223,12 +224,18 @@ Result<void> DelimitedSplitter::skipRepeatedHeaders()
     for (;;) {
         ASSIGN_OR_RETURN(const BatchRecord record, peekFilledRecord());
         const QStringList cells = cellsOf(record);
-        if (!titles.contains(cells.front().trimmed(), Qt::CaseInsensitive))
+        // Most records have a number, which saves comparing them.
+        const auto isNumber = [&titles](const QString &cell) {
+            return !cell.isEmpty() && cell.front().isDigit() && cell.back().isDigit()
+                && !titles.contains(cell);
+        };
+        if (std::ranges::any_of(cells, isNumber))
             return {};
+
         const HeaderComparison header(titles, cells);
-        if (header.found < 2 || header.found != cells.size())
+        if (header.found < 2 || (header.found < cells.size() && !header.missing.isEmpty()))
             return {};
-        m_verdict = {header.warning()};
+        m_verdict = {header.warning(), {}, cells.size() > titles.size() ? cells.size() : 0};
         m_at += record.length;
     }
 }

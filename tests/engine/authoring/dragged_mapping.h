@@ -83,7 +83,11 @@ public:
             || (isInPlace() && QStringList(input.fields).removeDuplicates() > 0);
         complaints.removeIf([&](const QString &text) {
             static const QRegularExpression several(uR"( has (\d+ values|several parts))"_s);
-            return (hadSeveral && text.contains(several))
+            static const QRegularExpression delimiter(uR"([&^]|\\[ST]\\)"_s);
+            // An empty part is a part too, as in "^v1v".
+            const bool showsParts = m_outbound.singleValues(output).join(u' ').contains(delimiter);
+            return (showsParts && text.contains(u"several parts"))
+                || (hadSeveral && text.contains(several))
                 || (input.variation == Variation::Fewer && text.endsWith(u"later one was taken."));
         });
         // Several values cannot be converted to one number, and further parts are no date or code.
@@ -285,7 +289,9 @@ private:
                 value = u"c%1c"_s.arg(code);
                 converted = u"k%1k"_s.arg(code);
             }
-            input.expected << converted;
+            // In place, a value for which a loop has no item stays as it is, in its own field.
+            const bool mayStay = isInPlace() && input.variation == Variation::Fewer;
+            input.expected << (mayStay ? value : converted);
             input.fields << dragged;
             input.texts << textOf(key, value);
         }

@@ -239,11 +239,14 @@ private:
                                oneIn(4) ? QStringList{QString()} : someValues()};
         } else if (assignment && oneIn(8)) {
             row.name = newText();
-        } else if (assignment && oneIn(6)) {
-            assignment->sources.front().pick = Source::Pick::All;
         } else if (assignment && oneIn(3)) {
             assignment->sources.push_back(oneIn(3) ? Source{Source::Kind::Counter} : anySource());
             assignment->separator = oneIn(2) ? u", "_s : u"^"_s;
+            for (Source &source : assignment->sources) {
+                if (!source.field.empty() && inbound.format.kind != Format::Kind::Csv
+                    && m_count % 2 == 0)
+                    source.pick = Source::Pick::All;
+            }
         } else if (assignment) {
             assignment->conversions.push_back(anyConversion());
         }

@@ -208,7 +208,7 @@ private Q_SLOTS:
         QCOMPARE(read(id, "PID|", Match, type), "");
         QCOMPARE(read(id, "PID|||1^^^^MR~2^^^^MR", Match, type),
                  "1 ! PID-3.1 has 2 values that meet the condition; the first was taken.");
-        QCOMPARE(read(id, "PID|||~1~\"\"~1"), "1");
+        QCOMPARE(read(id, "PID|||~1~\"\""), "1");
         QCOMPARE(read(id, "PID|||^^^^MR~9"),
                  "9 ! PID-3.1 is empty in the first item; a later one was taken.");
         QCOMPARE(read(id, "PID|||^^^^MR~9", First), "");
@@ -239,6 +239,8 @@ private Q_SLOTS:
         table.rows = {{row}};
         QCOMPARE(run(uR"({"id":[{"value":9},{"value":1,"type":[{"code":"X"},{"code":"MR"}]}]})"_s),
                  uR"({"v":"1"})"_s);
+        table.rows = {{copy("allergy", "v")}};
+        QVERIFY(run(uR"([{"mrn":"1"},{"allergy":"a"}])"_s).endsWith(u"a later one was taken."));
     }
 
     void updatesRowsOfVersion2OnlyOnRequest()
@@ -317,11 +319,13 @@ private Q_SLOTS:
         QCOMPARE(split("mrn,last name,größe\r1,a,b\r"), "m!");
         QCOMPARE(split("mrn,last name,größe\n"), "");
         QCOMPARE(split("sep=,\nmrn,last name,größe\n1\nlast name,mrn,größe\n2\n"), "s! 1 2?");
+        QCOMPARE(split("mrn,last name,größe\n1\n\xEF\xBB\xBFmrn,größe,last name,x\n2\n"), "1 2?");
+        QCOMPARE(split("mrn,last name,größe,x\rA1,a,b,c\r"), "m!");
 
         // An older table has only the Column names.
         source.set("transformer/inboundProperties/batchProperties/batchScript", "");
         QCOMPARE(split("1,a,b\n2,a,b\n"), "2");
-        QVERIFY(checkTables(channel).at(0).text.contains(u"skipped unread"));
+        QVERIFY(checkTables(channel).at(0).text.contains(u"is not compared"));
         need(updateTable(*source.child("transformer"), source));
         QVERIFY(checkTables(channel).empty());
         QCOMPARE(split("mrn,last name,größe\n1\n"), "1");

@@ -169,7 +169,7 @@ void tst_ScriptsAndErrors::storedLocationSurvivesOddInput()
     location.name = QString(1000, u':');
     QCOMPARE(location.toStored().size(), 255); // The width of the column.
     QCOMPARE(SourceLocation::fromStored(location.toStored()).line, 9);
-    for (const QString &stored : {QString(), u"RAW"_s, u":9:0:1:"_s, u":2:-1:1:"_s, u":2:0:x:"_s})
+    for (const QString &stored : {QString(), u"RAW"_s, u":9:0:1:"_s, u":2:-2:1:"_s, u":2:0:x:"_s})
         QCOMPARE(SourceLocation::fromStored(stored), SourceLocation());
 }
 
