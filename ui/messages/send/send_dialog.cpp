@@ -287,7 +287,7 @@ void SendDialog::takeShownSample()
     const bool hasTypedText = !m_fromFile && m_length > 0
         && m_editor->textCursor().selectedText().size() < m_length;
     const ChannelConfig channel = m_previews->editedChannel(m_channelId);
-    if (hasTypedText || channel.id.isEmpty())
+    if (hasTypedText || isMaskOn() || channel.id.isEmpty())
         return;
     PreviewSession &session = m_previews->session(m_channelId);
     const PreviewSample &sample = session.sample();
@@ -295,10 +295,19 @@ void SendDialog::takeShownSample()
     if (!session.samples().hasView() || !input || input->skipsSource || sample.lacksAttachments())
         return;
 
+    // A variation of a stored message is a real patient with invented data.
+    const MessageId stored = sample.message.messageId;
+    if (stored > 0 && sample.isVariation)
+        return;
+
     // The source map of a stored message would tie the new one to its batch and its sender.
     setContent(input->message.content, tr("the sample"),
-               sample.message.messageId == 0 ? input->message.sourceMap : ValueMap());
+               stored == 0 ? input->message.sourceMap : ValueMap());
     m_editor->selectAll();
+    if (stored > 0)
+        m_outcome->show(MessageBar::Kind::Warning,
+                        tr("This is the stored message %1.").arg(grouped(stored)),
+                        tr("If you send it, its receivers may get it twice."));
 }
 
 void SendDialog::openFile()
