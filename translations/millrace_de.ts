@@ -10376,16 +10376,28 @@
         <translation>Insgesamt schlagen %1 Kanäle fehl.</translation>
     </message>
     <message>
-        <source>Not deployed yet: the new version fails where the running one does not.</source>
-        <translation>Noch nicht bereitgestellt: Die neue Version schlägt fehl, wo die laufende es nicht tut.</translation>
-    </message>
-    <message>
         <source>Show the failure</source>
         <translation>Fehler anzeigen</translation>
     </message>
     <message>
         <source>Deploy anyway</source>
         <translation>Trotzdem bereitstellen</translation>
+    </message>
+    <message>
+        <source>%1 could not be checked: %2</source>
+        <translation>%1 konnte nicht geprüft werden: %2</translation>
+    </message>
+    <message>
+        <source>Not deployed yet, because of a new failure.</source>
+        <translation>Wegen eines neuen Fehlers noch nicht bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>Nothing was deployed.</source>
+        <translation>Es wurde nichts bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>A channel, its state or shared code has changed meanwhile. Deploy again.</source>
+        <translation>Ein Kanal, sein Zustand oder gemeinsamer Code hat sich inzwischen geändert. Stellen Sie erneut bereit.</translation>
     </message>
 </context>
 <context>
@@ -18990,6 +19002,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>the sample</source>
         <translation>dem Beispiel</translation>
+    </message>
+    <message>
+        <source>This is the stored message %1.</source>
+        <translation>Das ist die gespeicherte Nachricht %1.</translation>
+    </message>
+    <message>
+        <source>If you send it, its receivers may get it twice.</source>
+        <translation>Wenn Sie sie senden, erhalten ihre Empfänger sie möglicherweise doppelt.</translation>
     </message>
 </context>
 <context>

@@ -200,6 +200,28 @@ private Q_SLOTS:
         QVERIFY(isDeployed());
     }
 
+    void onlyTheCheckedVersionIsDeployed()
+    {
+        start(channelWith({scriptStep("Visit", "")}));
+        setScript("throw 'Checked';");
+        VERIFY_CONTAINS(deploy(), u"Checked"_s);
+        setScript("throw 'Half written';");
+        document().save();
+        QVERIFY(m_user->clickLink(u"Deploy anyway"_s) && !isDeployed());
+    }
+
+    void oldFailuresAndBlockedCallsHideNoNewFailure()
+    {
+        using Kind = authoring::SampleProblem::Kind;
+        const authoring::SampleProblem blocked{Kind::Blocked, {1}};
+        const authoring::SampleProblem atSource{Kind::Error, {0}};
+        const authoring::SampleProblem atSecond{Kind::Error, {2}};
+        QVERIFY(authoring::newFailure({atSecond}, {atSource}));
+        QVERIFY(!authoring::newFailure({atSource}, {atSecond}));
+        QVERIFY(authoring::newFailure({blocked}, {blocked, atSecond}));
+        QVERIFY(!authoring::newFailure({}, {blocked, atSecond}));
+    }
+
     void theFirstSampleSetsTheChannelUp()
     {
         start(channelWith({}));

@@ -56,6 +56,19 @@ bool isSkippedAsHeader(const ConnectorConfig &source)
         < transformer.inbound.properties.number("batchProperties/batchSkipRecords", 0);
 }
 
+ReplyChoice replyOfTest(const ChannelTest &test, MetaDataId destination)
+{
+    const SimulatedReply reply = test.replies.contains(destination) ? test.replies.at(destination)
+                                                                    : SimulatedReply();
+    switch (reply.kind) {
+    case SimulatedReply::Kind::Ack: break;
+    case SimulatedReply::Kind::Nack: return {ReplyChoice::Kind::Nack};
+    case SimulatedReply::Kind::Timeout: return {ReplyChoice::Kind::Timeout};
+    case SimulatedReply::Kind::Text: return {ReplyChoice::Kind::Text, reply.text};
+    }
+    return {ReplyChoice::Kind::Ack};
+}
+
 // Makes the source hand its input to the destinations unchanged.
 void passThroughSource(PropertyTree &document)
 {
@@ -119,6 +132,10 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
         if (!isReadableText(startOfText(content, 4096)))
             input.message.form = ContentForm::Binary;
         input.message.sourceMap = sample.sourceMap;
+        // A variation of a stored message gets its replies, which may acknowledge its ID.
+        if (const Message &original = sample.message; original.messageId > 0)
+            input.message.reprocessing = Reprocessing{
+                original.importId.value_or(original.messageId)};
         if (sample.test)
             input.message.sourceMap = sample.test->sourceMap;
         if (!sample.file.isEmpty() && authoring::reportsFileNames(channel.source.transportName))
@@ -163,6 +180,8 @@ ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &dest
     using enum ReplyChoice::Kind;
     if (choice.kind != Automatic && choice.kind != Template && choice.kind != Stored)
         return choice;
+    if (choice.kind == Automatic && sample.test)
+        return replyOfTest(*sample.test, destination.metaDataId);
     if (choice.kind == Automatic && connectorScript(destination))
         return {Ack};
     const ConnectorMessage *stored = findConnector(sample.message, destination.metaDataId);

@@ -22,9 +22,10 @@ QString sampleFileKey(const ChannelId &channel)
     return u"preview/sampleFile/"_s + channel;
 }
 
-bool gaveNoMessage(const PreviewResult &result)
+bool isLostInBatch(const ChannelConfig &channel, const PreviewResult &result)
 {
-    return !result.outputs.empty() && result.outputs.front().messages.empty()
+    return channel.source.properties.flag("sourceConnectorProperties/processBatch", false)
+        && !result.outputs.empty() && result.outputs.front().messages.empty()
         && result.outputs.front().error.isEmpty();
 }
 
@@ -138,7 +139,6 @@ void PreviewSession::noteTyping()
 void PreviewSession::codeChanged()
 {
     m_storedErrors.clear();
-    m_sample.isUnsplit = false;
     m_samples.invalidate();
     if (m_state != State::Outdated)
         invalidate(typingPause);
@@ -278,9 +278,23 @@ ReplyChoice PreviewSession::reply(const ConnectorConfig &destination) const
                          m_sample);
 }
 
+std::map<MetaDataId, SimulatedReply> PreviewSession::usualReplies() const
+{
+    const ChannelConfig channel = m_previews.editedChannel(m_channelId);
+    std::map<MetaDataId, SimulatedReply> replies;
+    for (const auto &[id, choice] : m_replies) {
+        const bool isUsual = choice.kind == ReplyChoice::Kind::Text
+            || choice.kind == ReplyChoice::Kind::Template;
+        if (isUsual && channel.connector(id))
+            replies[id] = simulatedReply(reply(*channel.connector(id)));
+    }
+    return replies;
+}
+
 void PreviewSession::setReply(MetaDataId destination, ReplyChoice reply)
 {
     m_replies[destination] = std::move(reply);
+    m_samples.invalidate();
     invalidate(0);
 }
 
@@ -342,13 +356,18 @@ std::optional<PreviewRequest> PreviewSession::prepare()
     for (const ConnectorConfig &destination : setup.channel.destinations)
         setup.replies[destination.metaDataId] = simulatedReply(reply(destination));
     setup.allowed = m_allowed;
-    if (m_sample.test)
+    if (m_sample.test) {
         useSurroundings(setup, *m_sample.test);
+        if (setup.calls.isEmpty())
+            setup.calls = m_sample.test->calls;
+    }
     return previewRequest(std::move(setup), *in, m_connector);
 }
 
 void PreviewSession::start(SideEffects recorded)
 {
+    if (m_state != State::Running) // Otherwise this is the second try of a template.
+        m_sample.isUnsplit = false;
     std::optional<PreviewRequest> request = prepare();
     if (!request)
         return;
@@ -362,7 +381,8 @@ void PreviewSession::start(SideEffects recorded)
                   if (round != m_round)
                       return;
                   if (result && m_sample.kind == PreviewSample::Kind::Template
-                      && gaveNoMessage(*result) && !std::exchange(m_sample.isUnsplit, true))
+                      && isLostInBatch(request->setup.channel, *result)
+                      && !std::exchange(m_sample.isUnsplit, true))
                       start(request->setup.recorded);
                   else if (result)
                       analyze(*request, *result);

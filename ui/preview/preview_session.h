@@ -74,6 +74,9 @@ public:
     const std::vector<PreviewScriptError> &storedErrors() const { return m_storedErrors; }
     /// Returns the resolvedReply() of a destination.
     ReplyChoice reply(const ConnectorConfig &destination) const;
+    /// Returns the replies that the user has typed or taken from a template. Unlike a NACK or a
+    /// timeout, they stand for the peer's usual answer, so the other samples get them too.
+    std::map<MetaDataId, SimulatedReply> usualReplies() const;
     void setReply(MetaDataId destination, ReplyChoice reply);
     SideEffects allowed() const { return m_allowed; }
     void setAllowed(SideEffects effects);

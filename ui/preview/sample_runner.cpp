@@ -283,8 +283,8 @@ void SampleRunner::run(PreviewSetup setup, const std::optional<PreviewSample> &s
         return preview({setup, {}}, done);
 
     for (const ConnectorConfig &destination : setup.channel.destinations)
-        setup.replies[destination.metaDataId] = simulatedReply(
-            resolvedReply({}, destination, *sample));
+        setup.replies.try_emplace(destination.metaDataId,
+                                  simulatedReply(resolvedReply({}, destination, *sample)));
     if (sample->test) {
         useSurroundings(setup, *sample->test);
         setup.replies = sample->test->replies;

@@ -37,6 +37,13 @@ NavigationTarget placeOfSampleProblem(const PreviewSetup &setup, const SampleEnt
     return {PageId::Channel, channel.id, ConnectorPlace{id}};
 }
 
+PreviewSetup setupForSamples(const PreviewSession &session)
+{
+    PreviewSetup setup = session.previews().editedSetup(session.channelId());
+    setup.replies = session.usualReplies();
+    return setup;
+}
+
 } // namespace
 
 SampleSet::SampleSet(PreviewSession &session) : m_session(session), m_runner(session.previews())
@@ -45,14 +52,19 @@ SampleSet::SampleSet(PreviewSession &session) : m_session(session), m_runner(ses
     connect(&m_timer, &QTimer::timeout, this, &SampleSet::proceed);
     connect(&session, &PreviewSession::stateChanged, this, &SampleSet::schedule);
     connect(&session.previews(), &Previews::optionsChanged, this, &SampleSet::reload);
+    // That is also how changed tests are announced.
+    connect(&session.previews().services().configuration, &ConfigurationService::workspaceChanged,
+            this, &SampleSet::reload);
     connect(&session.previews().services().channels, &ChannelService::channelListChanged, this,
             &SampleSet::invalidate);
 }
 
 void SampleSet::addView()
 {
-    if (++m_views == 1)
-        invalidate(); // Unsaved edits may have been discarded with their editor.
+    if (++m_views > 1)
+        return;
+    invalidate(); // Unsaved edits may have been discarded with their editor.
+    reload();
 }
 
 void SampleSet::removeView()
@@ -76,7 +88,8 @@ void SampleSet::invalidate()
         entry.isCurrent = false;
     if (m_variations)
         m_variations = Variations{m_variations->original};
-    reload();
+    schedule();
+    Q_EMIT changed();
 }
 
 void SampleSet::reload()
@@ -151,7 +164,7 @@ void SampleSet::proceed()
     });
     if (next == m_entries.end())
         return runNextVariation();
-    m_runner.run(previews.editedSetup(m_session.channelId()), next->sample,
+    m_runner.run(setupForSamples(m_session), next->isTemporary ? shownEntry().sample : next->sample,
                  [this, next](const SampleResult &result) {
                      next->result = result;
                      next->isCurrent = true;
@@ -165,6 +178,15 @@ void SampleSet::take(std::vector<SampleEntry> entries)
     const SampleEntry shown = shownEntry();
     const bool isInSet = std::ranges::any_of(
         entries, [&](const SampleEntry &entry) { return entry.sample.isSameAs(shown.sample); });
+    const bool wasInSet = std::ranges::any_of(m_entries, [&](const SampleEntry &entry) {
+        return entry.kept && entry.sample.isSameAs(shown.sample);
+    });
+    if (wasInSet && !isInSet && m_loadError.isEmpty()) { // For example, it has been pruned.
+        const auto other = std::ranges::find(entries, QString(), &SampleEntry::loadError);
+        m_variations.reset();
+        return m_session.setSample(other == entries.end() ? PreviewSample() : other->sample);
+    }
+
     // A stand-in need not resemble the channel's traffic, so it does not count beside real samples.
     const bool hasInput = shown.sample.kind != PreviewSample::Kind::Template
         || previewInput(m_session.previews().editedChannel(m_session.channelId()), shown.sample,
@@ -203,7 +225,7 @@ void SampleSet::runNextVariation()
 {
     if (!m_isListed || !m_variations)
         return;
-    const PreviewSetup setup = m_session.previews().editedSetup(m_session.channelId());
+    const PreviewSetup setup = setupForSamples(m_session);
     const PreviewSample &original = m_variations->original;
     const std::optional<PreviewInput> input = previewInput(setup.channel, original,
                                                            original.connector);

@@ -39,7 +39,7 @@ public:
     bool hasView() const { return m_views > 0; }
     /// Says whether the list is open. Variations run only then.
     void setListed(bool isListed);
-    /// Reports that the code or the tests may have changed.
+    /// Reports that the code may have changed.
     void invalidate();
     /// Reports that the samples may have changed, but not the code.
     void reload();

@@ -4,6 +4,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/problems/problem_list.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
@@ -22,9 +23,9 @@ class DeployCheck : public QObject
 
 public:
     DeployCheck(Previews &previews, MessageBar *bar, std::vector<ChannelId> ids,
-                std::function<void()> deploy)
-        : QObject(&previews), m_previews(previews), m_bar(bar), m_ids(ids),
-          m_remaining(std::move(ids)), m_deploy(std::move(deploy)), m_runner(previews)
+                std::vector<ChannelId> replaced, std::function<void()> deploy)
+        : QObject(&previews), m_previews(previews), m_bar(bar), m_ids(std::move(ids)),
+          m_remaining(std::move(replaced)), m_deploy(std::move(deploy)), m_runner(previews)
     {
         m_patience.setSingleShot(true);
         m_patience.start(std::chrono::seconds(2));
@@ -68,32 +69,65 @@ public:
                       const Result<ChannelConfig> saved =
                           m_previews.services().channels.channelConfig(id);
                       PreviewSession &session = m_previews.session(id);
-                      if (!deployed || !saved || session.needsConsent())
+                      if (!saved || session.needsConsent())
                           return checkNextChannel();
 
                       m_saved = {*saved};
+                      if (!deployed)
+                          return giveUp(deployed.error().message);
                       m_deployed = *deployed;
+                      m_saved.replies = m_deployed.replies = session.usualReplies();
                       m_saved.calls = m_deployed.calls = session.unsavedCalls();
-                      loadSamples(session);
+                      checkSyntax(session);
                   });
     }
 
 private:
+    void giveUp(const QString &reason)
+    {
+        m_failures << tr("%1 could not be checked: %2").arg(m_saved.channel.name, reason);
+        checkNextChannel();
+    }
+
+    // A preview does not even compile a channel that needs the JVM or an External Script.
+    void checkSyntax(PreviewSession &session)
+    {
+        whenReady(this, m_previews.services().channels.checkChannel(m_saved.channel),
+                  [this, &session](const std::vector<ChannelProblem> &problems) {
+                      if (m_hasEnded)
+                          return;
+                      const auto error = std::ranges::find_if(
+                          problems, [](const ChannelProblem &one) {
+                              return one.isError() && one.kind == ProblemKind::Script;
+                          });
+                      if (error == problems.end())
+                          return loadSamples(session);
+                      addFailure({},
+                                 {{{.text = error->sentence()}},
+                                  {},
+                                  ProblemList::targetFor(session.channelId(), *error)});
+                      checkNextChannel();
+                  });
+    }
+
     void loadSamples(PreviewSession &session)
     {
-        m_runner.load(session.channelId(), session.samples().entries(),
-                      [this, &session](const std::vector<SampleEntry> &entries, const QString &) {
-                          m_samples = {
-                              std::nullopt}; // A syntax error counts even if there is no sample.
-                          for (const SampleEntry &entry : entries) {
-                              if (entry.loadError.isEmpty())
-                                  m_samples.emplace_back(entry);
-                          }
-                          // A stand-in counts only if the user has seen it run.
-                          if (!session.hasDefaultSample() || session.lastRun())
-                              m_samples.emplace_back(session.samples().shownEntry());
-                          checkSample(0);
-                      });
+        m_runner.load(
+            session.channelId(), session.samples().entries(),
+            [this, &session](const std::vector<SampleEntry> &entries, const QString &error) {
+                if (!error.isEmpty())
+                    return giveUp(error);
+                // The deploy script is tried even if there is no sample.
+                m_samples = {std::nullopt};
+                for (const SampleEntry &entry : entries) {
+                    if (entry.loadError.isEmpty())
+                        m_samples.emplace_back(entry);
+                }
+                // A stand-in counts only alone, and once it has been shown.
+                if (!session.hasDefaultSample() || (entries.empty() && session.lastRun()))
+                    m_samples.emplace_back(session.samples().shownEntry());
+                checkSample(0);
+            });
     }
 
     void checkSample(size_t at)
@@ -102,12 +136,13 @@ private:
             return checkNextChannel();
         const auto sample = m_samples[at] ? std::optional(m_samples[at]->sample) : std::nullopt;
         m_runner.run(m_saved, sample, [=, this](const SampleResult &after) {
-            if (!after.fails())
+            if (std::ranges::none_of(after.verdict, &authoring::SampleProblem::isFailure))
                 return checkSample(at + 1);
             m_runner.run(m_deployed, sample, [=, this](const SampleResult &before) {
-                if (before.fails())
+                const auto failure = authoring::newFailure(before.verdict, after.verdict);
+                if (!failure)
                     return checkSample(at + 1);
-                addFailure(m_samples[at], after);
+                addFailure(m_samples[at], {{*failure}, after.mask, after.target});
                 checkNextChannel();
             });
         });
@@ -139,12 +174,14 @@ private:
         if (m_failures.size() > maxListed)
             lines << tr("%1 channels fail in all.").arg(m_failures.size());
         // Enter takes the first link, which must therefore not deploy.
+        std::vector<MessageBar::Link> links{{tr("Cancel"), answer({})},
+                                            {tr("Deploy anyway"), answer(m_deploy)}};
+        if (m_showFirst)
+            links.insert(links.begin(), {tr("Show the failure"), answer(m_showFirst)});
         present(MessageBar::Kind::Warning,
-                tr("Not deployed yet: the new version fails where the running one does not."),
-                lines.join(u'\n'),
-                {{tr("Show the failure"), answer(m_showFirst)},
-                 {tr("Deploy anyway"), answer(m_deploy)},
-                 {tr("Cancel"), answer({})}});
+                m_showFirst ? tr("Not deployed yet, because of a new failure.")
+                            : tr("Nothing was deployed."),
+                lines.join(u'\n'), std::move(links));
         m_bar->setFocus(Qt::OtherFocusReason);
         // The question may quote a message, and would outlast turning Mask on.
         onMaskChanged(this, [this] { end(); });
@@ -189,6 +226,30 @@ private:
     std::function<void()> m_showFirst;
 };
 
+// The user can save or stop a channel while it is being checked, or while the question is open.
+std::function<void()> unlessChanged(Previews &previews, MessageBar *bar,
+                                    const std::vector<ChannelId> &ids,
+                                    const std::function<void()> &deploy)
+{
+    const auto situation = [services = previews.services(), ids] {
+        std::map<ChannelId, std::pair<int, ChannelState>> channels;
+        for (const ChannelSnapshot &channel : services.channels.snapshots()) {
+            if (std::ranges::count(ids, channel.id) > 0)
+                channels[channel.id] = {channel.revision, channel.state};
+        }
+        const ChannelScripts global = services.configuration.globalScripts();
+        return std::tuple(channels, services.configuration.codeTemplateLibraries(), global.deploy,
+                          global.preprocessing, global.postprocessing);
+    };
+    return [situation, checked = situation(), bar, deploy] {
+        if (situation() == checked)
+            return deploy();
+        bar->show(MessageBar::Kind::Warning, DeployCheck::tr("Nothing was deployed."),
+                  DeployCheck::tr(
+                      "A channel, its state or shared code has changed meanwhile. Deploy again."));
+    };
+}
+
 } // namespace
 
 void whenSamplesPass(Previews &previews, MessageBar *bar, const std::vector<ChannelId> &ids,
@@ -211,7 +272,8 @@ void whenSamplesPass(Previews &previews, MessageBar *bar, const std::vector<Chan
     }
     if (replaced.empty())
         return deploy();
-    (new DeployCheck(previews, bar, replaced, deploy))->checkNextChannel();
+    (new DeployCheck(previews, bar, ids, replaced, unlessChanged(previews, bar, ids, deploy)))
+        ->checkNextChannel();
 }
 
 } // namespace millrace::ui

@@ -77,7 +77,7 @@ QStringList strayWords(const QString &input, const QString &output)
 
 QStringList strayEscapes(const QString &input, const QString &output)
 {
-    static const QRegularExpression header(uR"(MSH(\W\^|\.1\b))"_s);
+    static const QRegularExpression header(uR"(MSH(\W\^|\.1\b)|^[A-Z][A-Z0-9]{2}\|)"_s);
     static const QRegularExpression escape(uR"(\\([FSTR]|\.br)\\)"_s);
     static const QRegularExpression twice(uR"(\\E\\([FSTR]|\.br)\\E\\)"_s);
     if (!input.contains(header) || !input.contains(escape) || input.contains(twice))

@@ -170,14 +170,53 @@ SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &r
         }
     }
 
-    if (const BlockedCall *call = decisiveCall(result)) {
-        std::erase_if(verdict, [&](const SampleProblem &problem) {
-            return !endsBeforeCall(channel, problem, *call);
-        });
-        verdict.push_back({Kind::Blocked, call->position, call->sentence()});
-    }
     std::ranges::stable_sort(verdict, {}, &SampleProblem::kind);
-    return verdict;
+    const BlockedCall *call = decisiveCall(result);
+    if (!call)
+        return verdict;
+
+    SampleVerdict certain;
+    SampleVerdict uncertain{{Kind::Blocked, call->position, call->sentence()}};
+    for (const SampleProblem &problem : verdict) {
+        const bool hasOwnCall = std::ranges::any_of(result.blocked, [&](const BlockedCall &other) {
+            return other.position.connector == problem.position.connector
+                && !isInDeployScript(other.position);
+        });
+        if (endsBeforeCall(channel, problem, *call) && problem.kind != Kind::Filtered)
+            certain.push_back(problem);
+        else if (problem.kind == Kind::Error && !hasOwnCall)
+            uncertain.push_back(problem);
+    }
+    certain.insert(certain.end(), uncertain.begin(), uncertain.end());
+    return certain;
+}
+
+std::optional<SampleProblem> newFailure(const SampleVerdict &before, const SampleVerdict &after)
+{
+    using Kind = SampleProblem::Kind;
+    for (const SampleProblem &problem : after) {
+        // The errors behind a blocked call count only if that call is not new.
+        const auto isSameCall = [&problem](const SampleProblem &old) {
+            return old.kind == Kind::Blocked
+                && old.position.connector == problem.position.connector;
+        };
+        if (problem.kind == Kind::Blocked && std::ranges::none_of(before, isSameCall))
+            break;
+
+        // An error of the source has kept the message from the destinations.
+        const auto covers = [&problem](const SampleProblem &old) {
+            if (!old.isFailure()
+                || isInDeployScript(old.position) != isInDeployScript(problem.position))
+                return false;
+            const bool isOfSource = old.position.connector == sourceMetaDataId;
+            return problem.kind == Kind::Difference
+                || (old.kind <= problem.kind
+                    && (isOfSource || old.position.connector == problem.position.connector));
+        };
+        if (problem.isFailure() && std::ranges::none_of(before, covers))
+            return problem;
+    }
+    return std::nullopt;
 }
 
 SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict)
@@ -187,15 +226,24 @@ SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict)
         std::erase_if(verdict, [](const SampleProblem &problem) { return !problem.isWarning(); });
         return verdict;
     }
-    // A new error explains the differences better than the first of them does. So does a blocked
-    // call.
-    if (!verdict.empty() && (verdict.front().isFailure() || verdict.front().kind == Kind::Blocked))
-        return verdict;
-    if (!outcome.obstacle.text.isEmpty())
-        return {{outcome.obstacle.blocked ? Kind::Blocked : Kind::Difference,
-                 {},
-                 outcome.obstacle.text}};
+    if (!outcome.obstacle.text.isEmpty()) {
+        const Kind kind = outcome.obstacle.blocked ? Kind::Blocked : Kind::Difference;
+        const bool isExplained = !verdict.empty()
+            && (verdict.front().isFailure() || verdict.front().kind == kind);
+        return isExplained ? verdict : SampleVerdict{{kind, {}, outcome.obstacle.text}};
+    }
 
+    // An error that the test does not expect explains the differences better than they do.
+    for (const SampleProblem &problem : verdict) {
+        const MetaDataId id = problem.position.connector;
+        const QString part = (id == sourceMetaDataId ? u"source"_s : u"d%1"_s.arg(id))
+            + (problem.kind == Kind::Error ? u"/status"_s : u"/fhir"_s);
+        const auto isAboutIt = [&part](const TestDifference &one) {
+            return !one.isIgnored && one.part.endsWith(part);
+        };
+        if (problem.isFailure() && std::ranges::any_of(outcome.differences, isAboutIt))
+            return {problem};
+    }
     const auto first = std::ranges::find(outcome.differences, false, &TestDifference::isIgnored);
     return {{Kind::Difference, {}, SampleVerdicts::tr("%1 is not as expected").arg(first->path())}};
 }
@@ -215,6 +263,8 @@ SampleVerdict VariationTally::add(const Hl7Variation &variation, const SampleVer
     for (SampleProblem problem : verdict) {
         const QString key = causeKey(problem);
         hasEndedEarly |= problem.kind == Kind::Blocked || problem.kind == Kind::Error;
+        if (problem.kind == Kind::Blocked)
+            break;
         if (m_original.contains(key))
             continue;
 

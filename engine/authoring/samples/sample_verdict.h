@@ -33,9 +33,13 @@ struct SampleProblem
 /// The problems of one run, the most serious first. There are none if the sample simply ran.
 using SampleVerdict = std::vector<SampleProblem>;
 
-/// Judges the preview of `channel` on one sample, or on none. What may follow from a blocked call
-/// is left out. Thread-safe.
+/// Judges the preview of `channel` on one sample, or on none. Of what may follow from a blocked
+/// call, only the errors of other connectors are listed, behind that call. Thread-safe.
 SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &result);
+
+/// Returns the first failure of a sample `after` an edit at a connector where it did not fail
+/// `before`, or failed less seriously. Thread-safe.
+std::optional<SampleProblem> newFailure(const SampleVerdict &before, const SampleVerdict &after);
 
 /// Judges a test, given the `verdict` on its input. Errors that the test expects are no problem.
 /// Thread-safe.
