@@ -4,6 +4,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/samples/output_problems.h"
 #include "engine/model/error_text.h"
+#include "engine/model/hidden_steps.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -69,10 +70,10 @@ SampleProblem problemOfWarning(const ConnectorConfig &connector, const QString &
     const auto step = std::ranges::find_if(
         steps, [&name](const ScriptElement &one) { return hasStepCalled(one.properties, name); });
     if (step != steps.end()) {
-        problem.position.location = {connector.isSource()
-                                         ? CodeContext::SourceFilterTransformer
-                                         : CodeContext::DestinationFilterTransformer,
-                                     SourceLocation::Kind::Step, int(step - steps.begin())};
+        problem.position.location = {
+            connector.isSource() ? CodeContext::SourceFilterTransformer
+                                 : CodeContext::DestinationFilterTransformer,
+            SourceLocation::Kind::Step, listedIndex(steps, size_t(step - steps.begin()))};
     }
     return problem;
 }
