@@ -548,6 +548,10 @@
         <source>Equal to %1</source>
         <translation>Gleich %1</translation>
     </message>
+    <message>
+        <source>From %1, as changed earlier</source>
+        <translation>Aus %1, wie zuvor geändert</translation>
+    </message>
 </context>
 <context>
     <name>MessageDetails</name>
@@ -15095,11 +15099,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Raw and Sent</source>
-        <translation>Raw und Sent</translation>
+        <translation>Rohdaten und Gesendet</translation>
     </message>
     <message>
         <source>Show Raw beside Sent, line by line</source>
-        <translation>Raw und Sent zeilenweise nebeneinander anzeigen</translation>
+        <translation>Rohdaten und Gesendetes zeilenweise nebeneinander anzeigen</translation>
     </message>
     <message>
         <source>Five stages</source>

@@ -29,8 +29,8 @@ double millisecondsFor(int count, Edit edit)
         millrace::authoring::compareContents(before, after, {});
         times.push_back(std::clock() - start);
     }
-    std::ranges::sort(times);
-    return 1000.0 * double(times[times.size() / 2]) / CLOCKS_PER_SEC;
+    // Other processes only ever add time.
+    return 1000.0 * double(std::ranges::min(times)) / CLOCKS_PER_SEC;
 }
 
 void report(const char *name, Edit edit)

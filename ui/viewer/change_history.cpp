@@ -93,8 +93,11 @@ const ChangeHistory::Version *ChangeHistory::versionOf(Content content,
         if (known->format.kind == format.kind && known->bytes == content.data)
             return known.get();
     }
+
+    NamedFields fields = m_replay ? NamedFields(content.data, format)
+                                  : NamedFields::forComparing(content.data, format);
     m_versions.push_back(
-        std::make_unique<const Version>(Version{content.data, format, {content.data, format}}));
+        std::make_unique<const Version>(Version{content.data, format, std::move(fields)}));
     return m_versions.back().get();
 }
 
@@ -218,8 +221,10 @@ void ChangeHistory::addTemplate(const ConnectorMessage &target)
 
     const Version *result = versionOf(sentMessage(sent->payload, target.encoded),
                                       outboundType(target.metaDataId), ContentType::Sent);
-    if (result->fields.isComparableTo(encoded)
-        && result->fields.find(encoded.all().front().range.path))
+    // Comparable XML has the same root, so it is no envelope.
+    const bool beginsAlike = encoded.kind() == TextKind::Xml
+        || result->fields.find(encoded.all().front().range.path);
+    if (result->fields.isComparableTo(encoded) && beginsAlike)
         m_stages.push_back(link(Maker::Template, target.metaDataId, &last(), result));
 }
 
@@ -342,6 +347,22 @@ std::optional<std::vector<int>> ChangeHistory::sourcesOf(int part) const
             return std::nullopt;
     }
     return sources;
+}
+
+QStringList ChangeHistory::inputsOf(int part, const PatientMask *mask) const
+{
+    const std::vector<Share> stages = sharesIn(m_stages, {PartChange::Kind::Changed, -1, part});
+    const std::vector<Share> steps = stages.empty() ? stages : stepsOf(stages.back());
+    if (steps.empty() || !steps.back().link->sources.contains(steps.back().change.after))
+        return {};
+
+    QStringList names;
+    for (const int source : steps.back().link->sources.at(steps.back().change.after)) {
+        if (source < 0)
+            return {};
+        names += shownPartName(stages.back().link->from->fields, source, mask);
+    }
+    return names;
 }
 
 ChangeAuthor ChangeHistory::step(const Share &share) const

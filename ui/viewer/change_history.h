@@ -40,6 +40,8 @@ public:
     std::vector<ChangeAuthor> authorsOf(const authoring::PartChange &change) const;
     /// Returns the parts of raw() from which a mapping row has made a value of last(), if one has.
     std::optional<std::vector<int>> sourcesOf(int part) const;
+    /// Names what that row has read in its transformer's input, which may differ from raw().
+    QStringList inputsOf(int part, const PatientMask *mask) const;
 
 private:
     /// Bridge leads from a stored version to that of the replay, or back.

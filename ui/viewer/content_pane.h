@@ -20,8 +20,8 @@ struct Conversions;
 /// with the destination address or response status in its header.
 ///
 /// Any bytes can be shown: malformed content stays viewable and binary content appears as hex.
-/// Large content is prepared in the background and cut at 1 MiB until the user asks for the rest.
-/// Missing content is replaced by the reason (see notice()); save and copy errors appear in a
+/// Large content is prepared in the background and cut at 1 MiB or less until the user asks for the
+/// rest. Missing content is replaced by the reason (see notice()); save and copy errors appear in a
 /// message bar. UI thread only.
 class ContentPane : public QFrame
 {

@@ -24,6 +24,14 @@ namespace {
 
 constexpr qsizetype initialDisplayBytes = 1 << 20;
 
+// Indented XML has many lines, which are slow to lay out. If most of a document is left out anyway,
+// a shorter start serves as well.
+qsizetype initialBytesOf(const QByteArray &content, TextKind kind)
+{
+    const bool isMostlyCut = kind == TextKind::Xml && content.size() > 3 * initialDisplayBytes;
+    return isMostlyCut ? initialDisplayBytes / 4 : initialDisplayBytes;
+}
+
 DisplayText shownText(const FoldedContent &content, const TextFormat &format, Indent indent,
                       const PatientMask *mask)
 {
@@ -248,7 +256,8 @@ void ContentViews::showText()
                          : foldBase64(m_source.content.data);
     FoldedContent shown = m_folded;
     if (!m_showAll)
-        shown.bytes = startOfText(shown.bytes, initialDisplayBytes).toByteArray();
+        shown.bytes =
+            startOfText(shown.bytes, initialBytesOf(shown.bytes, m_format.kind)).toByteArray();
     m_shown = shown.bytes.size();
     m_hitsInRemainder = 0;
     ++m_hitsGeneration; // A running search refers to the previous text.

@@ -158,6 +158,8 @@ private:
                                     : MessageChangesTr::tr("From %1").arg(
                                           shownPartNames(m_raw.fields, *sources, m_mask));
         }
+        if (const QStringList inputs = m_history.inputsOf(part, m_mask); !inputs.isEmpty())
+            return MessageChangesTr::tr("From %1, as changed earlier").arg(inputs.join(u", "_s));
         if (m_history.alignment())
             return {};
 

@@ -196,7 +196,6 @@ void MessagePanes::applyView(PaneGrid::View view)
     m_links->reopen();
     m_links->compare();
     updateHits();
-    updateTree();
 }
 
 bool MessagePanes::isInView(int number) const
@@ -276,6 +275,7 @@ void MessagePanes::revealErrors()
 void MessagePanes::connectTools()
 {
     connect(m_tools, &PaneTools::toggled, this, &MessagePanes::toolToggled);
+    connect(m_links, &PaneLinks::leveled, this, &MessagePanes::updateTree);
     onMaskChanged(this, [this] { updateMask(); });
     connect(m_path, &MessagePath::connectorChosen, this, &MessagePanes::showConnector);
     connect(m_details, &MessageDetails::maximizeRequested, this, [this] {

@@ -105,10 +105,30 @@ NamedFields NamedFields::unmasked(DisplayText text, const TextFormat &format)
     return {text, format};
 }
 
+NamedFields NamedFields::forComparing(const QByteArray &content, const TextFormat &format)
+{
+    constexpr qsizetype sampleSize = 64 << 10;
+    if (format.kind != TextKind::Xml || content.size() <= 4 * sampleSize)
+        return {content, format};
+
+    // The start tells whether the XML stands for another data type.
+    NamedFields fields(content.first(sampleSize), format, authoring::ContentExtent::Start);
+    if (fields.kind() != TextKind::Xml)
+        return {content, format};
+
+    fields.m_indexes.clear();
+    fields.m_structure = authoring::xmlStructureWithoutPaths(content);
+    if (fields.m_structure.isLines)
+        return {content, TextKind::Plain};
+    return fields;
+}
+
 PartAddress NamedFields::addressOf(int part) const
 {
     const Field &first = m_structure.fieldOf(part);
-    return {first.range.path, m_structure.partOf(first) - part};
+    const int value = m_structure.partOf(first);
+    return {m_kind == TextKind::Xml ? FieldPath{m_structure.nameOf(value)} : first.range.path,
+            value - part};
 }
 
 int NamedFields::partAt(const PartAddress &address) const

@@ -35,6 +35,10 @@ public:
     /// Likewise, but with the names and values that `text` had before masking.
     static NamedFields unmasked(DisplayText text, const TextFormat &format);
 
+    /// Like the first constructor, but much faster for large XML. Its fields may then have no
+    /// paths, which leaves only structure() and addressOf() of use.
+    static NamedFields forComparing(const QByteArray &content, const TextFormat &format);
+
     /// Returns whether equal paths mean the same in both contents.
     bool isComparableTo(const NamedFields &other) const { return m_syntax == other.m_syntax; }
     /// Returns the fields in document order.

@@ -66,6 +66,8 @@ int treePlace(const NamedFields &message, const ScriptPath &path)
     int part = root;
     for (const auto &[name, index] : path) {
         int child = childPlace(content, part, QString(name).remove(u'@'), index);
+        if (child < 0 && part == root && content.part(root).name.section(u':', -1) == name)
+            continue;
         // The path may name the type of a resource, or leave out its element.
         if (child < 0 && !name.isEmpty() && name[0].isUpper()
             && (part == root || content.part(part).name == u"resource"))

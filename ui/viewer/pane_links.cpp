@@ -118,6 +118,8 @@ void PaneLinks::compare()
                                                      : pane(RawPane)->ownText());
             pane(SentPane)->showLevelText(found.level ? found.level->back()
                                                       : pane(SentPane)->ownText());
+            if (m_isLevel || found.level)
+                Q_EMIT leveled();
             setLevel(found.level.has_value());
             m_compared = found.comparison;
             showComparison();

@@ -34,6 +34,10 @@ public:
     QString fieldText() const;
     QString statusText() const;
 
+Q_SIGNALS:
+    /// Fillers have been put into Raw and Sent, or taken out, which has changed their positions.
+    void leveled();
+
 private:
     /// What the selection leads to in one pane.
     struct Related

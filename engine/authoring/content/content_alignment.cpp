@@ -5,6 +5,8 @@
 
 #include <QHash>
 
+#include <numeric>
+
 namespace millrace::authoring {
 
 // Hashes only guide the pairing. Each name and value is compared, so no difference can be missed.
@@ -180,6 +182,11 @@ ContentAlignment::ContentAlignment(const ContentStructure &before, const Content
                                    ReplacedItems replaced)
     : m_later(before.parts.size(), -1), m_earlier(after.parts.size(), -1)
 {
+    if (&before == &after) {
+        std::iota(m_later.begin(), m_later.end(), 0);
+        m_earlier = m_later;
+        return;
+    }
     Builder(*this, before, after, replaced).compare(0, 0);
 }
 

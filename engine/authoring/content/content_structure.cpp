@@ -6,6 +6,7 @@
 #include "engine/text/json_tree.h"
 
 #include <QHash>
+#include <QStringBuilder>
 
 #include <algorithm>
 #include <cstdint>
@@ -201,7 +202,7 @@ ContentStructure lineStructure(const QByteArray &content)
 class OutlineStructurer
 {
 public:
-    enum class Syntax { Xml, Json, Rows, Edi, Ncpdp };
+    enum class Syntax { Xml, XmlWithoutPaths, Json, Rows, Edi, Ncpdp };
 
     OutlineStructurer(const QByteArray &content, const Outline &tree, Syntax syntax)
         : m_content(content), m_nodes(tree.nodes), m_syntax(syntax),
@@ -232,12 +233,17 @@ private:
         std::map<QStringView, int> counts;
         while (isNextIn(parent)) {
             const OutlineNode &node = m_nodes[++m_at];
+            if (m_syntax == Syntax::XmlWithoutPaths) {
+                addElement(node, {});
+                continue;
+            }
+
             const int number = ++counts[node.name];
             QString own = numbered(node.name, number);
             if (m_nodes[parent].isArray)
                 own = path + u'[' + QString::number(number - 1) + u']';
             else if (!path.isEmpty())
-                own = path + u'/' + own;
+                own = path % u'/' % own;
 
             if (m_syntax == Syntax::Xml)
                 addElement(node, own);
@@ -261,9 +267,9 @@ private:
             const qsizetype start = std::min(at + findAnyOf(text.sliced(at), "\"'") + 1,
                                              text.size());
             const qsizetype end = std::max(start, text.indexOf(text[start - 1], start));
-            ContentField field = namedField(path + u"/@"_s + attribute.name,
-                                            attribute.value.isEmpty() ? u"\"\""_s : attribute.value,
-                                            start, end);
+            ContentField field = namedField(
+                path.isEmpty() ? path : QString(path % u"/@" % attribute.name),
+                attribute.value.isEmpty() ? u"\"\""_s : attribute.value, start, end);
             field.range.outerStart = int(at);
             at = std::min(end + 1, text.size());
             field.range.outerEnd = int(at);
@@ -370,6 +376,27 @@ OutlineStructurer::Syntax outlineSyntaxOf(const TextFormat &format)
     return format.dataType.name == u"NCPDP" ? Ncpdp : Edi;
 }
 
+bool isUsableOutline(const Outline &tree, ContentExtent extent)
+{
+    const bool isMalformed = tree.error && extent == ContentExtent::Whole;
+    // Text outside the root element means that this is not a document.
+    return !isMalformed && !tree.isTruncated && tree.nodes.size() > 1
+        && tree.nodes.front().value.isEmpty();
+}
+
+QString derivedXmlPath(const ContentStructure &content, int index)
+{
+    const ContentPart &part = content.part(index);
+    const QString above = part.parent > 0 ? derivedXmlPath(content, part.parent) : QString();
+    if (part.isValue())
+        return part.name.isEmpty() ? above : above + u"/@"_s + part.name;
+
+    int number = 0;
+    for (int at = part.parent + 1; at <= index; at = content.part(at).next)
+        number += content.part(at).isItem() && content.part(at).kind == part.kind;
+    return (above.isEmpty() ? above : above + u'/') + numbered(part.name, number);
+}
+
 // Adds the values of one HL7 v2 field.
 void addRepetitions(StructureBuilder &builder, std::span<ContentField> values)
 {
@@ -410,17 +437,21 @@ int ContentStructure::partOf(const ContentField &field) const
     return last->firstField == index ? int(last - parts.begin()) : -1;
 }
 
-QString ContentStructure::valueOf(int index) const
+const QString &ContentStructure::valueOf(int index) const
 {
+    static const QString none;
     const bool hasText = index >= 0 && part(index).isValue()
         && part(index).role != ContentPart::Role::Markup;
-    return hasText ? fieldOf(index).value : QString();
+    return hasText ? fieldOf(index).value : none;
 }
 
 QString ContentStructure::nameOf(int index) const
 {
     const ContentField &first = fieldOf(index);
     const FieldPath &path = first.range.path;
+    const bool hasRootElement = part(1).role == ContentPart::Role::Item && !part(1).name.isEmpty();
+    if (hasRootElement && path.segment.isEmpty())
+        return derivedXmlPath(*this, index);
     if (part(index).isValue())
         return first.name();
     if (path.field == 0)
@@ -437,7 +468,7 @@ QString ContentStructure::textOf(int index, const QByteArray &content) const
 
     const ContentPart &whole = part(index);
     const bool isOneValue = whole.next == index + 2 && part(index + 1).name.isEmpty()
-        && fieldOf(index).name() == nameOf(index) && whole.role != ContentPart::Role::Segment;
+        && nameOf(index + 1) == nameOf(index) && whole.role != ContentPart::Role::Segment;
     if (whole.isValue() || isOneValue)
         return fieldOf(index).value;
     return QString::fromUtf8(content.mid(whole.start, whole.end - whole.start));
@@ -470,13 +501,21 @@ ContentStructure contentStructure(const QByteArray &content, const TextFormat &f
     if (format.kind == TextKind::Hl7)
         return segmentStructure(er7Fields(content, format), content);
 
-    const Outline tree = outline(content, format, SIZE_MAX);
-    const bool isMalformed = tree.error && extent == ContentExtent::Whole;
-    // Text outside the root element means that this is not a document.
-    if (isMalformed || tree.isTruncated || tree.nodes.size() == 1
-        || !tree.nodes.front().value.isEmpty())
+    // Half a tag would count as text of its parent.
+    const bool isCutXml = format.kind == TextKind::Xml && extent == ContentExtent::Start;
+    const Outline tree = outline(isCutXml ? content.left(content.lastIndexOf('>') + 1) : content,
+                                 format, SIZE_MAX);
+    if (!isUsableOutline(tree, extent))
         return lineStructure(content);
     return OutlineStructurer(content, tree, outlineSyntaxOf(format)).read(0);
+}
+
+ContentStructure xmlStructureWithoutPaths(const QByteArray &xml)
+{
+    const Outline tree = outline(xml, TextKind::Xml, SIZE_MAX);
+    if (!isUsableOutline(tree, ContentExtent::Whole))
+        return lineStructure(xml);
+    return OutlineStructurer(xml, tree, OutlineStructurer::Syntax::XmlWithoutPaths).read(0);
 }
 
 ContentStructure segmentStructure(std::vector<ContentField> fields, const QByteArray &content)

@@ -71,7 +71,7 @@ struct ContentStructure
     /// Returns the part for one of `fields`. A trailing empty repetition has none.
     int partOf(const ContentField &field) const;
     /// Returns the text of a value. It is empty for -1, for markup and for other parts.
-    QString valueOf(int index) const;
+    const QString &valueOf(int index) const;
     /// Returns a name such as "OBX[2]", "PID-3[2]" or "entry[0]/id".
     QString nameOf(int index) const;
     /// Returns the value of a part that has only one, or else its text in `content`.
@@ -86,6 +86,9 @@ enum class ContentExtent { Whole, Start };
 /// Returns the structure of `content`, with the fields of contentFields().
 ContentStructure contentStructure(const QByteArray &content, const TextFormat &format,
                                   ContentExtent extent = ContentExtent::Whole);
+/// Like contentStructure() for XML, but leaves the paths of the fields empty, because they take
+/// most of the time and memory. ContentStructure::nameOf() still works, but slowly.
+ContentStructure xmlStructureWithoutPaths(const QByteArray &xml);
 /// Returns the structure of `fields` of `content`, which have paths like those of HL7 v2.
 ContentStructure segmentStructure(std::vector<ContentField> fields, const QByteArray &content);
 /// Returns the structure of the delimited text that scripts see as `xml`.

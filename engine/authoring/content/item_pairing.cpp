@@ -141,19 +141,18 @@ private:
         }
     }
 
-    // Returns whether all items are settled.
+    // Returns whether all items of one list are settled, so that none can be merely similar.
     bool settle()
     {
         const auto counts = countBy([](const Item &item) { return item.label; });
-        bool areAllSettled = true;
         for (std::vector<Item> &items : m_items) {
             for (Item &item : items) {
                 const auto [before, after] = counts[item.label];
                 item.isSettled = before == after && (before == 1 || item.setId.isEmpty());
-                areAllSettled = areAllSettled && item.isSettled;
             }
         }
-        return areAllSettled;
+        return std::ranges::all_of(m_items[0], &Item::isSettled)
+            || std::ranges::all_of(m_items[1], &Item::isSettled);
     }
 
     void collectTraits()

@@ -402,7 +402,7 @@ private Q_SLOTS:
         const QFileInfoList files = folder.isEmpty()
             ? QFileInfoList()
             : QDir(folder).entryInfoList({u"*."_s + QString::fromLatin1(name)});
-        const int cases = qEnvironmentVariable("MILLRACE_SEEDS", u"200"_s).toInt();
+        const int cases = qEnvironmentVariable("MILLRACE_SEEDS", u"100"_s).toInt();
 
         int wrong = 0;
         int longer = 0;

@@ -174,6 +174,15 @@ private Q_SLOTS:
         m_panes->setMessage(sent("<a z='>' b=\"old\"><c/></a>", "<a b='new' z='>'><c/></a>"));
         click(1, u"old"_s);
         QCOMPARE(m_panes->fieldText() + marked(4), u"a/@bnew"_s);
+
+        // Large XML is compared without paths, but gives the same names.
+        const QByteArray rest =
+            QByteArray("<c>" + QByteArray("x ").repeated(100) + "</c>").repeated(1500) + "</a>";
+        m_panes->setMessage(sent("<a><b/><b u='old'/>" + rest, "<a><b/><b u='new'/>" + rest));
+        QVERIFY(waitForIdle());
+        QCOMPARE(changes(), u"a/b[2]/@u:old>new"_s);
+        m_panes->details()->changes()->chooseNext(1);
+        QCOMPARE(marked(1), u"old"_s);
     }
 
     void aLoopGivesTheExactSource()

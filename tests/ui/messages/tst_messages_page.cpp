@@ -393,8 +393,9 @@ private Q_SLOTS:
         for (const ChangedField &change : panes->details()->changes()->changes().fields)
             origins += change.origin;
         // The source has changed the name before the row reads it.
-        QCOMPARE(origins.join(u';'),
-                 u";From OBR-2;Constant;;From OBX-5;From OBX[2]-5"_s);
+        QCOMPARE(
+            origins.join(u';'),
+            u";From OBR-2;Constant;From PID-5.1, as changed earlier;From OBX-5;From OBX[2]-5"_s);
 
         const int position = int(panes->pane(4)->text()->content().text.lastIndexOf(u"5.4"));
         panes->pane(4)->text()->showRange(position, position);
