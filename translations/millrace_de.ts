@@ -15718,8 +15718,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Von Regel %1 geprüft</translation>
     </message>
     <message>
-        <source>Rule %1 now tests this</source>
-        <translation>Regel %1 prüft jetzt dies</translation>
+        <source>Named in rule %1</source>
+        <translation>In Regel %1 genannt</translation>
     </message>
     <message>
         <source>A constant of the mapping</source>

@@ -206,6 +206,52 @@ std::optional<QString> unlessEmpty(const QString &text)
     return text.isEmpty() ? std::nullopt : std::optional(text);
 }
 
+// A rule names a position, and the pairing by content does not know the rules. So two cases are
+// decided by position. Ignored values, such as counters, may be all that has made items look added
+// or moved. And after an ignored removal, another item may have slipped into the ignored position.
+void reconcileWithRules(std::vector<TestDifference> &found, const QByteArray &before,
+                        const QByteArray &after, const TextFormat &format, const IgnoreRules &rules)
+{
+    const auto isOneSided = [](const TestDifference &each) {
+        return !each.expected || !each.actual;
+    };
+    const auto isOfPairing = [](const TestDifference &each) {
+        return each.field.endsWith(u"(order)") || each.field == u"(pairing)";
+    };
+    if (std::ranges::none_of(found, isOneSided) && std::ranges::none_of(found, isOfPairing))
+        return;
+
+    const std::vector<authoring::ContentField> was = authoring::contentFields(before, format);
+    const std::vector<authoring::ContentField> is = authoring::contentFields(after, format);
+    const auto pathOf = [](const authoring::ContentField &field) { return field.range.path; };
+    const auto isIgnored = [&](const authoring::ContentField &field) {
+        return rules.matches({found.front().part, field.name(), {}, {}});
+    };
+    const auto differsOnlyInIgnored = [&](const auto &own, const auto &others) {
+        QHash<FieldPath, QString> values;
+        for (const authoring::ContentField &other : others)
+            values.insert(other.range.path, other.value);
+        return std::ranges::all_of(own, [&](const auto &field) {
+            return field.value == values.value(field.range.path) || isIgnored(field);
+        });
+    };
+    const bool passesByPosition = differsOnlyInIgnored(was, is) && differsOnlyInIgnored(is, was);
+    const bool hasSameShape = before.isValidUtf8() && after.isValidUtf8()
+        && std::ranges::equal(was, is, {}, pathOf, pathOf)
+        && !std::ranges::equal(was, is, {}, &authoring::ContentField::value,
+                               &authoring::ContentField::value);
+    const bool passesByContent = std::ranges::all_of(found, [](const TestDifference &each) {
+        return each.isIgnored || each.field == u"(pairing)";
+    });
+
+    for (TestDifference &each : found) {
+        if (passesByPosition && (hasSameShape || passesByContent) && each.field != u"(line ends)")
+            each.isIgnored = true;
+        else if (passesByContent && !passesByPosition && isOneSided(each))
+            each.isIgnored = false;
+    }
+}
+
 } // namespace
 
 TestResults resultsOf(const Message &message, const ChannelConfig &channel,
@@ -239,24 +285,29 @@ std::vector<TestDifference> compareResults(const TestResults &expected, const Te
 {
     std::vector<TestDifference> differences;
     ContentComparer contents;
+    const auto judged = [&rules](TestDifference difference) {
+        difference.isIgnored = rules.matches(difference);
+        return difference;
+    };
     for (auto was = expected.begin(); was != expected.end(); ++was) {
         const auto is = actual.find(was.key());
         if (is == actual.end()) {
-            differences.push_back({was.key(), {}, QString::fromUtf8(*was), {}});
+            differences.push_back(judged({was.key(), {}, QString::fromUtf8(*was), {}}));
         } else if (*is != *was) {
-            for (const authoring::ContentDifference &found :
-                 contents.compare(*was, *is, partFormat(was.key(), *was, channel))) {
-                differences.push_back(
-                    {was.key(), found.field, unlessEmpty(found.before), unlessEmpty(found.after)});
-            }
+            const TextFormat format = partFormat(was.key(), *was, channel);
+            std::vector<TestDifference> own;
+            for (const authoring::ContentDifference &found : contents.compare(*was, *is, format))
+                own.push_back(judged(
+                    {was.key(), found.field, unlessEmpty(found.before), unlessEmpty(found.after)}));
+            reconcileWithRules(own, *was, *is, format, rules);
+            std::ranges::move(own, std::back_inserter(differences));
         }
     }
     for (auto is = actual.begin(); is != actual.end(); ++is) {
         if (!expected.contains(is.key()))
-            differences.push_back({is.key(), {}, {}, QString::fromUtf8(*is)});
+            differences.push_back(judged({is.key(), {}, {}, QString::fromUtf8(*is)}));
     }
-    for (TestDifference &difference : differences)
-        difference.isIgnored = rules.matches(difference);
+
     // A cause comes before its effects.
     std::ranges::stable_sort(differences, {}, [](const TestDifference &difference) {
         return std::pair(!difference.part.endsWith(u"/status"),

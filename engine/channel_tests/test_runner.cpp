@@ -295,7 +295,11 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
         for (const TestDifference &difference :
              compareResults(first.results, second.recording.results, setup.channel,
                             IgnoreRules(QStringList()))) {
-            if (!difference.part.endsWith(u"/status"))
+            // The name of an added or removed item, such as "OBX", would cover all such items.
+            const bool isOfValue = difference.field.isEmpty()
+                || (difference.expected && difference.actual
+                    && !difference.field.endsWith(u"(order)") && difference.field != u"(pairing)");
+            if (isOfValue && !difference.part.endsWith(u"/status"))
                 changing += difference.path();
         }
     }

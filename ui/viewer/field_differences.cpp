@@ -105,6 +105,11 @@ std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &tex
                                                      text.isCut ? Start : Whole);
     }
 
+    if (contents[0].isLines != contents[1].isLines) {
+        for (const size_t side : {0u, 1u})
+            contents[side] = authoring::contentStructure(sources[side].bytes(), TextKind::Plain);
+    }
+
     const ContentAlignment alignment(contents[0], contents[1], authoring::ReplacedItems::ByValue);
     const bool isCut = texts[0].isCut || texts[1].isCut;
     std::array<ChangedRanges, 2> changed;

@@ -91,6 +91,16 @@ public:
         : m_history(history), m_mask(mask), m_raw(history.raw(), mask), m_last(history.last(), mask)
     {}
 
+    // Gives none if a visible copy would give away a masked source.
+    std::optional<std::vector<int>> sourcesOf(int part) const
+    {
+        std::optional<std::vector<int>> sources = m_history.sourcesOf(part);
+        if (sources && !m_last.isMasked(part)
+            && std::ranges::any_of(*sources, [this](int each) { return m_raw.isMasked(each); }))
+            sources.reset();
+        return sources;
+    }
+
     ChangedField describe(const PartChange &change)
     {
         ChangedField field{nameOf(change), m_raw.textOf(change.before), m_last.textOf(change.after),
@@ -153,12 +163,13 @@ private:
 
     QString originOf(int part)
     {
-        if (const std::optional<std::vector<int>> sources = m_history.sourcesOf(part)) {
+        if (const std::optional<std::vector<int>> sources = sourcesOf(part)) {
             return sources->empty() ? MessageChangesTr::tr("Constant")
                                     : MessageChangesTr::tr("From %1").arg(
                                           shownPartNames(m_raw.fields, *sources, m_mask));
         }
-        if (const QStringList inputs = m_history.inputsOf(part, m_mask); !inputs.isEmpty())
+        if (const QStringList inputs = m_history.inputsOf(part, m_mask);
+            !inputs.isEmpty() && !m_mask)
             return MessageChangesTr::tr("From %1, as changed earlier").arg(inputs.join(u", "_s));
         if (m_history.alignment())
             return {};
@@ -233,6 +244,7 @@ MessageChanges messageChanges(const Message &message, const ChannelConfig &chann
         changes.fields.push_back(*type);
     changes.lastConnector = history.lastConnector();
 
+    ChangeWording wording(history, mask);
     std::vector<PartChange> found;
     if (const authoring::ContentAlignment *alignment = history.alignment()) {
         found = alignment->changes();
@@ -244,7 +256,7 @@ MessageChanges messageChanges(const Message &message, const ChannelConfig &chann
             continue;
         if (!history.alignment())
             found.push_back({PartChange::Kind::Changed, -1, part});
-        if (const auto sources = replay ? history.sourcesOf(part) : std::nullopt) {
+        if (const auto sources = replay ? wording.sourcesOf(part) : std::nullopt) {
             std::vector<FieldPath> &paths = changes.mapped[result.fieldOf(part).range.path];
             for (const int each : *sources)
                 paths.push_back(history.raw().fields.structure().fieldOf(each).range.path);
@@ -253,7 +265,6 @@ MessageChanges messageChanges(const Message &message, const ChannelConfig &chann
     changes.count = changes.fields.size() + found.size();
     changes.wantsReplay = !found.empty() && source->raw->data.size() <= maxReplayedBytes;
 
-    ChangeWording wording(history, mask);
     for (const PartChange &change : found) {
         if (changes.fields.size() == MessageChanges::maxFields)
             break;

@@ -77,9 +77,12 @@ int treePlace(const NamedFields &message, const ScriptPath &path)
         if (child < 0)
             break;
 
+        if (index < 0 && content.part(child).isItem())
+            break;
+
         part = child;
         const bool isArray = message.kind() == TextKind::Json && content.part(part).number == u'[';
-        if (isArray && !name.isEmpty())
+        if (isArray && !name.isEmpty() && index >= 0)
             part = std::max(part, childPlace(content, part, {}, index));
     }
 
@@ -95,6 +98,12 @@ ScriptPath readPlacePath(QString text)
     static const QRegularExpression step(
         uR"(\[\s*['"]([^'"]*)['"]\s*\]|\[(\w+)\]|(?:\w+:+)?([\w@-]+))"_s);
     const int firstIndex = text.startsWith(u'/') ? 1 : 0;
+
+    // After a condition such as where(), only the list is known, and not the item.
+    static const QRegularExpression condition(uR"(\.(?!ofType|first|as)\w+\(|\[[?@*])"_s);
+    const qsizetype unknown = text.indexOf(condition);
+    text = text.left(unknown);
+
     ScriptPath path;
     for (const QRegularExpressionMatch &match : step.globalMatch(text.remove(noise))) {
         bool isIndex = false;
@@ -108,6 +117,8 @@ ScriptPath readPlacePath(QString text)
         if (isIndex)
             path.back().index = index;
     }
+    if (unknown >= 0 && !path.empty())
+        path.back().index = -1;
     return path;
 }
 
@@ -131,7 +142,8 @@ std::optional<RefusedPlace> placeOfErr(const NamedFields &response, const NamedF
         const int part = segmentPlace(
             message, {field.value, number(2), number(3), number(4), number(5), number(6)});
         const int location = response.partAt({at, 1});
-        if (part < 0 || location < 0)
+        const bool isAmbiguous = number(2) < 1 && segmentPlace(message, {field.value, 2}) > 0;
+        if (part < 0 || location < 0 || isAmbiguous)
             continue;
 
         QStringList reasons{value(8), response.value({u"MSA"_s, 1, 3}), value(7), value(3, 2),
@@ -270,7 +282,7 @@ std::optional<RefusedPlace> refusedPlace(const NamedFields &response, const Name
 int testedPlace(const QString &script, const NamedFields &message)
 {
     static const QRegularExpression access(
-        uR"(//[^\n]*|/\*[\s\S]*?\*/|\bmsg((?:\[[^\[\]]+\]|\.[\w@:*]++(?!\())+))"_s);
+        uR"((?://|\blogger\.)[^\n]*|/\*[\s\S]*?\*/|\bmsg((?:\[[^\[\]]+\]|\.[\w@:*]++(?!\())+))"_s);
     for (const QRegularExpressionMatch &match : access.globalMatch(script)) {
         const ScriptPath path = readPlacePath(match.captured(1));
         if (path.empty() || message.all().empty())

@@ -229,8 +229,11 @@ PanePart PaneLinks::noteFilter()
 
             const int inRaw = m_compared->counterpart({index, part}, RawPane);
             const PanePart place = inRaw < 0 ? PanePart{index, part} : PanePart{RawPane, inRaw};
-            const QString note = isSameRevision ? tr("Tested by rule %1")
-                                                : tr("Rule %1 now tests this");
+            // A script may read the field for another reason, or in each item of a list.
+            const bool isBuilt = rule.properties.child("field")
+                && m_compared->fields(index).structure().part(part).isValue();
+            const QString note = isSameRevision && isBuilt ? tr("Tested by rule %1")
+                                                           : tr("Named in rule %1");
             text(place.pane)->setNote(rangeOf(place), note.arg(location.index + 1));
             return place;
         }

@@ -12,15 +12,34 @@ namespace {
 
 namespace mapping = authoring::mapping;
 
+// Matches a date or time of ISO 8601 or HL7 v2. The groups are the local time and the zone.
+QRegularExpressionMatch matchTime(const QString &value)
+{
+    static const QRegularExpression time(
+        uR"(^(\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?|$)|\d{12,14}(?:\.\d+)?))"
+        uR"((Z|[+-]\d\d:?\d\d)?$)"_s);
+    return time.match(value);
+}
+
+QString zoneOfValue(const QString &value)
+{
+    return matchTime(value).captured(2).remove(u':').replace(u'Z', u"+0000"_s);
+}
+
 QString looseValue(QString value)
 {
-    static const QRegularExpression date(
-        uR"(^\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d)?)?(?=$|[Z.+-]))"_s);
-    if (value.size() >= 10 && value[4] == u'-') {
-        if (const QRegularExpressionMatch match = date.match(value); match.hasMatch())
-            return match.captured().removeIf([](QChar c) { return !c.isDigit(); });
+    if (value.size() >= 10 && value[0].isDigit()) {
+        if (const QRegularExpressionMatch match = matchTime(value); match.hasMatch())
+            return match.captured(1).removeIf([](QChar c) { return !c.isDigit(); });
     }
     return std::move(value).trimmed().toCaseFolded();
+}
+
+bool containsScriptRow(const mapping::Row &row)
+{
+    return row.isEnabled
+        && (std::holds_alternative<mapping::Script>(row.content)
+            || std::ranges::any_of(row.rows, containsScriptRow));
 }
 
 // A value with the path that a table has for it.
@@ -96,6 +115,7 @@ private:
     {
         mapping::Path source;
         Values values;
+        mutable std::map<const mapping::Path *, Values> found = {}; // By the path in its row.
     };
 
     bool isAt(const mapping::Path &path, const TableValue &value) const
@@ -115,7 +135,10 @@ private:
         const auto scope = std::find_if(m_scopes.rbegin(), m_scopes.rend(), [&](const Scope &each) {
             return mapping::startsWith(written, each.source);
         });
-        Values found;
+        if (scope->found.contains(&written))
+            return scope->found[&written];
+
+        Values &found = scope->found[&written];
         for (const TableValue *value : scope->values) {
             if (!path.empty() && isAt(path, *value))
                 found.push_back(value);
@@ -223,7 +246,15 @@ std::vector<int> EqualValues::find(const NamedFields &other, int part) const
         return {};
 
     const QString value = plainValue(other, other.structure().fieldOf(part));
-    const std::vector<int> loose = m_parts.value(looseValue(value));
+    std::vector<int> loose = m_parts.value(looseValue(value));
+    if (const QString zone = zoneOfValue(value); !zone.isEmpty()) {
+        std::erase_if(loose, [&](int own) {
+            const QString ownZone = zoneOfValue(
+                plainValue(m_fields, m_fields.structure().fieldOf(own)));
+            return !ownZone.isEmpty() && ownZone != zone;
+        });
+    }
+
     std::vector<int> exact;
     std::ranges::copy_if(loose, std::back_inserter(exact), [&](int own) {
         return plainValue(m_fields, m_fields.structure().fieldOf(own)) == value;
@@ -278,6 +309,9 @@ std::map<int, std::vector<int>> mappedSources(const mapping::Table &table, const
                                               const NamedFields &input, const NamedFields &output,
                                               const std::vector<int> &written)
 {
+    if (containsScriptRow(row)) // It may have overwritten anything.
+        return {};
+
     const std::vector<TableValue> results = tableValues(output, table.targetFormat(), written);
     RowReadings found(table, row, input);
     std::map<int, std::vector<int>> sources;
@@ -295,7 +329,13 @@ std::map<int, std::vector<int>> mappedSources(const mapping::Table &table, const
             }
         }
 
-        if (readings.size() != targets.size()) // An empty value creates no field.
+        // An empty value creates no field. Where something else can explain the lower count, it is
+        // unknown which readings are left.
+        const bool fillsEmpty = std::ranges::count(assignment->conversions,
+                                                   mapping::Conversion::Kind::Default,
+                                                   &mapping::Conversion::kind)
+            > 0;
+        if (readings.size() != targets.size() && !table.isInPlace && !fillsEmpty)
             std::erase(readings, RowReadings::Values());
         for (size_t at = 0; readings.size() == targets.size() && at < targets.size(); ++at) {
             if (canExplain(*assignment, readings[at], *targets[at]))

@@ -9,6 +9,7 @@
 #include <QStringBuilder>
 
 #include <algorithm>
+#include <bit>
 #include <cstdint>
 #include <map>
 #include <span>
@@ -397,6 +398,38 @@ QString derivedXmlPath(const ContentStructure &content, int index)
     return (above.isEmpty() ? above : above + u'/') + numbered(part.name, number);
 }
 
+ContentStructure decodedStructure(const QByteArray &content, const TextFormat &format,
+                                  ContentExtent extent)
+{
+    if (format.kind == TextKind::Plain)
+        return lineStructure(content);
+    if (format.kind == TextKind::Hl7)
+        return segmentStructure(er7Fields(content, format), content);
+
+    // Half a tag would count as text of its parent.
+    const bool isCutXml = format.kind == TextKind::Xml && extent == ContentExtent::Start;
+    const Outline tree = outline(isCutXml ? content.left(content.lastIndexOf('>') + 1) : content,
+                                 format, SIZE_MAX);
+    if (!isUsableOutline(tree, extent))
+        return lineStructure(content);
+    return OutlineStructurer(content, tree, outlineSyntaxOf(format)).read(0);
+}
+
+// Writes a byte that is not UTF-8 as "\xFC", because decoding makes all such bytes equal.
+QString withEscapedBytes(QByteArrayView bytes)
+{
+    QByteArray text;
+    while (!bytes.isEmpty()) {
+        const qsizetype size = std::clamp<qsizetype>(std::countl_one(uchar(bytes[0])), 1,
+                                                     bytes.size());
+        const bool isValid = bytes.first(size).isValidUtf8();
+        const QByteArray taken = bytes.first(isValid ? size : 1).toByteArray();
+        text += isValid ? taken : QByteArray("\\x" + taken.toHex().toUpper());
+        bytes = bytes.sliced(taken.size());
+    }
+    return QString::fromUtf8(text);
+}
+
 // Adds the values of one HL7 v2 field.
 void addRepetitions(StructureBuilder &builder, std::span<ContentField> values)
 {
@@ -496,18 +529,16 @@ std::vector<ContentField> contentFields(const QByteArray &content, const TextFor
 ContentStructure contentStructure(const QByteArray &content, const TextFormat &format,
                                   ContentExtent extent)
 {
-    if (format.kind == TextKind::Plain)
-        return lineStructure(content);
-    if (format.kind == TextKind::Hl7)
-        return segmentStructure(er7Fields(content, format), content);
+    ContentStructure structure = decodedStructure(content, format, extent);
+    if (content.isValidUtf8())
+        return structure;
 
-    // Half a tag would count as text of its parent.
-    const bool isCutXml = format.kind == TextKind::Xml && extent == ContentExtent::Start;
-    const Outline tree = outline(isCutXml ? content.left(content.lastIndexOf('>') + 1) : content,
-                                 format, SIZE_MAX);
-    if (!isUsableOutline(tree, extent))
-        return lineStructure(content);
-    return OutlineStructurer(content, tree, outlineSyntaxOf(format)).read(0);
+    for (ContentField &field : structure.fields) {
+        if (field.value.contains(QChar(QChar::ReplacementCharacter)))
+            field.value = withEscapedBytes(
+                QByteArrayView(content).first(field.range.end).sliced(field.range.start));
+    }
+    return structure;
 }
 
 ContentStructure xmlStructureWithoutPaths(const QByteArray &xml)

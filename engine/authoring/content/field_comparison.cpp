@@ -91,7 +91,7 @@ std::vector<ContentDifference> compareContents(const QByteArray &before, const Q
         || format.kind != textKindOf(after, format.dataType.name))
         return whole();
 
-    // Undecodable bytes all look alike as values.
+    // Undecodable bytes in names would all look alike.
     if (!before.isValidUtf8() || !after.isValidUtf8())
         format.kind = TextKind::Plain;
     ComparedContent was{before, contentStructure(before, format)};

@@ -3,6 +3,7 @@
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/channel_tests/changing_values.h"
 #include "engine/channel_tests/ignore_rules.h"
+#include "engine/channel_tests/message_results.h"
 #include "tests/support/test_main.h"
 
 #include <QDateTime>
@@ -73,7 +74,7 @@ private Q_SLOTS:
         row("lines", "RAW", "a\nb\n", "a\nc\n", "line 2:b>c");
         row("more lines", "RAW", "a", "a\nb", "line 2:>b");
         row("last line end", "RAW", "a\n", "a", ":a\n>a");
-        row("binary", "RAW", "\xff", "\xfe", ":\ufffd>\ufffd");
+        row("binary", "RAW", "\xff", "\xfe", ":\\xFF>\\xFE");
     }
 
     void findsDifferences()
@@ -112,6 +113,23 @@ private Q_SLOTS:
         const auto found = authoring::compareContents(before, after, {});
         QCOMPARE(found.size(), 1000u);
         QCOMPARE(found[500].field, u"OBX[501]"_s);
+    }
+
+    void rulesNamePositions()
+    {
+        const auto passes = [](const QString &rule, const QByteArray &before,
+                               const QByteArray &after) {
+            const QString part = u"d1/encoded"_s;
+            return std::ranges::all_of(
+                compareResults({{part, before}}, {{part, after}}, {}, IgnoreRules({rule})),
+                &TestDifference::isIgnored);
+        };
+        QVERIFY(!passes(u"line 2"_s, "a\n10:00\ndose 5", "a\ndose 50"));
+        QVERIFY(!passes(u"line 1"_s, "1\nM\xfcller", "2\nM\xf6ller"));
+        QVERIFY(passes(u"ZID[*]-2"_s, "MSH|^~\\&\rZID|A|101\rZID|A|102",
+                       "MSH|^~\\&\rZID|A|102\rZID|A|103"));
+        QVERIFY(passes(u"ZID"_s, "MSH|^~\\&\rZID|A\rZID|B", "MSH|^~\\&\rZID|B"));
+        QVERIFY(!passes(u"MSH-3"_s, "MSH|^~\\&|1\rPID|A\rPV1|B", "MSH|^~\\&|2\rPV1|B\rPID|A"));
     }
 
     void matchesRules_data()

@@ -228,6 +228,8 @@ private Q_SLOTS:
         row("PID-5", results, ack + "ERR|PID^1^5^101&Missing");
         row("PID", results, ack + "ERR||PID^1^19");
         row("PID-3.4", results, "MSH|^~\\&\rMSA|AE|1|Bad PID-3.4");
+        row("entry", bundle, outcome("Bundle.entry.where(id=2).resource.id"));
+        row("PID-1", results, ack + "ERR||OBX^^6\rERR||PID^^1");
         row("none", results, "MSH|^~\\&\rMSA|AE|1|Bad OBX-5");
         row("entry[1]/resource/valueQuantity/unit", bundle,
             outcome("Bundle.entry[1].resource/*Observation/2*/.value.ofType(Quantity).unit"));

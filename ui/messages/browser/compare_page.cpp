@@ -366,7 +366,11 @@ void ComparePage::showDifference()
 {
     const QTreeWidgetItem *item = m_differences->currentItem();
     for (size_t side = 0; item && side < m_sides.size(); ++side) {
-        const auto field = m_changed[side].byName.constFind(fullValue(item, 0));
+        QString name = fullValue(item, 0);
+        if (name.endsWith(u"(order)")) // Its value says what has moved.
+            name =
+                fullValue(item, m_differences->columnCount() - 1).section(u" at position "_s, 0, 0);
+        const auto field = m_changed[side].byName.constFind(name);
         if (field != m_changed[side].byName.constEnd())
             m_sides[side].pane->text()->showRange(field->start, field->end);
     }
