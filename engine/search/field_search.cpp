@@ -15,7 +15,7 @@ namespace {
 QRegularExpressionMatch matchFieldPath(const QString &text)
 {
     static const QRegularExpression path(
-        uR"(^(?:(?<segment>[A-Za-z][A-Za-z\d]{2})(?:\[(?<occurrence>N)\])?-(?<field>N))"
+        uR"(^(?:(?<segment>[A-Za-z](?:[A-Za-z\d]{2}|\d)|G[ES]|H[IL]|LX|S[ET])(?:\[(?<occurrence>N)\])?-(?<field>N))"
         uR"((?:\[(?<repetition>N)\])?(?:\.(?<component>N)(?:\.(?<subcomponent>N))?)?)"
         uR"(|(?<xml>/?(?:/(?:NAME|\*)(?:\[N\])?)+)(?:/@(?<attribute>NAME))?)"
         uR"(|\$(?<json>(?:\.(?:[\w@$-]+|\*)|\[(?:\d{1,9}|\*)\])+)))"_s

@@ -90,7 +90,7 @@ QStringList valuesInStage(const ColumnStage &stage, const QString &field)
     format.dataType = stage.dataType;
     format.direction = stage.direction;
     const Result<FieldSelector> selector = FieldSelector::parse(field);
-    if (selector && format.kind != TextKind::Records)
+    if (selector)
         return wholeValuesOf(*selector, stage.content,
                              outlineIn(selector->syntax(), stage.content));
 
@@ -107,8 +107,9 @@ QStringList valuesInStage(const ColumnStage &stage, const QString &field)
 
 bool isCredentialField(const QString &field)
 {
+    static const QRegularExpression security(uR"((?i)^(MSH-8|ISA-[24])(?!\d))"_s);
     static const QRegularExpression separator(uR"([/.:@]|\[\d+\])"_s);
-    return field.startsWith("MSH-8"_L1, Qt::CaseInsensitive)
+    return security.match(field).hasMatch()
         || isCredentialName(field.section(separator, -1, -1, QString::SectionSkipEmpty).toUtf8());
 }
 

@@ -141,6 +141,7 @@ def any_field_can_be_a_column(box):
     peer = Peer(box, Http, reply(200, b'{"id": "r1", "access_token": "t0p"}'))
     box.serve(box.channel("c", destination=http_sender(peer)))
     box.send_all("c", [order(1), '{"name": [{"family": "M\\u00fcller"}]}', '<a><id x="7"/></a>'])
+    box.send("c", b"ISA" + b"*0" * 15 + b"*:~\nN3*Road~\nCLM*C1*5*11:B~\nCLM*C2~")
 
     for number, field, value in (
         (1, "Patient", "Sampleson, Robin · 0123"),
@@ -152,6 +153,9 @@ def any_field_can_be_a_column(box):
         (2, "$.name.family", "Müller"),
         (2, "name[0]/family", "Müller"),
         (3, "//id/@x", "7"),
+        (4, "CLM-1", "C1 ~ C2"),
+        (4, "CLM-3.2", "B"),
+        (4, "N3-1", "Road"),
     ):
         expect((field, search(box, f"id:{number}", field)[0][0][field]), (field, value))
     expect(search(box, "orc-2.1=O1")[0][0]["ORC-2.1"], "O1")

@@ -48,6 +48,47 @@ void appendDicomText(const std::vector<DicomElement> &elements, DicomCharset &ou
     }
 }
 
+// Gives the elements of X12 the paths of HL7 v2 fields, as the Message Browser does: CLM-1.
+Outline x12FieldOutline(const QByteArray &content, size_t maxParts)
+{
+    // ISA ends with the component separator, in its 16th element, and the segment terminator.
+    const char element = content[3];
+    qsizetype last = 3;
+    for (int count = 1; count < 16 && last >= 0; ++count)
+        last = content.indexOf(element, last + 1);
+    Outline outline;
+    if (last < 0 || last + 2 >= content.size())
+        return outline;
+    const char component = content[last + 1];
+    const char terminator = content[last + 2];
+
+    QHash<QString, int> occurrences;
+    FieldRange range;
+    FieldPath &path = range.path;
+    path.field = 0;
+    for (int at = 0; at <= content.size() && !outline.isTruncated; ++at) {
+        const char c = at < content.size() ? content[at] : terminator;
+        if (c != element && c != component && c != terminator)
+            continue;
+
+        range.end = range.outerEnd = at;
+        if (path.field == 0) {
+            path.segment = QString::fromLatin1(
+                content.sliced(range.start, at - range.start).trimmed());
+            path.occurrence = ++occurrences[path.segment];
+        } else {
+            outline.fields.push_back(range);
+            outline.isTruncated = outline.fields.size() >= maxParts;
+        }
+
+        range.start = range.outerStart = at + 1;
+        path.component = c == component ? path.component + 1 : 1;
+        if (c != component)
+            path.field = c == element ? path.field + 1 : 0;
+    }
+    return outline;
+}
+
 } // namespace
 
 QByteArray searchableContent(const QByteArray &content, const QString &dataType)
@@ -72,6 +113,8 @@ Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content)
     Outline outline;
     switch (syntax) {
     case FieldSelector::Syntax::Hl7:
+        if (content.startsWith("ISA") && content.size() > 3)
+            return x12FieldOutline(content, maxParts);
         if (!isXml)
             return er7Outline(content, "\r", maxParts);
         outline.fields = hl7XmlFields(content);
