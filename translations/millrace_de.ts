@@ -9830,8 +9830,12 @@
         <translation>Die Einstellung Inhalt wurde nicht gesendet. Die Anfrage hat keinen Body oder ihre Parameter als Body. Siehe „Alle Einstellungen“ im Menü.</translation>
     </message>
     <message>
-        <source>Show %1 as column</source>
-        <translation>%1 als Spalte anzeigen</translation>
+        <source>Click a value first.</source>
+        <translation>Klicken Sie zuerst auf einen Wert.</translation>
+    </message>
+    <message>
+        <source>Show as column</source>
+        <translation>Als Spalte anzeigen</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 #include "ui/theme/tokens.h"
 #include "ui/viewer/content_header.h"
 #include "ui/viewer/content_menu.h"
+#include "ui/viewer/named_fields.h"
 #include "ui/viewer/notice_page.h"
 #include "ui/viewer/pane_panels.h"
 #include "ui/viewer/patient_mask.h"
@@ -24,6 +25,7 @@
 #include <QMetaMethod>
 #include <QPainter>
 #include <QToolButton>
+#include <QToolTip>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
@@ -325,12 +327,17 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
 {
     QMenu menu(this);
     addCopyActions(menu, text());
-    const FieldRange *field = text()->fieldAtCaret();
-    if (field && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::columnRequested))) {
-        const QString name = field->name();
-        menu.addAction(tr("Show %1 as column").arg(name), this,
-                       [this, name] { Q_EMIT columnRequested(name); })
-            ->setObjectName(u"showAsColumn"_s);
+    if (m_views->kind() != TextKind::Plain
+        && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::columnRequested))) {
+        const auto showAsColumn = [this] {
+            const NamedFields fields = NamedFields::unmasked(text()->content(), m_views->format());
+            if (const NamedFields::Field *field = fields.at(text()->textCursor().position(),
+                                                            text()->content()))
+                Q_EMIT columnRequested(field->name());
+            else
+                QToolTip::showText(QCursor::pos(), tr("Click a value first."), this);
+        };
+        menu.addAction(tr("Show as column"), this, showAsColumn)->setObjectName(u"showAsColumn"_s);
     }
     if (!m_mask && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::filterRequested)))
         addFilterTerms(menu, *text(), m_stage,

@@ -59,6 +59,7 @@ public:
 
     bool isText() const { return m_isText; }
     bool isDicom() const { return m_isDicom; }
+    const TextFormat &format() const { return m_format; }
     TextKind kind() const { return m_format.kind; }
     /// Returns the result of the check if the content is a FHIR resource.
     const std::optional<FhirCheck> &fhirCheck() const { return m_fhir; }

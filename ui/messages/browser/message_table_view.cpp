@@ -411,7 +411,14 @@ int MessageTableView::preferredWidth(int column) const
     switch (m_messages->kindOf(column)) {
     case Column::Id: return text(grouped(888888));
     case Column::Received: return text(u"00-00 00:00:00"_s);
-    case Column::MetaData: return std::max(title, text(u"MMMMMMMM"_s));
+    case Column::MetaData: {
+        // In a search of several channels, the matches often lack a column.
+        const auto number = size_t(column - m_messages->columnOf(Column::MetaData));
+        const bool isEmpty = m_messages->columnOf(Column::Channel) >= 0
+            && m_messages->rowCount() > 0
+            && m_messages->valuesOf(m_messages->metaDataColumns()[number].name).isEmpty();
+        return isEmpty ? title : std::max(title, text(u"MMMMMMMM"_s));
+    }
     case Column::Field:
         if (m_messages->fieldAt(column) == patientField)
             return text(u"Sampleson, Robin · 00012345"_s);
@@ -489,7 +496,7 @@ void MessageTableView::applyMetrics()
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
-        {Column::Field, scaled(130, this)},
+        {Column::Field, scaled(120, this)},
         {Column::Note, leastNoteWidth()},
         {Column::MetaData, scaled(24, this)},
         {Column::Field, scaled(40, this)},
