@@ -70,7 +70,7 @@ const std::vector<Module> modules = {
     {"engine/datatype/", foundation, {"QtCore"}},
     {"engine/template/", foundation, {"QtCore"}},
     {"engine/store/",
-     foundation + QStringList{"engine/db/", "engine/datatype/"},
+     foundation + QStringList{"engine/db/", "engine/datatype/", "engine/channel_xml/"},
      {"QtCore", "QtSql"}},
     {"engine/amqp/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
     {"engine/broker/", belowMessaging, {"QtCore", "QtSql"}},
@@ -121,7 +121,8 @@ const std::vector<Module> modules = {
                  "base model net channel_xml store authoring channel_tests api message_jobs"),
     engineModule("test_peer", "base model net datatype connectors/tcp"),
     engineModule("services",
-                 "base text model settings events db net channel_xml script script_database store "
+                 "authoring search base text model settings events db net channel_xml script "
+                 "script_database store "
                  "broker publisher channel preview connectors channel_tests api workspace runtime "
                  "message_jobs workspace_files oie test_peer"),
     uiModule("theme", ""),
