@@ -92,8 +92,8 @@ QByteArray MessageCsv::header() const
     for (const MetaDataColumn &column : metaData)
         titles += column.name;
     titles += fields;
-    titles += {u"Outcome"_s, u"Destinations"_s,   u"Last sent"_s, u"Delay in seconds"_s,
-               u"Errors"_s,  u"Earlier errors"_s, u"Note"_s};
+    titles += {u"Outcome"_s, u"Destinations"_s,   u"Last sent"_s,      u"Delay in seconds"_s,
+               u"Errors"_s,  u"Earlier errors"_s, u"Resolution note"_s};
     return csvRecord(titles);
 }
 

@@ -20,10 +20,10 @@ private Q_SLOTS:
         for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
             if (type.payloadKey.isEmpty())
                 continue;
-            // Each setting has its own name as its value.
+            // Each setting has its own name as its value. A file's method is not searched.
             QByteArray sent = '<' + type.propertiesClass + '>';
             for (const PropertySpec &spec : type.properties) {
-                if (!spec.key.isEmpty() && !spec.key.contains('/'))
+                if (!spec.key.isEmpty() && !spec.key.contains('/') && spec.key != "scheme")
                     sent += '<' + spec.key + ">_" + spec.key + "_</" + spec.key + '>';
             }
             sent += "</" + type.propertiesClass + '>';

@@ -154,6 +154,7 @@ private Q_SLOTS:
         const QModelIndex name = list->index(0, list->columnCount() - 1);
         QTRY_COMPARE(name.data().toString(), u"Sampleson"_s);
         QVERIFY(needed.size() < 30);
+        QCOMPARE(browser->table()->selectedMessages(), std::vector<MessageId>{205});
 
         const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
         for (const bool isMasked : {false, true}) {
@@ -174,6 +175,7 @@ private Q_SLOTS:
                 QCOMPARE(output.contains(u"Sampleson", Qt::CaseInsensitive), !isMasked);
         }
         Q_EMIT browser->table()->columnsReset();
+        QCOMPARE(browser->table()->selectedMessages(), std::vector<MessageId>{205});
     }
 
     void aReportHasOneExchangeAndNoCredentials()

@@ -549,22 +549,40 @@ void MessageBrowser::connectActions()
 void MessageBrowser::connectFieldColumns()
 {
     m_fieldColumns = new FieldColumns(m_messageService, *m_model, settingsKey("fields"), this);
-    connect(m_panes, &MessagePanes::columnRequested, m_fieldColumns, &FieldColumns::add);
-    connect(m_table, &MessageTableView::fieldColumnClosed, m_fieldColumns, &FieldColumns::remove);
-    connect(m_table, &MessageTableView::columnsReset, m_fieldColumns, &FieldColumns::reset);
+
+    // A row ceases to be selected when it gains or loses a cell. A command would then offer all
+    // messages.
+    const auto keepingSelection = [this](const std::function<void()> &change) {
+        QItemSelection rows;
+        for (const QModelIndex &row : m_table->selectionModel()->selectedRows())
+            rows.select(row, row);
+        change();
+        m_table->selectionModel()->select(
+            rows, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    };
+    const auto addColumn = [this, keepingSelection](const QString &field) {
+        keepingSelection([&] { m_fieldColumns->add(field); });
+    };
+    connect(m_panes, &MessagePanes::columnRequested, this, addColumn);
+    connect(m_table, &MessageTableView::fieldColumnClosed, this,
+            [this, keepingSelection](const QString &field) {
+                keepingSelection([&] { m_fieldColumns->remove(field); });
+            });
+    connect(m_table, &MessageTableView::columnsReset, this,
+            [this, keepingSelection] { keepingSelection([this] { m_fieldColumns->reset(); }); });
 
     QAction *add = createCommand("messages.addColumn", tr("Show a field as column…"), {}, {},
                                  tr("Show a field of each message in the list"), this);
     addAction(add);
     connect(m_table, &MessageTableView::fieldColumnRequested, add, &QAction::trigger);
-    connect(add, &QAction::triggered, this, [this] {
+    connect(add, &QAction::triggered, this, [this, addColumn] {
         const QString field =
             QInputDialog::getText(
                 this, tr("Show a field as column"),
                 tr("Field, such as ORC-2, $.subject.reference or //id/@extension:"))
                 .trimmed();
         if (!field.isEmpty())
-            m_fieldColumns->add(field);
+            addColumn(field);
     });
 }
 

@@ -417,7 +417,7 @@ int MessageTableView::preferredWidth(int column) const
         const bool isEmpty = m_messages->columnOf(Column::Channel) >= 0
             && m_messages->rowCount() > 0
             && m_messages->valuesOf(m_messages->metaDataColumns()[number].name).isEmpty();
-        return isEmpty ? title : std::max(title, text(u"MMMMMMMM"_s));
+        return isEmpty ? scaled(36, this) : std::max(title, text(u"MMMMMMMM"_s));
     }
     case Column::Field:
         if (m_messages->fieldAt(column) == patientField)
