@@ -41,6 +41,10 @@ ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRe
         if (corrects)
             return destination.lacksMessage() ? choices.results.contains(destination.result)
                                               : needsCorrection(destination);
+        // Only something that the source has routed needs the correction.
+        const bool isEdited = choices.recipients == ReprocessRequest::Recipients::Edited;
+        if (isEdited && message.hasFailedLater && hasMessage(destination))
+            return false;
         // Its sender may have chosen the destinations, and that choice has not had its effect yet.
         return message.state != MessageFacts::State::FailedAtSource
             || destination.state != DestinationState::Unwanted;

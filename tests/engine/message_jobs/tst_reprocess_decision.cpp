@@ -135,6 +135,11 @@ private Q_SLOTS:
             {failed({{1, Delivered}, {2, Failed}, {3, Routed}}), edit, "copy 2 3, repeats 3"},
             {failed({{1, Failed, MayHaveArrived}, {2, Failed}}), edit, "copy 2"},
             {{NoFailure, {{1, Delivered}}}, edit, "copy 1, repeats 1"},
+            {{.state = NoFailure,
+              .destinations = {{1, Delivered}, {2, Unwanted}},
+              .hasFailedLater = true},
+             edit,
+             "copy 2"},
 
             {{NoFailure, {{1, Delivered}, {2, Unwanted}}}, everyGroup, "delivered"},
             {{NoFailure, {{1, Delivered}, {2, Unwanted}}}, resend, "copy 1 2, repeats 1"},
