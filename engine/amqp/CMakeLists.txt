@@ -6,6 +6,7 @@ millrace_add_module(millrace_amqp
         millrace_net
         Proton::Core
     SOURCES
+        broker_list.cpp
         broker_product.cpp
         client.cpp
         drain_responder.cpp

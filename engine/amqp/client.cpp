@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/amqp/client.h"
 
+#include "engine/amqp/broker_list.h"
 #include "engine/amqp/broker_product.h"
 #include "engine/amqp/message_codec.h"
 #include "engine/amqp/transport.h"
 #include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
 
-#include <QUrl>
 #include <QUuid>
 
 #include <proton/engine.h>
@@ -710,21 +710,32 @@ Result<std::unique_ptr<Client>> openClient(const ClientOptions &options, Result<
     return std::unique_ptr<Client>(std::move(client));
 }
 
-} // namespace
-
-Result<BrokerAddress> BrokerAddress::parse(const QString &url)
+Result<std::unique_ptr<Client>> connectToAnyNode(const ClientOptions &options,
+                                                 const std::vector<SocketAddress> &nodes,
+                                                 const SharedTls &tls, const std::stop_token &stop)
 {
-    const QUrl parsed(url.trimmed(), QUrl::StrictMode);
-    const bool usesTls = parsed.scheme() == "amqps"_L1;
-    if (!parsed.isValid() || (!usesTls && parsed.scheme() != "amqp"_L1) || parsed.host().isEmpty()
-        || parsed.port() == 0 || !parsed.userInfo().isEmpty() || parsed.path().size() > 1
-        || parsed.hasQuery() || parsed.hasFragment()) {
-        return Error{ErrorCode::Invalid,
-                     u"The broker URL must have the form amqp://host:port or amqps://host:port."_s};
+    StopSignal signal;
+    const std::stop_callback wake(stop, [&signal] { signal.raise(); });
+    ErrorCode code = ErrorCode::Invalid; // It is a refusal only if all nodes refuse.
+    QStringList reasons;
+    for (const SocketAddress &node : nodes) {
+        Result<Socket> socket = Socket::connectTo(node.host, node.port, {}, 0, options.timeout,
+                                                  signal);
+        const bool namesNode = !socket || nodes.size() > 1;
+        auto client = openClient(options, std::move(socket), tls, node.host, stop);
+        if (client || client.error().code == ErrorCode::Stopped)
+            return client;
+
+        const Error &error = client.error();
+        if (error.code != ErrorCode::Invalid)
+            code = error.code;
+        reasons << (namesNode ? u"Could not connect to %1: %2"_s.arg(node.text(), error.message)
+                              : error.message);
     }
-    return BrokerAddress{
-        {parsed.host(QUrl::FullyEncoded), quint16(parsed.port(usesTls ? 5671 : 5672))}, usesTls};
+    return Error{code, reasons.join("; "_L1)};
 }
+
+} // namespace
 
 Result<std::unique_ptr<Client>> Client::connect(const ClientOptions &options,
                                                 const std::stop_token &stop)
@@ -734,25 +745,19 @@ Result<std::unique_ptr<Client>> Client::connect(const ClientOptions &options,
             return Error{ErrorCode::Io, u"The embedded broker is not available here."_s};
         return openClient(options, options.connectLocally(), {}, {}, stop);
     }
-    ASSIGN_OR_RETURN(const BrokerAddress address, BrokerAddress::parse(options.url));
-    if (options.tls && !address.usesTls) {
+    ASSIGN_OR_RETURN(const BrokerList list, BrokerList::parse(options.url));
+    if (!list.options.isEmpty())
+        return Error{ErrorCode::Invalid, u"The broker URL has an option that is not supported."_s};
+    if (options.tls && !list.usesTls) {
         return Error{ErrorCode::Invalid,
                      u"TLS is enabled, but the URL does not start with amqps://"_s};
     }
-    const Result<SharedTls> tls = address.usesTls && !options.tls
+    const Result<SharedTls> tls = list.usesTls && !options.tls
         ? TlsContext::create({}, TlsRole::Client)
         : options.tls;
     if (!tls)
         return tls.error();
-    StopSignal signal;
-    const std::stop_callback wake(stop, [&signal] { signal.raise(); });
-    const SocketAddress &peer = address.socket;
-    Result<Socket> socket = Socket::connectTo(peer.host, peer.port, {}, 0, options.timeout, signal);
-    if (!socket) {
-        return Error{socket.error().code,
-                     u"Could not connect to %1: %2"_s.arg(peer.text(), socket.error().message)};
-    }
-    return openClient(options, std::move(socket), *tls, peer.host, stop);
+    return connectToAnyNode(options, list.nodes, *tls, stop);
 }
 
 } // namespace millrace::amqp

@@ -13,27 +13,16 @@ namespace millrace::amqp {
 /// Fails with Io while it is offline. Thread-safe.
 using ConnectLocally = std::function<Result<Socket>()>;
 
-/// Where a URL points.
-struct BrokerAddress
-{
-    /// Reads "amqp://host[:port]" or "amqps://host[:port]". Fails with Invalid for anything else,
-    /// without quoting it.
-    static Result<BrokerAddress> parse(const QString &url);
-
-    SocketAddress socket;
-    bool usesTls = false;
-};
-
 struct ClientOptions
 {
-    /// "amqp://host[:port]" or "amqps://host[:port]". If empty, `connectLocally` is used.
+    /// One or more addresses; see BrokerList. If empty, `connectLocally` is used.
     QString url = {};
     ConnectLocally connectLocally = {};
     SharedTls tls = {}; ///< For amqps. If null, the system's authorities are trusted.
     QString user = {}; ///< If empty, the client is anonymous.
     QString password = {};
     QString clientId = {}; ///< The container ID. If empty, a random one is used.
-    QString virtualHost = {}; ///< The host name in the open frame. If empty, that of `url`.
+    QString virtualHost = {}; ///< The host name in the open frame. If empty, that of the node.
     /// For connecting, attaching, and for a broker that has fallen silent.
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
     qint64 maxMessageBytes = 128 << 20;
@@ -96,6 +85,7 @@ class Client
 public:
     using LinkId = qint64;
 
+    /// Connects to the first node that accepts the client. The error names the reason of each node.
     static Result<std::unique_ptr<Client>> connect(const ClientOptions &options,
                                                    const std::stop_token &stop);
     /// Waits briefly for pending settlements and closes. Durable subscriptions remain.

@@ -109,6 +109,13 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
     if (usesEmbeddedBroker(type, properties)) {
         warn("connectionFactoryClass",
              u"OIE has no embedded broker. Enter the settings of a JMS provider."_s);
+    } else if (type.propertiesClass.contains(".jms.")) {
+        const Result<JmsProvider> provider = JmsProvider::from(properties);
+        if (provider && !provider->plainListKey().isEmpty()) {
+            warn(
+                provider->plainListKey().toUtf8(),
+                u"OIE cannot use a plain list of addresses. Write failover:(amqp://a,amqp://b)."_s);
+        }
     }
     for (const PropertySpec &spec : type.properties) {
         const PropertyTree *element = properties.find(spec.key);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/publisher/catalog.h"
 
+#include "engine/amqp/broker_list.h"
 #include "engine/base/literals.h"
 #include "engine/store/configuration_store.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
-#include <QUrl>
 
 namespace millrace::publisher {
 
@@ -82,13 +82,12 @@ QString problemOf(const Connection &connection)
             && connection.trustedCertificate.isEmpty();
         return isPlain ? QString() : u"The local connection has no URL, user or certificate"_s;
     }
-    const QUrl url(connection.url, QUrl::StrictMode);
-    if (!url.isValid() || url.host().isEmpty() || url.path().size() > 1 || url.hasQuery()
-        || (url.scheme() != u"amqp" && url.scheme() != u"amqps"))
-        return u"The URL must be amqp://host[:port] or amqps://host[:port]"_s;
-    if (!url.userInfo().isEmpty())
-        return u"Enter the user and the password separately, not in the URL"_s;
-    if (!connection.trustedCertificate.isEmpty() && url.scheme() != u"amqps")
+    const auto list = amqp::BrokerList::parse(connection.url);
+    if (!list)
+        return list.error().message;
+    if (!list->options.isEmpty())
+        return u"The URL has an option that is not supported"_s;
+    if (!connection.trustedCertificate.isEmpty() && !list->usesTls)
         return u"A trusted certificate requires an amqps:// URL"_s;
     return {};
 }

@@ -172,5 +172,24 @@ def listener_keeps_text_and_times_that_qt_would_alter(box):
     expect([json.loads(text) for text in contents(box, "in")], list(cases.values()))
 
 
+@check
+def a_list_leads_past_a_node_that_is_down(box):
+    broker, down = ScriptedBroker(box, ["text"]), f"127.0.0.1:{reserve_port()}"
+    plain = f"amqp://{down}, {broker.url}"
+    failover = f"failover:({plain})?failover.maxReconnectAttempts=0"
+    box.serve(
+        box.channel("in", listener(broker, "in", **broker.settings("in", failover))),
+        box.channel("out", destination=sender(broker, "out", plain)),
+    )
+    box.wait_for("in", received=1)
+    expect(outcome(box, "out")[0], "SENT")
+    expect(box.output("validate", code=None).count("OIE cannot use a plain list"), 1)
+
+    box.json("publish-connections", "--save", "hub", "--url", failover)
+    box.json("document-types", "--save", "order", "--format", "text", "--connection", "hub")
+    box.json("publish", "--type", "order", *box.files(["document"]))
+    until(lambda: "topic://doc.order" in broker.addresses, "the publisher")
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

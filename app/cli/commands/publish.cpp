@@ -345,7 +345,7 @@ void addPublishCommands(CommandList &list)
         .example("document-types --save Order --format xml --schema order.xsd");
     list.add(Topic::Messaging, "publish-connections", publishConnections,
              "Print or change the brokers that the publisher uses")
-        .option("--url", "URL", "amqp://host[:port] or amqps://host[:port]")
+        .option("--url", "URL", "amqp[s]://host[:port], or several separated by commas")
         .option("--user", "NAME", "The user")
         .option("--password-file", "FILE", "The password")
         .option("--certificate", "ALIAS", "Trust only this entry of the certificate store")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/jms/jms_descriptor.h"
 
+#include "engine/amqp/broker_list.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_plugins.h"
@@ -22,7 +23,8 @@ std::vector<PropertySpec> jmsProviderSpecs(ConnectorMode mode)
          .kind = PropertyKind::Text,
          .defaultValue = "",
          .label = SpecText::tr("Provider URL"),
-         .help = SpecText::tr("The address of the broker, such as amqp://host:5672."),
+         .help = SpecText::tr("The address of the broker, such as amqp://host:5672. "
+                              "For a cluster, write failover:(amqp://a,amqp://b)."),
          .shownWhenKey = "useJndi",
          .shownWhenValues = {"true"}},
         {.key = "jndiInitialContextFactory",
@@ -52,7 +54,8 @@ std::vector<PropertySpec> jmsProviderSpecs(ConnectorMode mode)
          .defaultValue = "",
          .label = SpecText::tr("Connection properties"),
          .help = SpecText::tr("For another broker, set remoteURI to its address, such as "
-                              "amqp://host:5672.")},
+                              "amqp://host:5672. For a cluster, write "
+                              "failover:(amqp://a,amqp://b).")},
         {.key = "username",
          .kind = PropertyKind::Text,
          .defaultValue = "",
@@ -88,22 +91,29 @@ std::vector<PropertySpec> jmsProviderSpecs(ConnectorMode mode)
     };
 }
 
-std::optional<SocketAddress> externalBrokerOf(const PropertyTree &properties)
+std::vector<SocketAddress> brokerNodesOf(const PropertyTree &properties)
 {
     const Result<JmsProvider> provider = JmsProvider::from(properties);
     if (!provider)
-        return std::nullopt;
-    const auto address = amqp::BrokerAddress::parse(provider->options().url);
-    return address ? std::optional(address->socket) : std::nullopt;
+        return {};
+    const auto list = amqp::BrokerList::parse(provider->options().url);
+    return list ? list->nodes : std::vector<SocketAddress>();
 }
 
 std::vector<ExternalResource> jmsResources(const PropertyTree &properties)
 {
     using Kind = ExternalResource::Kind;
     std::vector<ExternalResource> resources;
-    const SocketAddress address = externalBrokerOf(properties).value_or(SocketAddress());
-    if (!JmsProvider::isEmbedded(properties))
-        resources.push_back({Kind::Connects, "destinationName", address.host, address.port});
+    std::vector<SocketAddress> nodes = brokerNodesOf(properties);
+    if (nodes.empty())
+        nodes.emplace_back();
+    if (!JmsProvider::isEmbedded(properties)) {
+        for (const SocketAddress &node : nodes)
+            resources.push_back({Kind::Connects, "destinationName", node.host, node.port});
+    }
+
+    // Two lists of the same nodes name the same subscription, whatever their order.
+    const SocketAddress address = std::ranges::min(nodes, {}, &SocketAddress::text);
     if (const Result<JmsProvider> provider = JmsProvider::from(properties); provider
         && !provider->options().clientId.isEmpty() && properties.flag("topic", false)
         && properties.flag("durableTopic", false))
@@ -121,9 +131,29 @@ Result<ActionOutcome> testJmsConnection(const ActionRequest &request,
                      jmsClientOptions(provider, request.context, connectLocally));
     options.clientId.clear(); // The deployed connector may be using it.
     options.timeout = std::chrono::seconds(10);
-    RETURN_IF_ERROR(amqp::Client::connect(options, request.stop));
-    return ActionOutcome{
-        u"Connected to %1."_s.arg(options.url.isEmpty() ? u"the embedded broker"_s : options.url)};
+    if (options.url.isEmpty()) {
+        RETURN_IF_ERROR(amqp::Client::connect(options, request.stop));
+        return ActionOutcome{u"Connected to the embedded broker."_s};
+    }
+
+    // A mistake in the second address would otherwise show only when the first node fails.
+    ASSIGN_OR_RETURN(const amqp::BrokerList list, amqp::BrokerList::parse(options.url));
+    QStringList results;
+    std::optional<ErrorCode> failure;
+    for (const QString &url : list.urls()) {
+        options.url = url;
+        const auto client = amqp::Client::connect(options, request.stop);
+        if (client) {
+            results << u"Connected to %1."_s.arg(url);
+            continue;
+        }
+        failure = client.error().code;
+        results << (list.nodes.size() > 1 ? u"%1: %2"_s.arg(url, client.error().message)
+                                          : client.error().message);
+    }
+    if (failure)
+        return Error{*failure, results.join(u'\n')};
+    return ActionOutcome{results.join(u'\n')};
 }
 
 Result<ActionOutcome> useEmbeddedBroker(const ActionRequest &request)
@@ -186,8 +216,10 @@ ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> 
 QString jmsSummary(const PropertyTree &properties)
 {
     const QString name = properties.trimmed("destinationName");
-    const auto address = externalBrokerOf(properties);
-    return address ? u"%1 on %2"_s.arg(name, address->text()) : name;
+    QStringList nodes;
+    for (const SocketAddress &node : brokerNodesOf(properties))
+        nodes << node.text();
+    return nodes.isEmpty() ? name : u"%1 on %2"_s.arg(name, nodes.join(", "_L1));
 }
 
 Result<amqp::ClientOptions> jmsClientOptions(const JmsProvider &provider,

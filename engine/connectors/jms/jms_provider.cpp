@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/jms/jms_provider.h"
 
+#include "engine/amqp/broker_list.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/model/credentials.h"
 
-#include <QUrlQuery>
+#include <QRegularExpression>
 
 namespace millrace {
 
@@ -35,9 +36,12 @@ Error misplacedCredentials(const QString &key)
                         u"must not contain credentials. Enter them as Username and Password."_s);
 }
 
-bool hasCredentials(const QString &url)
+bool hasCredentials(const QString &urls)
 {
-    return maskedUrl(url.toUtf8()) != url.toUtf8();
+    static const QRegularExpression betweenUrls(uR"([(,](?=\s*\w+://)|\)(?=\?))"_s);
+    return std::ranges::any_of(urls.split(betweenUrls), [](const QString &url) {
+        return maskedUrl(url.toUtf8()) != url.toUtf8();
+    });
 }
 
 std::vector<std::pair<QString, QString>> connectionProperties(const PropertyTree &properties)
@@ -163,11 +167,14 @@ Result<void> JmsProvider::readUrl(const QString &key, const QString &url)
     if (hasCredentials(url))
         return misplacedCredentials(key);
     m_urlKey = key;
-    m_options.url = url.section(u'?', 0, 0);
-    if (!amqp::BrokerAddress::parse(m_options.url))
-        return otherProvider(key, u"needs one URL like amqp://host:5672 or amqps://host:5671."_s);
-    const QUrlQuery query(url.section(u'?', 1));
-    for (const auto &[name, value] : query.queryItems(QUrl::FullyDecoded)) {
+    const auto list = amqp::BrokerList::parse(url);
+    if (!list)
+        return otherProvider(key, u"has no usable address. %1."_s.arg(list.error().message));
+    m_options.url = list->urls().join(u',');
+    if (list->nodes.size() > 1 && !url.startsWith("failover:"_L1))
+        m_plainListKey = key;
+
+    for (const auto &[name, value] : list->options) {
         if (!setOption(name, value))
             return settingError(key,
                                 u"has the URL option \"%1\", which is not supported."_s.arg(name));

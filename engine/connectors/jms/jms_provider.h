@@ -20,6 +20,8 @@ public:
     const amqp::ClientOptions &options() const { return m_options; }
     /// Returns the destination for a value of `destinationName`. Fails like from().
     Result<broker::DestinationName> destination(const QString &name) const;
+    /// Returns the key of a setting that lists addresses without "failover:", or an empty string.
+    const QString &plainListKey() const { return m_plainListKey; }
 
 private:
     Result<void> readJndi(const PropertyTree &properties);
@@ -29,6 +31,7 @@ private:
 
     amqp::ClientOptions m_options;
     QString m_urlKey;
+    QString m_plainListKey;
     bool m_usesJndi = false;
     bool m_isTopic = false;
 };

@@ -102,7 +102,22 @@ private Q_SLOTS:
         row("tls=on", "connectionFactoryClass is empty");
         row(qpid, "connectionProperties needs the property remoteURI");
         row(qpid + "+remoteURI=amqp://mq.test;tls=on", "connectionProperties needs an amqps");
-        row(qpid + "+remoteURI=failover:(amqp://a,amqp://b)", "connectionProperties needs one URL");
+        row(qpid + "+remoteURI=failover:(amqp://a,amqp://b)", "orders on a:5672, b:5672");
+        row(qpid + "+remoteURI=amqp://a:1, amqp://b:2", "orders on a:1, b:2");
+        row(qpid + "+remoteURI=failover:amqps://a,amqps://b;tls=on", "orders on a:5671, b:5671");
+        row(qpid
+                + "+remoteURI=failover://(amqp://a?amqp.vhost=v,amqp://b?amqp.vhost=v)"
+                  "?failover.maxReconnectAttempts=3&failover.nested.amqp.idleTimeout=9",
+            "orders on a:5672, b:5672");
+        for (const char *list :
+             {"failover:()", "failover:(amqp://a", "amqp://a,b", "amqp://a,", "amqps://a,amqp://b",
+              "amqp://a,amqp://b?amqp.vhost=v", "failover:(tcp://a,tcp://b)"})
+            row(qpid + "+remoteURI=" + list, "connectionProperties has no usable address");
+        row(qpid + "+remoteURI=failover:(amqp://a)?failover.nested.transport.trustAll=true",
+            "connectionProperties has the URL option");
+        row("jndiProviderUrl=failover:(amqp://a,amqp://u:s3cret@b)", "jndiProviderUrl must not");
+        row("jndiProviderUrl=failover:(amqp://a?b=c)?jms.password=s3cret",
+            "jndiProviderUrl must not");
         row(qpid + "+remoteURI=amqp://a?transport.trustAll=true",
             "connectionProperties has the URL option");
         row(qpid + "+remoteURI=amqp://a;+forceAsyncSend=true",
