@@ -131,17 +131,27 @@ QJsonObject queuesJson(const std::vector<QueueState> &queues,
         if (channel == channels.end())
             continue;
         const ConnectorSnapshot connector = connectorIn(*channel, queue.metaDataId);
-        rows.append(QJsonObject{{u"channel"_s, channel->name},
-                                {u"channelId"_s, channel->id},
-                                {u"metaDataId"_s, queue.metaDataId},
-                                {u"connectorName"_s, connector.name},
-                                {u"state"_s, channelStateName(connector.state)},
-                                {u"queued"_s, queue.count},
-                                {u"oldestMessageId"_s, queue.oldest},
-                                {u"oldestReceivedDate"_s, timestampToJson(queue.received)},
-                                {u"attempts"_s, queue.attempts},
-                                {u"lastError"_s, errorReason(queue.lastError)},
-                                {u"nextAttempt"_s, timestampToJson(queue.nextAttempt)}});
+        QJsonObject row{{u"channel"_s, channel->name},
+                        {u"channelId"_s, channel->id},
+                        {u"metaDataId"_s, queue.metaDataId},
+                        {u"connectorName"_s, connector.name},
+                        {u"state"_s, channelStateName(connector.state)},
+                        {u"queued"_s, queue.count},
+                        {u"oldestMessageId"_s, queue.oldest},
+                        {u"oldestReceivedDate"_s, timestampToJson(queue.received)},
+                        {u"attempts"_s, queue.attempts},
+                        {u"lastError"_s, errorReason(queue.lastError)},
+                        {u"nextAttempt"_s, timestampToJson(queue.nextAttempt)}};
+        if (queue.isHeld) {
+            row[u"held"_s] = true;
+            row[u"ifRefused"_s] = u"holds: 3 in a row were given up"_s;
+        } else if (queue.refusalsLeft > 0) {
+            row[u"refusalsLeft"_s] = queue.refusalsLeft;
+            row[u"ifRefused"_s] = u"gives up after %1 more"_s.arg(queue.refusalsLeft);
+        }
+        if (queue.longestIntervalMillis > 0)
+            row[u"longestIntervalMillis"_s] = queue.longestIntervalMillis;
+        rows.append(row);
     }
     return {{u"queues"_s, rows}};
 }

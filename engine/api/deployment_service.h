@@ -70,6 +70,10 @@ public:
     virtual QFuture<Result<void>> undeployAll() = 0;
     /// Interrupts message processing in all channels so that undeployAll() finishes promptly.
     virtual void interruptAll() = 0;
+
+    /// Lets a queue give up messages again (see QueueState::isHeld), and then acts like
+    /// retryQueue(). Can also fail with the store's error.
+    virtual QFuture<Result<void>> continueQueue(const ChannelId &id, MetaDataId destination) = 0;
 };
 
 } // namespace millrace

@@ -51,6 +51,7 @@ millrace_add_module(millrace_channel
         predecessors.cpp
         processing_scripts.cpp
         queue/destination_queue.cpp
+        queue/give_up_limit.cpp
         queue/queue_addresses.cpp
         queue/queue_buffer.cpp
         queue/source_queue.cpp

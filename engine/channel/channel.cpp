@@ -543,6 +543,14 @@ Result<void> Channel::retryQueue(MetaDataId metaDataId) const
     return {};
 }
 
+Result<void> Channel::continueQueue(MetaDataId metaDataId) const
+{
+    ASSIGN_OR_RETURN(const auto destination, destinationToSwitch(metaDataId));
+    if (destination->queue() && destination->isStarted())
+        RETURN_IF_ERROR(destination->queue()->giveUpLimit().reset(*compiled().store));
+    return retryQueue(metaDataId);
+}
+
 // The source queue stops first, so that its last messages still reach running destinations.
 void Channel::stopPipeline()
 {

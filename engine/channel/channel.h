@@ -70,6 +70,9 @@ public:
     /// Calls DestinationQueue::retryNow(). Fails like stopConnector(), and with Invalid if the
     /// destination is stopped. Thread-safe.
     Result<void> retryQueue(MetaDataId metaDataId) const;
+    /// Resets the queue's GiveUpLimit, and then acts like retryQueue(). Can also fail with the
+    /// store's error.
+    Result<void> continueQueue(MetaDataId metaDataId) const;
     /// Runs the deploy script. Fails with Script if it throws or is interrupted.
     Result<void> runDeployScript();
     /// Runs the undeploy script. A failure is logged and published as an error event.

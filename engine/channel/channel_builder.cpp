@@ -406,7 +406,8 @@ private:
         if (settings.queueEnabled) {
             components.queue = std::make_shared<DestinationQueue>(DestinationQueue::Options{
                 m_compiled.config.id, config.metaDataId, settings, threadNameSuffix,
-                [maps = sharedMaps(m_compiled)](const QString &key) { return maps.shared(key); }});
+                [maps = sharedMaps(m_compiled)](const QString &key) { return maps.shared(key); },
+                isPreview() ? RetrySettings() : RetrySettings::from(config.properties)});
         }
         return std::make_unique<Destination>(config, *type, std::move(components));
     }

@@ -2,6 +2,7 @@
 #include "engine/channel/channel_inputs.h"
 
 #include "engine/channel/compiled_channel.h"
+#include "engine/model/retry_settings.h"
 #include "engine/script/script_lookups.h"
 #include "engine/script/step_generator.h"
 
@@ -17,6 +18,11 @@ bool isSchedulingSetting(const PropertyTree &group, const PropertyTree &setting)
     constexpr QByteArrayView names[] = {
         "retryCount",  "retryIntervalMillis",      "queueEnabled",    "sendFirst",        "rotate",
         "threadCount", "threadAssignmentVariable", "queueBufferSize", "processingThreads"};
+    if (group.name == "pluginProperties") {
+        const QByteArray path = group.name + '/' + setting.name + '/';
+        return QByteArrayView(RetrySettings::giveUpKey).startsWith(path)
+            || QByteArrayView(RetrySettings::longestIntervalKey).startsWith(path);
+    }
     return group.name.endsWith("ConnectorProperties")
         && std::ranges::count(names, QByteArrayView(setting.name)) > 0;
 }

@@ -151,6 +151,7 @@ DestinationProcessor::DestinationProcessor(const CompiledChannel &compiled,
                                            const ProcessingContext &processing,
                                            PendingCommits &pending)
     : m_compiled(compiled), m_destination(destination), m_settings(destination.settings()),
+      m_retrySettings(destination.queue() ? destination.queue()->retrySettings() : RetrySettings()),
       m_message(message), m_processing(processing), m_pending(pending), m_stored(message.status),
       m_storedWarnings(message.warnings), m_storedDoubt(message.doubt, message.routes)
 {}
@@ -328,12 +329,27 @@ Result<void> DestinationProcessor::waitBeforeSending(const PropertyTree &propert
     const DestinationConnector &connector = m_destination.connector();
     if (connector.discards(properties))
         return {};
+    storeSendInProgress();
     if (!connector.onlyRoutes())
         return m_pending.waitForAll();
     RETURN_IF_ERROR(m_pending.waitUntilWritten());
     if (m_processing.trail->defersSync) // The target will not sync what it stores.
         m_pending.followOthers();
     return {};
+}
+
+// Say that the engine dies while the receiver accepts a message, and the repetition is then refused
+// as a duplicate. The message must not be given up as one that the receiver does not have. The real
+// result of the attempt replaces this one.
+void DestinationProcessor::storeSendInProgress()
+{
+    if (m_retrySettings.giveUpAfter == 0 || m_message.sendResult >= SendResult::MayHaveArrived)
+        return;
+    ConnectorMessage inProgress = m_message;
+    inProgress.sendResult = SendResult::MayHaveArrived;
+    WriteBatch batch = newBatch();
+    batch.updateSend(inProgress);
+    m_pending.submit(std::move(batch), m_processing.durability);
 }
 
 ScriptContext DestinationProcessor::newScriptContext()
@@ -435,6 +451,7 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     outgoing.isStored = m_processing.storage.enabled;
     outgoing.durability = m_processing.outputDurability;
     outgoing.trail = m_processing.trail;
+    outgoing.advise = [this](const RetryAdvice &advice) { m_advice = advice; };
     outgoing.scriptScope = [this] {
         if (m_processing.storage.storeSent)
             editRun(m_message).sendsByScript = true;
@@ -451,7 +468,8 @@ Response DestinationProcessor::send(Properties properties)
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(*properties);
-        if (!mayRepeat(response) || left <= 0)
+        const bool isLeftToQueue = hasUsedUpRefusals() || runOf(m_message).retryAfterMillis > 0;
+        if (!mayRepeat(response) || left <= 0 || isLeftToQueue)
             return response;
 
         const bool isPreview = m_compiled.execution == Execution::Preview;
@@ -527,6 +545,7 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
 // back, a refusal says nothing about the message, so a queue keeps it.
 Response DestinationProcessor::attempt(const PropertyTree &properties)
 {
+    m_advice = {};
     m_message.warnings.removeIf(
         [](const QString &each) { return each.startsWith(unsetCredentialWarning); });
     const MessageStatus failed = m_settings.queueEnabled ? MessageStatus::Queued
@@ -554,7 +573,56 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
     if (response.status == MessageStatus::Queued && response.retry == SendRetry::WithBackoff)
         explainFailure(
             response, u"The peer may have the message, so the retry interval doubles each time."_s);
+
+    const bool isOrdinaryFailure = response.status == MessageStatus::Queued
+        && response.retry == SendRetry::Allowed && m_unsetCredentials.isEmpty();
+    m_advice.refusesMessage &= isOrdinaryFailure && m_retrySettings.giveUpAfter > 0;
+    recordAdvice();
     return response;
+}
+
+void DestinationProcessor::recordAdvice()
+{
+    if (m_advice.refusesMessage && runOf(m_message).refusals < INT_MAX)
+        ++editRun(m_message).refusals;
+    const int pause = int(
+        std::min<qint64>(m_advice.retryAfter.count(), m_retrySettings.longestIntervalMillis));
+    if (pause != runOf(m_message).retryAfterMillis)
+        editRun(m_message).retryAfterMillis = pause;
+}
+
+// Only a refusal ends a message, so an outage gives up nothing, whatever came before it.
+bool DestinationProcessor::hasUsedUpRefusals() const
+{
+    return m_advice.refusesMessage && runOf(m_message).refusals >= m_retrySettings.giveUpAfter;
+}
+
+// This follows the response transformer, which may take a refusal such as 409 for a success.
+void DestinationProcessor::applyGiveUpRule(Response &response)
+{
+    if (m_retrySettings.giveUpAfter == 0)
+        return;
+
+    // The message has been sent, so a halt or its budget must not interrupt the store.
+    const Budget::Suspension suspension;
+    GiveUpLimit &limit = m_destination.queue()->giveUpLimit();
+    if (response.status == MessageStatus::Sent)
+        (void)limit.reset(*m_compiled.store); // If this fails, the queue only holds too early.
+    if (response.status != MessageStatus::Queued || !hasUsedUpRefusals()
+        || !limit.admit(m_message.messageId, *m_compiled.store))
+        return;
+
+    const int refusals = runOf(m_message).refusals;
+    response.status = MessageStatus::Error;
+    if (response.error.isEmpty())
+        response.error = response.statusMessage;
+    response.error += givenUpLeadIn
+        + (refusals == 1 ? u"1 refusal."_s : u"%1 refusals."_s.arg(refusals));
+    if (limit.isReached()) {
+        Log::warning("channel", u"Three messages in a row were given up, so the queue holds"_s,
+                     {{"channel", m_compiled.config.name},
+                      {"connector", QString::number(m_message.metaDataId)}});
+    }
 }
 
 Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
@@ -792,6 +860,7 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
         // Maps and columns keep their previous values.
         m_message.setError(ErrorKind::Processing, sendError, response.errorLocation);
     } else {
+        applyGiveUpRule(response);
         m_message.setError(ErrorKind::Processing, response.error,
                            response.error == sendError ? response.errorLocation : SourceLocation());
         m_message.responseMap.insert(responseMapKey(m_message.metaDataId), response);

@@ -76,6 +76,10 @@ private:
     Response attempt(const PropertyTree &properties);
     Response sendAndValidate(const PropertyTree &properties);
     Response validate(Response response);
+    void storeSendInProgress();
+    void recordAdvice();
+    bool hasUsedUpRefusals() const;
+    void applyGiveUpRule(Response &response);
     Processed queueUnsent();
     Processed endWithoutSend(FilterTransformer::Verdict verdict);
     Processed endUnsendable(const QString &reason);
@@ -107,6 +111,7 @@ private:
     const CompiledChannel &m_compiled;
     Destination &m_destination;
     const DestinationSettings &m_settings;
+    const RetrySettings m_retrySettings;
     ConnectorMessage &m_message;
     const ProcessingContext &m_processing;
     PendingCommits &m_pending;
@@ -121,6 +126,7 @@ private:
     bool m_isTransformed = false;
     bool m_wasSendable = false; ///< Whether the last attempt had content that may be sent.
     bool m_wasDelivered = false; ///< Whether the connector reported SENT.
+    RetryAdvice m_advice; ///< Of the last attempt.
     Routing m_routing = Routing::None; ///< Of the last attempt.
     bool m_isBuilt = false; ///< Whether the Sent content was built.
 };

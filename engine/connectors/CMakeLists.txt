@@ -13,6 +13,7 @@ millrace_add_module(millrace_connector_support
         name_pattern.cpp
         name_values.cpp
         output_names.cpp
+        retry_properties.cpp
         shared_properties.cpp
         tcp_connect.cpp
         tls_plugins.cpp

@@ -18,6 +18,7 @@
 #include "engine/connectors/javascript/javascript_writer.h"
 #include "engine/connectors/jms/jms_listener.h"
 #include "engine/connectors/jms/jms_sender.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/smtp/smtp_sender.h"
 #include "engine/connectors/tcp/tcp_listener.h"
 #include "engine/connectors/tcp/tcp_sender.h"
@@ -55,6 +56,10 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
         TcpSender::descriptor(),
         WebServiceSender::descriptor(),
     };
+    for (ConnectorType &type : types) {
+        if (type.mode == ConnectorMode::Destination)
+            addLongestIntervalSetting(type);
+    }
     return ConnectorRegistry(std::move(types), limits);
 }
 

@@ -5,6 +5,7 @@
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_plugins.h"
+#include "engine/model/retry_settings.h"
 #include "engine/settings/property_values.h"
 
 #include <algorithm>
@@ -96,6 +97,18 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
         warn("authType",
              u"OIE has neither this setting nor OAuth for mail. Choose Default, and log in with "
              "a password."_s);
+    }
+    if (DestinationSettings::from(properties).queueEnabled) {
+        const RetrySettings retries = RetrySettings::from(properties);
+        if (retries.giveUpAfter > 0) {
+            warn(RetrySettings::giveUpKey,
+                 u"OIE ignores this setting, and retries a refused message forever. Set the status "
+                 "to ERROR in a response transformer."_s);
+        }
+        if (retries.longestIntervalMillis > 0) {
+            warn(RetrySettings::longestIntervalKey,
+                 u"OIE ignores this setting, and always waits for the retry interval."_s);
+        }
     }
     if (properties.flag(streamingKey, false))
         warn(streamingKey, u"OIE has no streamed attachments. Turn this setting off."_s);

@@ -18,7 +18,7 @@ struct OptionalElement
 {
     QByteArray path;
     QByteArray whenKey; ///< May lie inside the element.
-    std::vector<QByteArray> whenValues;
+    std::vector<QByteArray> whenValues; ///< If empty, any value but the setting's default.
     std::vector<std::pair<QByteArray, QByteArray>> attributes = {};
 };
 

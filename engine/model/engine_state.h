@@ -23,6 +23,10 @@ struct QueueState
     int attempts = 0; ///< How often the destination has tried to send `oldest`.
     QString lastError = {}; ///< Why the last of those attempts failed. May quote the message.
     Timestamp nextAttempt = 0; ///< Zero unless the queue is waiting for its retry interval.
+    /// How many more refusals make the queue give up `oldest`. Zero if it will not do that.
+    int refusalsLeft = 0;
+    bool isHeld = false; ///< It has given up three messages in a row, and so gives up no more.
+    int longestIntervalMillis = 0; ///< See RetrySettings.
 };
 
 /// The memory that large messages take from their arrival at a listener until they are answered.

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/event.h"
 #include "engine/model/oie_error.h"
+#include "engine/model/retry_settings.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>
@@ -90,8 +91,9 @@ QString withReasonInBody(const QString &line, const QString &error)
 {
     static const QRegularExpression bareStatus(
         uR"(^Received error response from HTTP server: [^:]*$)"_s);
-    const QString reason = line.contains(bareStatus) ? reasonInBody(error.section(u'\n', 2))
-                                                     : QString();
+    if (!line.contains(bareStatus))
+        return line;
+    const QString reason = reasonInBody(error.section(givenUpLeadIn, 0, 0).section(u'\n', 2));
     return reason.isEmpty() || line.endsWith(reason) ? line : line + ": "_L1 + reason;
 }
 

@@ -37,7 +37,8 @@ auto storedMembers(RunRecord &run)
                     run.sharedInputs, run.sourceInputs, run.destinationInputs, run.sourceResponses,
                     run.skipped, run.stale, run.inexactMaps, run.hasInexactMapsAtSend,
                     run.sendsByScript, run.beforeSend, run.addedAttachments,
-                    run.replacedAttachments, run.inexactKeys, run.handedOn);
+                    run.replacedAttachments, run.inexactKeys, run.handedOn, run.refusals,
+                    run.retryAfterMillis);
 }
 
 template<typename T>

@@ -101,6 +101,11 @@ struct RunRecord
     /// scripts if a skipped destination refers to them.
     QStringList replacedAttachments = {};
 
+    // What the receiver has told a queue that has RetrySettings.
+
+    int refusals = 0; ///< The attempts that count toward RetrySettings::giveUpAfter.
+    int retryAfterMillis = 0; ///< The pause that the last response has asked for.
+
     /// Returns whether the record matters even if its connector succeeds. For the others, see
     /// WriteBatch::storeRun().
     bool isAlwaysStored() const;

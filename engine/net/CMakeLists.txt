@@ -27,6 +27,7 @@ millrace_add_module(millrace_net
         mime.cpp
         oauth_tokens.cpp
         openssl_objects.cpp
+        retry_after.cpp
         revocation.cpp
         smtp.cpp
         socket.cpp

@@ -53,9 +53,10 @@ public:
                 m_transfer.setText(CURLOPT_XOAUTH2_BEARER, login.token);
             m_transfer.setText(CURLOPT_LOGIN_OPTIONS,
                                "AUTH=" + login.mechanisms.join(QByteArray(";AUTH=")));
-            m_transfer.set(CURLOPT_PREREQFUNCTION, &requireLogin);
-            m_transfer.set(CURLOPT_PREREQDATA, this);
+            m_needsLogin = true;
         }
+        m_transfer.set(CURLOPT_PREREQFUNCTION, &onReady);
+        m_transfer.set(CURLOPT_PREREQDATA, this);
         if (!server.localAddress.host.isEmpty())
             m_transfer.setText(CURLOPT_INTERFACE, "host!" + server.localAddress.host.toUtf8());
         m_transfer.set(CURLOPT_LOCALPORT, long(server.localAddress.port));
@@ -78,6 +79,7 @@ public:
     Result<void> send(const ComposedMail &mail, const Cancellation &cancellation)
     {
         m_unsent = mail.text;
+        m_recipients = mail.recipients.size();
         m_transfer.setText(CURLOPT_MAIL_FROM, mail.sender);
         m_transfer.setList(CURLOPT_MAIL_RCPT, mail.recipients);
         m_transfer.set(CURLOPT_UPLOAD, 1L);
@@ -87,7 +89,7 @@ public:
     }
 
     // Returns how far a send() has come that has failed.
-    SendResult failure() const { return m_failure; }
+    MailFailure failure() const { return {m_failure, m_isRefusedForGood}; }
 
     // Returns whether the server has refused the login, or offers none of its mechanisms.
     bool isLoginDenied() const { return m_transfer.code() == CURLE_LOGIN_DENIED; }
@@ -133,11 +135,13 @@ private:
                      u"%1 (the server replied: %2)"_s.arg(done.error().message, m_refusal)};
     }
 
-    // libcurl continues without a login if the server offers none.
-    static int requireLogin(void *self, char *, char *, int, int)
+    // Called before the first command of the mail. libcurl gets here without a login if the server
+    // offers none.
+    static int onReady(void *self, char *, char *, int, int)
     {
         auto &dialog = *static_cast<SmtpDialog *>(self);
-        dialog.m_isLoginMissing = !dialog.m_hasLoggedIn;
+        dialog.m_answeredCommands = 0;
+        dialog.m_isLoginMissing = dialog.m_needsLogin && !dialog.m_hasLoggedIn;
         return dialog.m_isLoginMissing ? CURL_PREREQFUNC_ABORT : CURL_PREREQFUNC_OK;
     }
 
@@ -164,6 +168,7 @@ private:
                 dialog.m_offeredMechanisms = reply.sliced(9).toByteArray().simplified().split(' ');
             if (reply.startsWith("334"))
                 dialog.m_challenge = QByteArray::fromBase64(reply.sliced(3).toByteArray());
+            dialog.noteRefusalForGood(reply);
             const bool isRefusal = reply.startsWith('4') || reply.startsWith('5');
             // Once the content is under way, only the reply to it can say that it was refused.
             if (reply.startsWith("354"))
@@ -177,6 +182,24 @@ private:
                 dialog.m_refusal = QString::fromUtf8(line, qsizetype(size)).left(200).simplified();
         });
         return isRead ? size : 0;
+    }
+
+    // The commands of a mail are MAIL, one RCPT for each recipient, DATA and the content.
+    void noteRefusalForGood(QByteArrayView line)
+    {
+        const bool endsReply = line.size() > 3 && line[3] != '-';
+        if (!m_answeredCommands || !endsReply)
+            return;
+
+        const qsizetype command = (*m_answeredCommands)++;
+        if (!line.startsWith('4') && !line.startsWith('5'))
+            return;
+        const bool isAboutMail = (command >= 1 && command <= m_recipients)
+            || command == m_recipients + 2;
+        // 501 is for a malformed address. The other codes below 550 concern the session, such as
+        // 530 for a missing login.
+        m_isRefusedForGood = isAboutMail && (line.startsWith("55") || line.startsWith("501"));
+        m_answeredCommands.reset(); // Only QUIT follows.
     }
 
     static size_t onRead(char *buffer, size_t size, size_t count, void *self)
@@ -195,6 +218,10 @@ private:
     QString m_refusal;
     std::optional<QByteArray> m_challenge; // The last one of the login, decoded.
     QByteArrayList m_offeredMechanisms;
+    qsizetype m_recipients = 0;
+    std::optional<qsizetype> m_answeredCommands; // Set while the commands of the mail are sent.
+    bool m_isRefusedForGood = false;
+    bool m_needsLogin = false;
     bool m_hasLoggedIn = false;
     bool m_isLoginMissing = false;
     bool m_awaitsVerdict = false; // The next reply answers the content.
@@ -303,10 +330,10 @@ Result<SmtpServer> SmtpServer::from(const Settings &settings)
 }
 
 Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
-                            const Cancellation &cancellation, SendResult *failure)
+                            const Cancellation &cancellation, MailFailure *failure)
 {
     if (failure)
-        *failure = SendResult::NotSent;
+        *failure = {};
     ASSIGN_OR_RETURN(const ComposedMail composed, composeMail(mail, QDateTime::currentDateTime()));
     RETURN_IF_ERROR(runLoggedIn(server, cancellation, [&](SmtpDialog &dialog) {
         const Result<void> sent = dialog.send(composed, cancellation);

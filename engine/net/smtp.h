@@ -46,13 +46,22 @@ struct SmtpServer
     std::chrono::milliseconds timeout{60000};
 };
 
+/// How far a mail has come that was not sent.
+struct MailFailure
+{
+    SendResult result = SendResult::NotSent;
+    /// The server has refused a recipient or the content permanently. A refusal of the connection,
+    /// the login or the sender does not count.
+    bool isRefusedForGood = false;
+};
+
 /// Sends `mail`, waits for the server to accept it, and returns its Message-ID. If the server
 /// refuses one recipient, nobody gets the mail. A refused password is tried with the server's other
 /// mechanisms, and a refused token is renewed once. Fails with Invalid (see composeMail()), Io,
 /// Timeout or Stopped, and then says in `failure` whether the server may have the mail. Can be
 /// called from any thread.
 Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
-                            const Cancellation &cancellation, SendResult *failure = nullptr);
+                            const Cancellation &cancellation, MailFailure *failure = nullptr);
 
 /// Connects and logs in like sendMail(), but sends no mail.
 Result<void> checkSmtpServer(const SmtpServer &server, const Cancellation &cancellation);

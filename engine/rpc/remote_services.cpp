@@ -231,6 +231,10 @@ public:
     {
         return call(__func__, id, destination);
     }
+    QFuture<Result<void>> continueQueue(const ChannelId &id, MetaDataId destination) override
+    {
+        return call(__func__, id, destination);
+    }
     QFuture<std::vector<ChannelFailure>> deployAtStartup(
         const std::vector<std::vector<ChannelId>> &groups) override
     {

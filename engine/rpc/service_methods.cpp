@@ -215,6 +215,7 @@ Methods serviceMethods(const EngineServices &services)
     deployment.add("startConnector", &DeploymentService::startConnector, Status);
     deployment.add("stopConnector", &DeploymentService::stopConnector, Status);
     deployment.add("retryQueue", &DeploymentService::retryQueue, Status);
+    deployment.add("continueQueue", &DeploymentService::continueQueue, Status);
     deployment.add("deployAtStartup", &DeploymentService::deployAtStartup, Status);
     deployment.add("deployAll", &DeploymentService::deployAll, Status);
     deployment.addWithOptionalList("redeployAll", &DeploymentService::redeployAll, Status);

@@ -487,8 +487,8 @@ STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(AttentionItem, kind, channelId, metaDataId, store, name, connectorName, reason, since, until,
        recovered, isUnreachable, waiting, failed, affected, limitMinutes);
 STRUCT(Attention, work, items);
-STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError,
-       nextAttempt);
+STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError, nextAttempt,
+       refusalsLeft, isHeld, longestIntervalMillis);
 STRUCT(InFlightState, limitBytes, usedBytes, waiting, refused);
 STRUCT(ChannelTiming, channelId, metaDataId, stage, element, count, totalNanoseconds,
        longestNanoseconds);

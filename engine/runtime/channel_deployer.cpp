@@ -502,6 +502,14 @@ Result<void> ChannelDeployer::retryQueue(const ChannelId &id, MetaDataId destina
     return config ? notDeployed(config->name) : noSuchChannel(id);
 }
 
+Result<void> ChannelDeployer::continueQueue(const ChannelId &id, MetaDataId destination) const
+{
+    if (const auto channel = m_deployments.channel(id))
+        return channel->continueQueue(destination);
+    const auto config = m_repository.find(id);
+    return config ? notDeployed(config->name) : noSuchChannel(id);
+}
+
 void ChannelDeployer::interruptAll()
 {
     interrupt(m_repository.ids());

@@ -93,6 +93,8 @@ public:
     void interruptAll();
     /// Implements DeploymentService::retryQueue(), without waiting for the channel's tasks.
     Result<void> retryQueue(const ChannelId &id, MetaDataId destination) const;
+    /// Implements DeploymentService::continueQueue(), without waiting for the channel's tasks.
+    Result<void> continueQueue(const ChannelId &id, MetaDataId destination) const;
 
     /// Records and returns the error for a task that is skipped because the channel `cause` failed.
     Error skip(const ChannelId &id, Task task, const ChannelId &cause);

@@ -89,6 +89,15 @@ QFuture<Result<void>> LocalDeploymentService::retryQueue(const ChannelId &id,
         [this, id, destination] { return m_deployer.retryQueue(id, destination); });
 }
 
+QFuture<Result<void>> LocalDeploymentService::continueQueue(const ChannelId &id,
+                                                            MetaDataId destination)
+{
+    return m_runner.runAudited(
+        {u"Continue queue"_s,
+         {{u"channelId"_s, id}, {u"connector"_s, QString::number(destination)}}},
+        [this, id, destination] { return m_deployer.continueQueue(id, destination); });
+}
+
 QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAtStartup(
     const std::vector<std::vector<ChannelId>> &groups)
 {

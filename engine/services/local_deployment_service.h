@@ -38,6 +38,7 @@ public:
     QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) override;
     QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) override;
     QFuture<Result<void>> retryQueue(const ChannelId &id, MetaDataId destination) override;
+    QFuture<Result<void>> continueQueue(const ChannelId &id, MetaDataId destination) override;
     QFuture<std::vector<ChannelFailure>> deployAtStartup(
         const std::vector<std::vector<ChannelId>> &groups) override;
     QFuture<std::vector<ChannelFailure>> deployAll() override;

@@ -6,6 +6,7 @@
 #include "engine/message_jobs/message_audit.h"
 #include "engine/message_jobs/message_tracer.h"
 #include "engine/model/error_text.h"
+#include "engine/model/run_record.h"
 #include "engine/net/in_flight_budget.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/connection_log.h"
@@ -60,7 +61,9 @@ Result<std::vector<QueueState>> readQueues(MessageReader &reader, const Undelive
             return Error{
                 head.error().code,
                 u"The queue \"%1\" can't be read. %2"_s.arg(item.name, head.error().message)};
+        int refusals = 0;
         if (head && !head->empty()) {
+            refusals = runOf(head->front()).refusals;
             queue.oldest = head->front().messageId;
             queue.received = head->front().receivedDate;
             if (!isSource) {
@@ -68,7 +71,7 @@ Result<std::vector<QueueState>> readQueues(MessageReader &reader, const Undelive
                 queue.lastError = reasonForRetry(head->front());
             }
         }
-        queue.nextAttempt = status.nextAttempt(item.channelId, item.metaDataId);
+        status.addNextSteps(queue, refusals);
         queues.push_back(queue);
     }
     return queues;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/settings/property_values.h"
 
+#include "engine/model/retry_settings.h"
 #include "engine/settings/setting_schema.h"
 
 #include <QRegularExpression>
@@ -39,6 +40,15 @@ bool conditionHolds(const ConnectorTypeInfo &type, const PropertyTree &propertie
     dependent.shownWhenKey = key;
     dependent.shownWhenValues = values;
     return isShown(dependent, type.properties, properties);
+}
+
+bool isElementWanted(const ConnectorTypeInfo &type, const OptionalElement &element,
+                     const PropertyTree &properties)
+{
+    if (!element.whenValues.empty())
+        return conditionHolds(type, properties, element.whenKey, element.whenValues);
+    const PropertySpec *spec = specByKey(type, element.whenKey);
+    return spec && propertyValue(*spec, properties).trimmed() != spec->defaultValue;
 }
 
 // Elements that share a path are told apart by the conditions of their settings.
@@ -147,6 +157,9 @@ bool resolvesAtStart(const PropertySpec &spec)
         if (spec.key.startsWith(parent))
             return false;
     }
+    // The queue reads these, and not the connector.
+    if (spec.key == RetrySettings::giveUpKey || spec.key == RetrySettings::longestIntervalKey)
+        return false;
     switch (spec.kind) {
     case PropertyKind::Text:
     case PropertyKind::Number:
@@ -209,8 +222,7 @@ void updateOptionalElements(const ConnectorTypeInfo &type, PropertyTree &propert
             continue;
         const auto active = std::ranges::find_if(
             type.optionalElements, [&](const OptionalElement &each) {
-                return each.path == element.path
-                    && conditionHolds(type, properties, each.whenKey, each.whenValues);
+                return each.path == element.path && isElementWanted(type, each, properties);
             });
         if (active != type.optionalElements.end()) {
             completeOptionalElement(type, *active, properties);

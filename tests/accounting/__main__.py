@@ -18,6 +18,7 @@ from postgres_server import Server, programs
 
 from .generator import Generator
 from .model import Rule
+from .queue_trial import QueueTrial, QueueWorkspace, queue_scenario
 from .repair_scenario import RepairWorkspace, repair_scenario
 from .repair_trial import RepairTrial
 from .trial import Trial
@@ -43,6 +44,9 @@ def parse_options():
     )
     parser.add_argument(
         "--repairs", action="store_true", help="play operators who repair, instead of faults"
+    )
+    parser.add_argument(
+        "--queues", action="store_true", help="play a queue that gives up and backs off"
     )
     parser.add_argument(
         "--postgres",
@@ -81,6 +85,8 @@ def postgres_server():
 
 
 def scenario_of(options, seed):
+    if options.queues:
+        return queue_scenario(seed, options.only_postgres)
     return (
         repair_scenario(seed, options.only_postgres)
         if options.repairs
@@ -88,11 +94,19 @@ def scenario_of(options, seed):
     )
 
 
+def trial_of(options, seed):
+    scenario = scenario_of(options, seed)
+    if options.queues:
+        return QueueTrial(QueueWorkspace(scenario, options), seed)
+    if options.repairs:
+        return RepairTrial(RepairWorkspace(scenario, options), seed)
+    return Trial(Workspace(scenario, options))
+
+
 def run_seed(options, seed):
     """Returns the findings."""
-    kind = RepairWorkspace if options.repairs else Workspace
-    with kind(scenario_of(options, seed), options) as workspace:
-        trial = RepairTrial(workspace, seed) if options.repairs else Trial(workspace)
+    trial = trial_of(options, seed)
+    with trial.workspace as workspace:
         try:
             trial.run()
         except (AssertionError, OSError, RuntimeError, subprocess.SubprocessError) as error:

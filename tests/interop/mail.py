@@ -25,7 +25,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from certificates import Authority, tls_plugin
 from driver import reserve_port
-from harness import QUEUED, check, expect, main, until
+from harness import QUEUED, check, expect, main, plugins, until
 
 PASSWORD = "marked-s3cret"
 SECRET = "marked-a+b&c= ü"
@@ -471,6 +471,57 @@ def alerts_and_scripts_use_the_server_of_a_backup(box):
     box.output("settings", "--set", f"smtpPassword={PASSWORD}2")
     until(lambda: "smtpPassword" in box.output("events"), "the event")
     assert PASSWORD not in box.output("settings") + box.output("events")
+
+
+class RefusingServer(Server):
+    """Answers the command `stage` with `reply`, and counts that."""
+
+    stage, reply, refusals = None, None, 0
+
+    def answer(self, stage):
+        self.refusals += stage == self.stage
+        return self.reply if stage == self.stage else "250-Fine\r\n250 OK"
+
+    async def handle_MAIL(self, server, session, envelope, address, options):
+        envelope.mail_from = address
+        return self.answer("MAIL")
+
+    async def handle_RCPT(self, server, session, envelope, address, options):
+        envelope.rcpt_tos.append(address)
+        return self.answer(address)
+
+    async def handle_DATA(self, server, session, envelope):
+        return self.answer("DATA")
+
+
+@check
+def only_permanent_refusals_of_the_mail_are_given_up(box):
+    server = RefusingServer(box)
+    settings = QUEUED | {"retryIntervalMillis": 5} | plugins(GiveUp={"refusals": 2})
+    box.serve(sender(box, "out", server, to="a@a.test, b@a.test", **settings, **LOGIN))
+    faults = (
+        ("MAIL", "550 No"),
+        ("a@a.test", "450 Later"),
+        ("a@a.test", "530 Log in"),
+        ("DATA", "451 Later"),
+    )
+    for count, (server.stage, server.reply) in enumerate(faults, 1):
+        server.refusals = 0
+        box.send("out", b"text")
+        until(lambda: server.refusals > 3, server.reply)
+        server.stage = None
+        box.wait_for("out", sent=count, error=0)
+
+    refusals = (
+        ("a@a.test", "550 Unknown"),
+        ("b@a.test", "550-Who\r\n550 is that"),
+        ("DATA", "552 Too large"),
+    )
+    for count, (server.stage, server.reply) in enumerate(refusals, 1):
+        server.refusals = 0
+        box.send("out", b"text")
+        box.wait_for("out", error=count)
+        expect(server.refusals, 2)
 
 
 if __name__ == "__main__":

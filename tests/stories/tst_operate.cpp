@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Operates channels with the Alerts, Events, trace and test pages, the Queues pane and Halt.
 #include "engine/authoring/alerts.h"
+#include "engine/model/error_text.h"
+#include "engine/model/retry_settings.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/http_peer.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
@@ -279,6 +282,49 @@ private Q_SLOTS:
         setMasking(Masking::Off);
         QTRY_VERIFY_WITH_TIMEOUT(cell(u"Last error"_s).contains(u"Archive"_s), pollTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(views(), size_t(1), pollTimeoutMs);
+    }
+
+    void continuesAHeldQueue()
+    {
+        const HttpPeer peer(HttpPeer::always(
+            HttpPeer::reply("422 Unprocessable", {}, R"({"message": "No such ward"})")));
+        PropertyTree document = RelayChannel{.name = "Lab", .queues = true}.config().document;
+        PropertyTree &connector = *document.find("destinationConnectors/connector");
+        connector.set("transportName", "HTTP Sender");
+        PropertyTree &settings = *connector.child("properties");
+        settings.attributes = {
+            {"class", "com.mirth.connect.connectors.http.HttpDispatcherProperties"}};
+        settings.children = {*settings.child("destinationConnectorProperties")};
+        settings.set("host", peer.url());
+        settings.set(RetrySettings::giveUpKey, "2");
+        settings.set(RetrySettings::longestIntervalKey, "14400000");
+        QVERIFY(await(engine().channels().saveChannel(authoring::readChannel(document).value(),
+                                                      Unconditional())));
+        QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, u"Lab"_s)));
+        for (int number = 0; number < 5; ++number)
+            send(u"Lab"_s);
+
+        open(u"tools.queues"_s);
+        const auto says = [this](const QString &text) {
+            return SimulatedUser::expect(text, [&] {
+                const auto *outlook = qobject_cast<MessageBar *>(m_user->find("queueOutlook"));
+                return outlook && outlook->text().contains(text);
+            });
+        };
+        for (int id = 1; id <= 3; ++id) {
+            QVERIFY(says(u"Message %1 fails at its next refusal"_s.arg(id)));
+            QVERIFY(!m_user->find("tool.queue.continue"));
+            if (id == 1)
+                look("queue-outlook");
+            QVERIFY(m_user->click("tool.queue.retry"));
+        }
+        QVERIFY(says(u"Held"_s) && peer.waitForRequests(7));
+        look("queue-held");
+        QVERIFY(m_user->click("tool.queue.continue"));
+        QVERIFY(says(u"Message 5 fails"_s));
+
+        const auto failed = await(engine().messages().loadMessage(u"Lab"_s, 4));
+        QCOMPARE(errorReason(failed->connectorMessages[1].processingError), u"422 No such ward"_s);
     }
 
     void drainsAFailingQueue()

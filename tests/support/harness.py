@@ -104,6 +104,16 @@ def apply_settings(parent, settings):
         found[0].text = str(value).lower() if isinstance(value, bool) else str(value)
 
 
+def plugins(**elements):
+    """Returns the setting for Millrace's own elements, as in plugins(GiveUp={"refusals": 2})."""
+    parent = ET.Element("pluginProperties")
+    for name, settings in elements.items():
+        element = ET.SubElement(parent, "millrace." + name)
+        element.extend([ET.Element(key) for key in settings])
+        apply_settings(element, settings)
+    return {parent.tag: parent}
+
+
 class Sandbox(contextlib.ExitStack):
     """A temporary folder with a workspace. Stops the engine and the peers when it is closed."""
 

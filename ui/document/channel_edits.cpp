@@ -220,6 +220,8 @@ void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
     if (!connector)
         return;
     for (const OptionalElement &optional : type.optionalElements) {
+        if (optional.whenValues.empty()) // It has only the value that the user has just entered.
+            continue;
         const auto keyOf = [&optional](const PropertyTree *element) {
             return element ? QByteArray(optional.path + ' ' + element->attribute("class"))
                            : QByteArray();

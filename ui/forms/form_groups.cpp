@@ -100,7 +100,8 @@ OrderedGroup connectorGroupOf(const PropertySpec &spec, const std::vector<Proper
         return {Response, FormGroupsTr::tr("Response")};
     const QByteArray head = parentElementOf(spec);
     const bool isRare = spec.rank == PropertyRank::Rare;
-    if (head == "destinationConnectorProperties") {
+    constexpr QByteArrayView queueElement = "destinationConnectorProperties";
+    if (head == queueElement || spec.shownWhenKey.startsWith(queueElement)) {
         return isRare ? OrderedGroup{Last, FormGroupsTr::tr("Queue options")}
                       : OrderedGroup{Queue, FormGroupsTr::tr("Queue")};
     }

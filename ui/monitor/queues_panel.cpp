@@ -34,9 +34,37 @@ QString nextAttemptText(const QueueState &queue, const ConnectorSnapshot &connec
     // The source queue of a paused channel keeps running.
     if (connector.state != ChannelState::Started && connector.state != ChannelState::Paused)
         return channelStateLabel(connector.state);
-    if (queue.nextAttempt <= now)
-        return QueuesPanel::tr("Now");
-    return QueuesPanel::tr("In %1").arg(age(now - 999, queue.nextAttempt)); // Rounds up.
+    const QString time = queue.nextAttempt <= now
+        ? QueuesPanel::tr("Now")
+        : QueuesPanel::tr("In %1").arg(age(now - 999, queue.nextAttempt)); // Rounds up.
+    return queue.isHeld ? QueuesPanel::tr("%1 (held)").arg(time) : time;
+}
+
+// Returns nothing for a queue that just retries at its interval.
+QString queueOutlook(const QueueState &queue)
+{
+    QStringList sentences;
+    if (queue.isHeld) {
+        sentences << QueuesPanel::tr(
+            "The fault may be the receiver's. The queue keeps retrying, but "
+            "gives up no more until a message is accepted or you choose Continue.");
+    } else if (queue.refusalsLeft > 0 && queue.oldest > 0) {
+        const QString message = grouped(queue.oldest);
+        sentences
+            << (queue.refusalsLeft == 1
+                    ? QueuesPanel::tr(
+                          "Message %1 fails at its next refusal, and can then be repaired.")
+                          .arg(message)
+                    : QueuesPanel::tr(
+                          "Message %1 fails after %2 more refusals, and can then be repaired.")
+                          .arg(message, grouped(queue.refusalsLeft)));
+        sentences << QueuesPanel::tr("An outage does not count.");
+    }
+    if (queue.longestIntervalMillis > 0) {
+        sentences << QueuesPanel::tr("The retry interval doubles, up to %1.")
+                         .arg(durationText(queue.longestIntervalMillis));
+    }
+    return sentences.join(u' ');
 }
 
 // Returns the row for either the waiting or the failed messages of a store.
@@ -71,7 +99,9 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
                  parent),
       m_monitorService(services.monitor), m_deploymentService(services.deployment),
       m_messageService(services.messages), m_channels(channels), m_undelivered(undelivered),
-      m_commands(commands), m_bar(new MessageBar(this)),
+      m_commands(commands), m_bar(new MessageBar(this)), m_outlook(new MessageBar(this)),
+      m_continue(
+          addCommand(u"queue.continue"_s, tr("Continue"), u"start"_s, &QueuesPanel::continueQueue)),
       m_retry(addCommand(u"queue.retry"_s, tr("Retry now"), u"refresh"_s, &QueuesPanel::retry)),
       m_startOrStop(addCommand(u"queue.startOrStop"_s, tr("Stop destination"), u"stop"_s,
                                &QueuesPanel::startOrStop)),
@@ -79,6 +109,12 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
       m_remove(addCommand(u"queue.remove"_s, tr("Remove messages…"), u"trash"_s,
                           &QueuesPanel::confirmRemoval))
 {
+    m_continue->setToolTip(tr("Lets the queue give up refused messages again"));
+    m_outlook->setObjectName(u"queueOutlook"_s);
+    m_outlook->setRole(MessageBar::Role::Content);
+    m_outlook->setDismissable(false);
+    layout()->addWidget(m_outlook);
+
     m_bar->setObjectName(u"queuesBar"_s);
     layout()->addWidget(m_bar);
     view()->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -121,6 +157,8 @@ QAction *QueuesPanel::addButton(const QString &id, const QString &text, const QS
     button->setDefaultAction(action);
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     head()->addWidget(button);
+    connect(action, &QAction::visibleChanged, button,
+            [=] { button->setVisible(action->isVisible()); });
     return action;
 }
 
@@ -220,6 +258,8 @@ void QueuesPanel::updateActions()
         && (channelState == ChannelState::Started || channelState == ChannelState::Paused);
     const bool isStopped = isDestination && connectorOf(*queue)->state != ChannelState::Started;
     m_retry->setEnabled(canSwitch && !isStopped);
+    m_continue->setVisible(m_retry->isEnabled() && queue->isHeld);
+    showOutlook(m_retry->isEnabled() ? queue : nullptr);
     m_startOrStop->setEnabled(canSwitch);
     const QString switchText = isStopped ? tr("Start destination") : tr("Stop destination");
     if (m_startOrStop->text() != switchText) {
@@ -231,16 +271,39 @@ void QueuesPanel::updateActions()
     m_remove->setEnabled(isDestination);
 }
 
+void QueuesPanel::showOutlook(const QueueState *queue)
+{
+    const QString text = queue ? queueOutlook(*queue) : QString();
+    if (text.isEmpty())
+        return m_outlook->dismiss();
+
+    const QString lead = queue->isHeld ? tr("Held: three messages in a row were given up.")
+                                       : tr("Next:");
+    // A screen reader would repeat the text at each refresh.
+    if (!m_outlook->hasMessage() || m_outlook->text() != lead + u' ' + text)
+        m_outlook->show(queue->isHeld ? MessageBar::Kind::Warning : MessageBar::Kind::Info, lead,
+                        text);
+}
+
 void QueuesPanel::retry(const QueueState &queue)
 {
-    whenReady(this, m_deploymentService.retryQueue(queue.channelId, queue.metaDataId),
-              [this](const Result<void> &retried) {
-                  if (retried)
-                      read();
-                  else
-                      m_bar->show(MessageBar::Kind::Error, tr("The queue was not retried."),
-                                  retried.error().message);
-              });
+    awaitRetry(m_deploymentService.retryQueue(queue.channelId, queue.metaDataId));
+}
+
+void QueuesPanel::continueQueue(const QueueState &queue)
+{
+    awaitRetry(m_deploymentService.continueQueue(queue.channelId, queue.metaDataId));
+}
+
+void QueuesPanel::awaitRetry(const QFuture<Result<void>> &retry)
+{
+    whenReady(this, retry, [this](const Result<void> &retried) {
+        if (retried)
+            read();
+        else
+            m_bar->show(MessageBar::Kind::Error, tr("The queue was not retried."),
+                        retried.error().message);
+    });
 }
 
 void QueuesPanel::startOrStop(const QueueState &queue)

@@ -42,6 +42,9 @@ private:
     const QueueState *selected() const;
     const ConnectorSnapshot *connectorOf(const QueueState &queue) const;
     void retry(const QueueState &queue);
+    void continueQueue(const QueueState &queue);
+    void awaitRetry(const QFuture<Result<void>> &retry);
+    void showOutlook(const QueueState *queue);
     void startOrStop(const QueueState &queue);
     void confirmRemoval(const QueueState &queue);
     void remove(const QueueState &queue, Timestamp receivedBefore);
@@ -53,6 +56,8 @@ private:
     const UndeliveredFeed &m_undelivered;
     ChannelCommands &m_commands;
     MessageBar *m_bar;
+    MessageBar *m_outlook; ///< Says what the selected queue will do next.
+    QAction *m_continue;
     QAction *m_retry;
     QAction *m_startOrStop;
     QAction *m_show;

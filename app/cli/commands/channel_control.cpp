@@ -303,8 +303,10 @@ Result<ExitCode> retry(const CommandLine &line, EngineAccess &engine)
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
-    return exitCodeOf(
-        awaitResult(services.deployment.retryQueue(channel, MetaDataId(*destination))));
+    const auto id = MetaDataId(*destination);
+    if (line.has(u"--continue"_s))
+        return exitCodeOf(awaitResult(services.deployment.continueQueue(channel, id)));
+    return exitCodeOf(awaitResult(services.deployment.retryQueue(channel, id)));
 }
 
 } // namespace
@@ -360,6 +362,7 @@ void addChannelControlCommands(CommandList &list)
     list.add(Topic::Queue, "retry", retry, "Make a destination's queue try again now")
         .channel()
         .option("--destination", "N", "The destination (required)")
+        .flag("--continue", "Also let a held queue give up messages again")
         .success("The queue tries again now")
         .example("retry --channel ADT --destination 2");
     list.add(Topic::Message, "send", send, "Send a file or standard input to a channel",

@@ -60,7 +60,8 @@ const std::vector<CommandTables> &commandTables()
             {"CHANNEL", "channel"}, {"ID", "metaDataId", Number}, {"CONNECTOR", "connectorName"},
             {"STATE", "state"}, {"QUEUED", "queued", Number},
             {"OLDEST", "oldestReceivedDate", Time}, {"ATTEMPTS", "attempts", Number},
-            {"NEXT ATTEMPT", "nextAttempt", Time}, {"LAST ERROR", "lastError"}}, "queues"}}},
+            {"NEXT ATTEMPT", "nextAttempt", Time}, {"IF REFUSED", "ifRefused"},
+            {"LAST ERROR", "lastError"}}, "queues"}}},
         {"timings", "", {{{
             {"CHANNEL", "channel"}, {"CONNECTOR", "connectorName"}, {"STAGE", "stage"},
             {"RUNS", "runs", Number}, {"AVERAGE US", "averageMicroseconds", Number},

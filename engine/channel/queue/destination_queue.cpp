@@ -7,6 +7,7 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/queue/retry_interval.h"
+#include "engine/model/run_record.h"
 
 #include <QDateTime>
 
@@ -42,12 +43,15 @@ QueueBuffer::Options bufferOptions(const DestinationQueue::Options &options,
 
 DestinationQueue::DestinationQueue(Options options)
     : m_options(std::move(options)), m_assignment(m_options.settings, m_options.sharedValue),
-      m_buffer(bufferOptions(m_options, m_assignment))
+      m_buffer(bufferOptions(m_options, m_assignment)),
+      m_giveUpLimit(m_options.channelId, m_options.metaDataId)
 {}
 
 Result<void> DestinationQueue::load(MessageStore &store)
 {
     const auto reader = store.openReader();
+    if (retrySettings().giveUpAfter > 0)
+        RETURN_IF_ERROR(m_giveUpLimit.load(*reader));
     ASSIGN_OR_RETURN(
         const auto extent,
         reader->queueExtent(m_options.channelId, m_options.metaDataId, MessageStatus::Queued));
@@ -102,6 +106,7 @@ void DestinationQueue::retryNow()
     {
         const std::lock_guard lock(m_mutex);
         m_retry.swap(retry);
+        m_lastRetryNow = QDateTime::currentMSecsSinceEpoch();
     }
     retry.request_stop(); // Runs callbacks, so it must be outside the lock.
 }
@@ -129,7 +134,8 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
     const int bucket = m_assignment.threads() > 1 ? number : 0;
     std::optional<QueueBuffer::Taken> taken; // Held across attempts unless the queue rotates.
     Last last;
-    RetryInterval interval(std::chrono::milliseconds(m_options.settings.retryIntervalMillis));
+    RetryInterval interval(std::chrono::milliseconds(m_options.settings.retryIntervalMillis),
+                           std::chrono::milliseconds(retrySettings().longestIntervalMillis));
     while (!stop.stop_requested()) {
         if (!taken)
             taken = next(bucket, read, stop);
@@ -137,15 +143,22 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             continue;
         ConnectorMessage &message = taken->message;
         const MessageId id = message.messageId;
+
+        // A rotating queue has gone on to another message, which the receiver's pause is meant for
+        // too.
+        const std::stop_token pauseToken = retryToken();
+        const auto pause = std::max(restOf(Pause::after(message)), restOf(last.pause));
         const std::optional<std::stop_token> waits = retryTokenToWaitFor(*taken, last);
         if (waits) {
-            waitForRetry(number, id, interval.next(), stop, *waits);
+            waitForRetry(number, id, std::max(interval.next(), pause), stop, *waits);
             last.retry.reset();
+        } else if (pause.count() > 0) {
+            waitForRetry(number, id, pause, stop, pauseToken);
         }
         if (stop.stop_requested())
             break;
         // Deleting a message does not reach the copy that a thread holds between attempts.
-        const bool wasHeld = waits || message.sendAttempts > 0;
+        const bool wasHeld = waits || pause.count() > 0 || message.sendAttempts > 0;
         if (m_buffer.isWithdrawn(id) || (wasHeld && isDeleted(id, *reader))) {
             m_buffer.finish(id);
             clearFailed(number, id);
@@ -165,6 +178,7 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
         const bool hasFailed = !outcome || *outcome == Outcome::Queued;
         if (hasFailed) {
             last.retry = last.retry.value_or(retry);
+            last.pause = Pause::after(message);
             setFailed(number, id);
             if (message.response && message.response->retry == SendRetry::WithBackoff)
                 interval.backOff();
@@ -205,6 +219,23 @@ std::optional<std::stop_token> DestinationQueue::retryTokenToWaitFor(
     if (place == last.place || lapIsOver)
         return last.retry.value_or(m_retry.get_token());
     return std::nullopt;
+}
+
+DestinationQueue::Pause DestinationQueue::Pause::after(const ConnectorMessage &message)
+{
+    const int millis = runOf(message).retryAfterMillis;
+    return millis > 0 ? Pause{message.sendDate, message.responseDate + millis} : Pause();
+}
+
+std::chrono::milliseconds DestinationQueue::restOf(const Pause &pause) const
+{
+    if (pause.end == 0)
+        return {};
+    if (const std::lock_guard lock(m_mutex); pause.attempted < m_lastRetryNow)
+        return {};
+    // The setting may have been lowered since, or the clock set back.
+    return std::chrono::milliseconds(std::clamp<qint64>(
+        pause.end - QDateTime::currentMSecsSinceEpoch(), 0, retrySettings().longestIntervalMillis));
 }
 
 void DestinationQueue::waitForRetry(int number, MessageId id, std::chrono::milliseconds interval,

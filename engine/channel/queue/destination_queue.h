@@ -2,9 +2,11 @@
 #pragma once
 
 #include "engine/base/stop_source.h"
+#include "engine/channel/queue/give_up_limit.h"
 #include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/queue/thread_assignment.h"
 #include "engine/model/channel_config.h"
+#include "engine/model/retry_settings.h"
 
 #include <atomic>
 #include <functional>
@@ -32,6 +34,7 @@ public:
         QString
             threadSuffix; ///< "<channel> (<id>), <destination> (<metadata id>)", for thread names.
         ThreadAssignment::Lookup sharedValue;
+        RetrySettings retrySettings = {};
     };
     explicit DestinationQueue(Options options);
     ~DestinationQueue() { stop(); }
@@ -73,10 +76,21 @@ public:
         Timestamp next = 0; ///< When the first retry interval ends, or zero if no thread waits.
     };
     Retries retries() const;
+    const RetrySettings &retrySettings() const { return m_options.retrySettings; }
+    /// An attempt must ask this before it gives up a message, and reset it after a success.
+    GiveUpLimit &giveUpLimit() { return m_giveUpLimit; }
     /// Gives access to the buffer for code that deletes or overwrites queued rows.
     QueueBuffer &buffer() { return m_buffer; }
 
 private:
+    /// A pause that a receiver has asked for.
+    struct Pause
+    {
+        Timestamp attempted = 0; ///< When the attempt began that it answers.
+        Timestamp end = 0;
+
+        static Pause after(const ConnectorMessage &message);
+    };
     /// The message that a thread attempted last.
     struct Last
     {
@@ -84,6 +98,7 @@ private:
         int lap = 0;
         /// The retry token from before the first failure since the thread last waited.
         std::optional<std::stop_token> retry = {};
+        Pause pause = {};
     };
     /// What a thread reports for retries().
     struct ThreadState
@@ -96,6 +111,7 @@ private:
                                            std::stop_token stop);
     std::optional<std::stop_token> retryTokenToWaitFor(const QueueBuffer::Taken &taken,
                                                        const Last &last);
+    std::chrono::milliseconds restOf(const Pause &pause) const;
     void waitForRetry(int number, MessageId id, std::chrono::milliseconds interval,
                       const std::stop_token &stop, const std::stop_token &retry);
     std::stop_token retryToken() const;
@@ -107,6 +123,7 @@ private:
     const Options m_options;
     ThreadAssignment m_assignment;
     QueueBuffer m_buffer;
+    GiveUpLimit m_giveUpLimit;
     Attempt m_attempt; ///< Set only while no thread runs.
     std::stop_source m_stop;
     std::optional<std::stop_callback<std::function<void()>>> m_whenHalted;
@@ -116,6 +133,7 @@ private:
     bool m_isFresh = true; ///< Nothing has been added since load().
     /// Triggered and replaced by retryNow(). Its tokens tell whether that happened since a failure.
     std::stop_source m_retry = newStopSource();
+    Timestamp m_lastRetryNow = 0;
     /// The messages that failed in the chain and were not yet retried, with their retry tokens.
     std::map<MessageId, std::stop_token> m_tried;
     std::map<int, ThreadState> m_threadStates; ///< By thread number.

@@ -6,10 +6,18 @@
 #include "engine/script/script_context.h"
 #include "engine/text/charset.h"
 
+#include <chrono>
 #include <functional>
 #include <vector>
 
 namespace millrace {
+
+/// What a receiver has said about repeating a failed send. See RetrySettings.
+struct RetryAdvice
+{
+    bool refusesMessage = false; ///< The receiver works, but objects to this very message.
+    std::chrono::milliseconds retryAfter{0}; ///< The pause that it asks for.
+};
 
 /// The argument of DestinationConnector::send(). It owns nothing and is valid only during that
 /// call, on the calling thread.
@@ -41,6 +49,8 @@ struct OutgoingMessage
     /// Whether the channel stores this message. One that was stored before the storage mode became
     /// Disabled still is.
     bool isStored = true;
+    /// Passes advice to the destination's queue, if there is one.
+    std::function<void(const RetryAdvice &)> advise = [](const RetryAdvice &) {};
 
     /// The default of warn.
     static Result<void> ignore(const QString &) { return {}; }

@@ -7,6 +7,7 @@
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/http/http_xml.h"
 #include "engine/connectors/http/operation_outcome.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp_connect.h"
@@ -354,6 +355,7 @@ ConnectorType HttpSender::descriptor()
         return blankSettingWarnings(properties, {"host"});
     };
     type.addAction(testConnectionAction("host"), testHttpConnection);
+    addGiveUpSetting(type);
     addTlsSettings(type, {TlsRole::Client});
     type.showWhile({"dataTypeBinary"}, [](const PropertyTree &settings) {
         const QString method = settings.trimmed("method").toLower();
@@ -463,6 +465,12 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
             u"The server redirects the request with status 303 to a web page on another host."_s);
     }
     response.failure = result;
+
+    // After a redirect, the answer is to another request, and may be from a gateway.
+    RetryAdvice advice = retryAdviceOf(*answer);
+    advice.refusesMessage &= initial.statusCode / 100 != 3;
+    message.advise(advice);
+
     // Forms confirm a request with these, and login gateways turn it away with them.
     const bool mayBeAccepted = initial.statusCode == 303 || answer->statusCode == 302;
     if (!mayBeAccepted || response.status == MessageStatus::Sent)

@@ -5,6 +5,7 @@
 #include "engine/connectors/attachment_entries.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/name_values.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
@@ -434,6 +435,7 @@ ConnectorType SmtpSender::descriptor()
                     .help = SpecText::tr("Sends a short fixed text to the addresses in To."),
                     .afterKey = "from"},
                    sendTestEmail);
+    addGiveUpSetting(type);
     addTlsSettings(type, {TlsRole::Client});
     return type;
 }
@@ -458,12 +460,13 @@ Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
     server->tokens = &m_tokens;
     const Result<Mail> mail = mailOf(message);
     context().connectionChanged(ConnectionState::Sending, endpoint());
-    SendResult result = SendResult::NotSent;
-    const Result<QByteArray> id = mail ? sendMail(*server, *mail, {.token = stop}, &result)
+    MailFailure failed;
+    const Result<QByteArray> id = mail ? sendMail(*server, *mail, {.token = stop}, &failed)
                                        : Result<QByteArray>(mail.error());
     if (!id) {
+        message.advise({.refusesMessage = failed.isRefusedForGood});
         const bool isPermanent = id.error().code == ErrorCode::Invalid;
-        return failure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, result,
+        return failure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, failed.result,
                        id.error());
     }
     context().connectionChanged(ConnectionState::Idle, endpoint());

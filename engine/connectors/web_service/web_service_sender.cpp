@@ -7,6 +7,7 @@
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/gateway_response.h"
 #include "engine/connectors/name_values.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
@@ -351,6 +352,7 @@ ConnectorType WebServiceSender::descriptor()
             std::make_unique<WebServiceSender>(context));
     };
     addWebServiceActions(type);
+    addGiveUpSetting(type);
     addTlsSettings(type, {TlsRole::Client});
     return type;
 }
@@ -418,6 +420,10 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
     }
     m_clients.put(std::move(http));
     const Budget::Suspension suspension; // The message is delivered, even if the channel halts now.
+
+    RetryAdvice advice = retryAdviceOf(*answer);
+    advice.refusesMessage &= !startsLikeHtml(answer->body); // A web page is from a gateway.
+    message.advise(advice);
     return soapResponse(client.addressOf(*port), *answer, *message.properties);
 }
 

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/spi/retrying_source.h"
+#include "engine/model/engine_state.h"
 #include "engine/model/rules/attention_rules.h"
 #include "engine/runtime/connection_log.h"
 #include "engine/runtime/deployment_record.h"
@@ -194,15 +195,24 @@ QString StatusReporter::storageProblem() const
     return m_storeMonitor.problem();
 }
 
-Timestamp StatusReporter::nextAttempt(const ChannelId &id, MetaDataId destination) const
+void StatusReporter::addNextSteps(QueueState &state, int refusals) const
 {
-    if (const auto channel = m_deployments.channel(id)) {
-        for (const auto &each : channel->compiled().destinations) {
-            if (each->position().metaDataId == destination && each->queue())
-                return each->queue()->retries().next;
-        }
+    const auto channel = m_deployments.channel(state.channelId);
+    if (!channel)
+        return;
+    for (const auto &each : channel->compiled().destinations) {
+        if (each->position().metaDataId != state.metaDataId || !each->queue())
+            continue;
+
+        DestinationQueue &queue = *each->queue();
+        const RetrySettings &settings = queue.retrySettings();
+        state.nextAttempt = queue.retries().next;
+        state.isHeld = queue.giveUpLimit().isReached();
+        if (settings.giveUpAfter > 0 && !state.isHeld)
+            state.refusalsLeft = std::max(1, settings.giveUpAfter - refusals);
+        if (settings.longestIntervalMillis > each->settings().retryIntervalMillis)
+            state.longestIntervalMillis = settings.longestIntervalMillis;
     }
-    return 0;
 }
 
 std::vector<ChannelSnapshot> StatusReporter::snapshots() const

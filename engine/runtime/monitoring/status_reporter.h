@@ -14,6 +14,7 @@ class DeploymentRegistry;
 class MessageStore;
 class StoreMonitor;
 struct ObservedChannel;
+struct QueueState;
 
 /// Combines the saved configuration, deployment state, connection states and statistics of
 /// channels into snapshots. Reads only from memory and cannot fail. Thread-safe.
@@ -34,8 +35,8 @@ public:
     std::vector<ObservedChannel> observe(const DeploymentRecord &record) const;
     /// Returns why the engine or one of its channels cannot store, or an empty string.
     QString storageProblem() const;
-    /// Returns when a destination's queue will next retry a message, or zero if it is not waiting.
-    Timestamp nextAttempt(const ChannelId &id, MetaDataId destination) const;
+    /// Adds to `state` what its queue will do next. Its oldest message has had `refusals` so far.
+    void addNextSteps(QueueState &state, int refusals) const;
 
 private:
     ChannelSnapshot snapshot(const ChannelConfig &saved) const;

@@ -606,6 +606,14 @@ void TestDestinationQueue::doublesIntervalOnlyForBackoff()
     interval.backOff();
     interval.reset();
     QCOMPARE(interval.next(), RetryInterval::Duration(minutes(3)));
+
+    // A longest interval makes each failure a reason to back off.
+    RetryInterval limited(minutes(3), minutes(40));
+    for (const int expected : {3, 6, 12, 24, 40, 40})
+        QCOMPARE(limited.next(), RetryInterval::Duration(minutes(expected)));
+    limited.reset();
+    for (const int expected : {3, 6})
+        QCOMPARE(limited.next(), RetryInterval::Duration(minutes(expected)));
 }
 
 void TestDestinationQueue::retriesAfterStoreFailure()

@@ -341,6 +341,21 @@ private Q_SLOTS:
         QVERIFY(child<ConnectorPane>({})->goTo(key.toUtf8()));
     }
 
+    // Only a channel that uses the setting differs from what OIE writes.
+    void aRetrySettingExistsOnlyWhileItIsUsed()
+    {
+        configure(showConnector(u"HTTP Sender"_s),
+                  u"destinationConnectorProperties/queueEnabled=true"_s);
+        constexpr char key[] = "pluginProperties/millrace.GiveUp/refusals";
+        QVERIFY(child<ConnectorPane>({})->goTo(key));
+        for (const QString &value : {u"3"_s, u"0"_s, u"5"_s}) {
+            replaceText(line(key), value);
+            const PropertyTree properties = channel().destinations.front().properties;
+            QCOMPARE(properties.string(key, u"0"_s), value);
+            QCOMPARE(bool(properties.find("pluginProperties/millrace.GiveUp")), value != u"0");
+        }
+    }
+
     void databaseScriptsGetTheScriptEditor()
     {
         const auto expectScript = [this](const QString &key, const QString &label) {

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/retry_properties.h"
+
+#include "engine/connectors/shared_properties.h"
+#include "engine/model/retry_settings.h"
+#include "engine/net/http_content.h"
+#include "engine/net/retry_after.h"
+
+#include <QDateTime>
+
+namespace millrace {
+
+namespace {
+
+// A connector has the element only while it is in use, so that other channels stay as OIE writes
+// them.
+void addRetrySetting(ConnectorType &type, PropertySpec spec)
+{
+    spec.shownWhenKey = "destinationConnectorProperties/queueEnabled";
+    spec.shownWhenValues = {"true"};
+    spec.validate = numberBetween(0, INT_MAX);
+    spec.rank = PropertyRank::Rare;
+    type.optionalElements.push_back({spec.key.left(spec.key.lastIndexOf('/')), spec.key, {}});
+    type.properties.push_back(std::move(spec));
+}
+
+} // namespace
+
+void addGiveUpSetting(ConnectorType &type)
+{
+    addRetrySetting(
+        type,
+        {.key = RetrySettings::giveUpKey,
+         .kind = PropertyKind::Number,
+         .defaultValue = "0",
+         .label = SpecText::tr("Give up after refusals"),
+         .help = SpecText::tr("A message that the receiver has refused this often fails, and "
+                              "later ones pass it. An outage never counts. 0 means never.")});
+}
+
+void addLongestIntervalSetting(ConnectorType &type)
+{
+    addRetrySetting(
+        type,
+        {.key = RetrySettings::longestIntervalKey,
+         .kind = PropertyKind::Duration,
+         .defaultValue = "0",
+         .label = SpecText::tr("Longest retry interval"),
+         .help = SpecText::tr("The retry interval doubles up to this many milliseconds, and "
+                              "Retry-After is honored within them. 0 turns this off.")});
+
+    type.overriddenSettings = [others = type.overriddenSettings](const PropertyTree &properties) {
+        std::vector<SettingProblem> problems = others ? others(properties)
+                                                      : std::vector<SettingProblem>();
+        const DestinationSettings settings = DestinationSettings::from(properties);
+        const int longest = RetrySettings::from(properties).longestIntervalMillis;
+        if (settings.queueEnabled && longest > 0 && longest < settings.retryIntervalMillis) {
+            problems.push_back(
+                {ProblemSeverity::Warning, RetrySettings::longestIntervalKey,
+                 u"it is shorter than the retry interval, which is used instead."_s});
+        }
+        return problems;
+    };
+}
+
+RetryAdvice retryAdviceOf(const HttpResponse &response)
+{
+    // Others, such as 401, 404 and 415, would be the answer to any message.
+    constexpr int refusals[] = {400, 409, 410, 413, 422};
+    const bool isRefusal = std::ranges::count(refusals, response.statusCode) > 0;
+    return {.refusesMessage = isRefusal && !hasPasswordField(response.body),
+            .retryAfter = retryAfterOf(response.headers, QDateTime::currentMSecsSinceEpoch())};
+}
+
+} // namespace millrace
