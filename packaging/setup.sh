@@ -22,7 +22,7 @@ pdf_packages=(python3-munkres weasyprint python3-pikepdf)
 # The tests start their own PostgreSQL servers and do not use Debian's default cluster.
 test_packages=(python3 dcmtk iproute2 python3-aiosmtpd python3-hl7 python3-pil openssl postgresql odbc-postgresql clang-format-19 curl poppler-utils unrtf python3-zeep
     python3-asyncssh openssh-client putty-tools tinyproxy-bin python3-pyftpdlib python3-openssl apache2-bin git python3-qpid-proton
-    libjackson2-databind-java libpdfbox2-java libhttpmime-java libh2-java "${pdf_packages[@]}" black flake8 isort)
+    python3-authlib python3-flask libjackson2-databind-java libpdfbox2-java libhttpmime-java libh2-java "${pdf_packages[@]}" black flake8 isort)
 # Only for packaging/fuzz.sh.
 fuzz_packages=(python3 libclang-rt-19-dev)
 # Only for the soak test, which operates a window.

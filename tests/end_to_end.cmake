@@ -43,7 +43,11 @@ millrace_add_test(accounting LABEL e2e
 millrace_add_test(accounting_of_repairs LABEL e2e
     COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
         --shim $<TARGET_FILE:disk_shim> --repairs --seeds 3,12 --nightly-seeds 1-12)
-set_tests_properties(accounting accounting_of_repairs PROPERTIES WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+millrace_add_test(accounting_of_queues LABEL e2e
+    COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
+        --shim $<TARGET_FILE:disk_shim> --queues --seeds 1,12 --nightly-seeds 1-24)
+set_tests_properties(accounting accounting_of_repairs accounting_of_queues
+    PROPERTIES WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_script_test(case_runner cases e2e/test_run_cases.py)
 add_script_test(generated_steps e2e tools/generated_steps
     --ignore-notes --replay "${PROJECT_SOURCE_DIR}/tests/tools/generated_steps/ordinary.jsonl")
@@ -158,6 +162,7 @@ add_interop_test(document)
 add_interop_test(ftp)
 add_interop_test(jms_peer)
 add_interop_test(mail)
+add_interop_test(oauth)
 add_interop_test(postgresql --rows 100)
 add_interop_test(proxies)
 add_interop_test(publish_command)

@@ -5,6 +5,7 @@
 #include "engine/base/wall_clock.h"
 #include "engine/channel/attachment/token_text.h"
 #include "engine/channel/setting_variables.h"
+#include "engine/channel/spi/oauth_setting.h"
 #include "engine/channel/username_token.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/channel_config.h"
@@ -533,7 +534,7 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
     if (sent.contains('$'))
         refreshStartVariables(*properties, m_configured, m_type.properties);
     refreshLoginOptions(*properties, m_configured, m_type.properties);
-    bool hasCredentials = false;
+    bool hasCredentials = m_configured.flag(oAuthSwitchKey, false);
     for (const Setting &setting : m_settings) {
         PropertyTree *stored = properties->find(setting.spec.key);
         if (!stored)

@@ -2,6 +2,7 @@
 #include "engine/connectors/connector_portability.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/oauth_setting.h"
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_plugins.h"
@@ -98,6 +99,11 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
              u"OIE has neither this setting nor OAuth for mail. Choose Default, and log in with "
              "a password."_s);
     }
+    if (properties.flag(oAuthSwitchKey, false)) {
+        warn(oAuthSwitchKey,
+             u"OIE ignores these OAuth settings, and sends the request without a token. Fetch one "
+             "in a script, and put it in an Authorization header."_s);
+    }
     if (DestinationSettings::from(properties).queueEnabled) {
         const RetrySettings retries = RetrySettings::from(properties);
         if (retries.giveUpAfter > 0) {
@@ -133,8 +139,9 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
     for (const PropertySpec &spec : type.properties) {
         const PropertyTree *element = properties.find(spec.key);
         const auto isOfPlugin = [&](const TlsPlugin &tls) { return spec.key.startsWith(tls.path); };
-        if (!element || std::ranges::any_of(tlsPlugins(), isOfPlugin)
-            || !isInUse(spec, type, properties))
+        const bool isIgnoredByOie = spec.key.startsWith("pluginProperties/millrace.")
+            || std::ranges::any_of(tlsPlugins(), isOfPlugin);
+        if (!element || isIgnoredByOie || !isInUse(spec, type, properties))
             continue;
         if (resolvesAtStart(spec) && hasBracedVariable(*element)
             && !isResolvedByOie(type, spec.key))

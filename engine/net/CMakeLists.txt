@@ -11,6 +11,7 @@ millrace_add_module(millrace_net
         PkgConfig::libssl
     SOURCES
         certificates.cpp
+        client_assertion.cpp
         connection_pool.cpp
         curl_session.cpp
         digest_verifier.cpp

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/net/oauth_tokens.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/net/client_assertion.h"
 #include "engine/net/http_client.h"
 
+#include <QDateTime>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QUrl>
@@ -14,8 +17,21 @@ namespace millrace {
 
 namespace {
 
-Result<HttpResponse> requestToken(const OAuthClient &client, const SharedTls &tls,
-                                  std::chrono::milliseconds timeout,
+// Returns the text by which the client proves its identity, as it is sent.
+Result<QByteArray> clientProof(const OAuthClient &client)
+{
+    const QByteArray secret = QUrl::toPercentEncoding(client.secret);
+    switch (client.proof) {
+    case OAuthClient::Proof::SecretInBody: return secret;
+    case OAuthClient::Proof::SecretInHeader:
+        return QByteArray(QUrl::toPercentEncoding(client.id) + ':' + secret).toBase64();
+    case OAuthClient::Proof::Assertion: break;
+    }
+    return clientAssertion(client, QDateTime::currentSecsSinceEpoch());
+}
+
+Result<HttpResponse> requestToken(const OAuthClient &client, const QByteArray &proof,
+                                  const SharedTls &tls, std::chrono::milliseconds timeout,
                                   const Cancellation &cancellation)
 {
     HttpRequest request;
@@ -23,19 +39,33 @@ Result<HttpResponse> requestToken(const OAuthClient &client, const SharedTls &tl
     request.url = client.tokenUrl.toUtf8();
     request.headers = {{"Content-Type", "application/x-www-form-urlencoded"},
                        {"Accept", "application/json"}};
-    QByteArray form = "grant_type=client_credentials&client_id="
-        + QUrl::toPercentEncoding(client.id)
-        + "&client_secret=" + QUrl::toPercentEncoding(client.secret);
+
+    QByteArray form = "grant_type=client_credentials";
+    const QByteArray id = "&client_id=" + QUrl::toPercentEncoding(client.id);
+    switch (client.proof) {
+    case OAuthClient::Proof::SecretInBody: form += id + "&client_secret=" + proof; break;
+    case OAuthClient::Proof::SecretInHeader:
+        request.headers.emplace_back("Authorization", "Basic " + proof);
+        break;
+    case OAuthClient::Proof::Assertion:
+        form += id + "&client_assertion_type="
+            + QUrl::toPercentEncoding(u"urn:ietf:params:oauth:client-assertion-type:jwt-bearer"_s)
+            + "&client_assertion=" + proof;
+        break;
+    }
     if (!client.scope.isEmpty())
         form += "&scope=" + QUrl::toPercentEncoding(client.scope);
     request.body = form;
+
+    request.proxy = client.proxy;
     request.connectTimeout = request.idleTimeout = timeout;
     request.maxResponseBytes = 1 << 20;
-    // The other TLS settings are for the mail server. They must not weaken this connection.
+    // The other TLS settings are for the receiver. They must not weaken this connection.
     if (tls && client.tokenUrl.startsWith("https:"_L1, Qt::CaseInsensitive)) {
         ASSIGN_OR_RETURN(
             const SharedTls trusting,
-            TlsContext::create({.trustedCertificates = tls->config().trustedCertificates},
+            TlsContext::create({.identity = tls->config().identity,
+                                .trustedCertificates = tls->config().trustedCertificates},
                                TlsRole::Client));
         request.tls = trusting;
     }
@@ -43,15 +73,24 @@ Result<HttpResponse> requestToken(const OAuthClient &client, const SharedTls &tl
 }
 
 // Quotes only the members of an error response (RFC 6749, section 5.2).
-QString tokenRefusal(int status, const QJsonObject &answer, const OAuthClient &client)
+QString tokenRefusal(int status, const QJsonObject &answer, const OAuthClient &client,
+                     const QByteArray &proof)
 {
     QString reason = answer[u"error"].toString() + u' ' + answer[u"error_description"].toString();
-    for (const QString &secret :
-         {client.secret, QString::fromLatin1(QUrl::toPercentEncoding(client.secret))})
-        reason.replace(secret, u"********"_s);
+    for (const QString &secret : {QString::fromLatin1(proof), client.secret,
+                                  QString::fromLatin1(QUrl::toPercentEncoding(client.secret))}) {
+        if (!secret.isEmpty())
+            reason.replace(secret, u"********"_s);
+    }
     return u"the token endpoint gave no access token: status %1 %2"_s
         .arg(QString::number(status), reason.simplified().left(200))
         .trimmed();
+}
+
+template<typename T>
+bool isAnswered(const std::shared_future<T> &request, std::chrono::milliseconds patience = {})
+{
+    return request.wait_for(patience) == std::future_status::ready;
 }
 
 } // namespace
@@ -60,12 +99,69 @@ Result<QByteArray> OAuthTokens::get(const OAuthClient &client, const SharedTls &
                                     std::chrono::milliseconds timeout,
                                     const Cancellation &cancellation)
 {
-    const auto now = std::chrono::system_clock::now();
-    if (const std::lock_guard lock(m_mutex);
-        !m_token.isEmpty() && m_client == client && now < m_renewAt)
-        return m_token;
+    while (!cancellation.isRequested()) {
+        std::optional<std::promise<Result<Token>>> own;
+        std::unique_lock lock(m_mutex);
+        if (!canShareRequest(client)) {
+            m_latest = own.emplace().get_future().share();
+            m_client = client;
+        }
+        const Request request = m_latest;
+        lock.unlock();
 
-    const Result<HttpResponse> response = requestToken(client, tls, timeout, cancellation);
+        if (own) {
+            // The token is for all messages, so it is not charged to this one.
+            const Budget::Suspension suspension;
+            own->set_value(
+                unlessOutOfMemory([&] { return fetch(client, tls, timeout, cancellation); }));
+        }
+        constexpr std::chrono::milliseconds cancellationCheck(50);
+        while (!isAnswered(request, cancellationCheck) && !cancellation.isRequested()) {
+        }
+        if (!isAnswered(request))
+            break;
+
+        const Result<Token> &token = request.get();
+        if (token)
+            return token->value;
+        // If only the thread that made the request was interrupted, another one takes over.
+        if (own || token.error().code != ErrorCode::Stopped)
+            return token.error();
+    }
+    return Error{ErrorCode::Stopped, u"the request for a token was interrupted"_s};
+}
+
+bool OAuthTokens::canShareRequest(const OAuthClient &client) const
+{
+    if (!m_latest.valid() || m_client != client)
+        return false;
+    if (!isAnswered(m_latest))
+        return true;
+    const Result<Token> &token = m_latest.get();
+    return token && std::chrono::system_clock::now() < token->renewAt;
+}
+
+Result<OAuthTokens::Token> OAuthTokens::fetch(const OAuthClient &client, const SharedTls &tls,
+                                              std::chrono::milliseconds timeout,
+                                              const Cancellation &cancellation)
+{
+    const auto now = std::chrono::system_clock::now();
+    Result<QByteArray> proof = clientProof(client);
+    if (!proof)
+        return Error{ErrorCode::Io, proof.error().message};
+
+    Result<HttpResponse> response = requestToken(client, *proof, tls, timeout, cancellation);
+
+    // In the header, the ID and the secret are percent-encoded (RFC 6749, section 2.3.1). Many
+    // servers do not decode them, and so refuse a secret such as "a+b=".
+    const bool isRefused = response && (response->statusCode == 400 || response->statusCode == 401);
+    const QByteArray unencoded = QString(client.id + u':' + client.secret).toUtf8().toBase64();
+    if (isRefused && client.proof == OAuthClient::Proof::SecretInHeader && unencoded != *proof
+        && !response->body.contains("invalid_scope")) {
+        proof = unencoded;
+        response = requestToken(client, *proof, tls, timeout, cancellation);
+    }
+
     if (!response) {
         const Error &error = response.error();
         return Error{error.code == ErrorCode::Invalid ? ErrorCode::Io : error.code,
@@ -74,24 +170,24 @@ Result<QByteArray> OAuthTokens::get(const OAuthClient &client, const SharedTls &
     const QJsonObject answer = QJsonDocument::fromJson(response->body).object();
     const QByteArray token = answer[u"access_token"].toString().toUtf8();
     if (response->statusCode != 200 || token.isEmpty())
-        return Error{ErrorCode::Io, tokenRefusal(response->statusCode, answer, client)};
+        return Error{ErrorCode::Io, tokenRefusal(response->statusCode, answer, client, *proof)};
+    if (std::ranges::any_of(token, [](char c) { return c < ' ' || c > '~'; }))
+        return Error{ErrorCode::Io, u"the token endpoint gave a token with invalid characters"_s};
 
     // Some endpoints write the number as a string, and some leave it out.
     bool hasLifetime = false;
     const qint64 stated = answer[u"expires_in"].toVariant().toLongLong(&hasLifetime);
     const qint64 seconds = hasLifetime ? std::clamp<qint64>(stated, 0, 24 * 3600) : 3600;
-    const std::lock_guard lock(m_mutex);
-    m_client = client;
-    m_token = token;
-    m_renewAt = now + std::chrono::seconds(seconds - std::min<qint64>(60, (seconds + 1) / 2));
-    return token;
+    return Token{token,
+                 now + std::chrono::seconds(seconds - std::min<qint64>(60, (seconds + 1) / 2))};
 }
 
 void OAuthTokens::discard(const QByteArray &token)
 {
     const std::lock_guard lock(m_mutex);
-    if (m_token == token)
-        m_token.clear();
+    if (m_latest.valid() && isAnswered(m_latest) && m_latest.get()
+        && m_latest.get()->value == token)
+        m_latest = {};
 }
 
 } // namespace millrace

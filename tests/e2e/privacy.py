@@ -17,6 +17,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from driver import TESTS, reserve_port, until
 from harness import QUEUED, Sandbox, check, main
+from oauth_server import OAuthServer
 
 MARK = "Qz7Marked"
 CHANNEL = (TESTS / "cases/raw_raw/channel.xml").read_text()
@@ -214,6 +215,36 @@ def an_unencrypted_oauth_token_is_reported(w):
         w.run("import", "--replace", w.channel("a", destination=sender))
         said = w.output("validate", code=None)
         assert ("token is sent without encryption" in said) == is_reported, said
+
+
+@check
+def oauth_secrets_stay_in_memory(w):
+    server = OAuthServer(w, MARK)
+    sender = server.sender(**QUEUED)
+    w.serve(w.channel("a", destination=sender))
+
+    def reports():
+        commands = ["queues"], ["status"], ["events"], ["messages", "--channel", "a"]
+        return "".join(w.output(*each) for each in commands)
+
+    def quote(status):
+        header = server.requests[-1][1]
+        quoted = header + server.client.secret * header.startswith("Basic")
+        return {"error": f"echo{status} {quoted}"}, status, {"X-Echo": header}
+
+    said = ""
+    for count, (path, status) in enumerate([("/token", 400), ("/in", 401)], 1):
+        server.overrides = {path: lambda: quote(status)}
+        w.send("a", b"x")
+        until(lambda: f"echo{status}" in w.output("queues"), "the refusal")
+        said += reports()
+        server.overrides = {}
+        w.wait_for("a", sent=count)
+
+    said += reports()
+    w.engine.stop()
+    assert MARK not in said and server.requests[0][1] not in said, said
+    assert not w.marked_files(), w.marked_files()
 
 
 @check

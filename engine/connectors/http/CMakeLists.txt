@@ -5,6 +5,7 @@ millrace_add_module(millrace_connector_http
         millrace_net
     SOURCES
         http_listener.cpp
+        http_oauth.cpp
         http_reply_builder.cpp
         http_request_builder.cpp
         http_sender.cpp

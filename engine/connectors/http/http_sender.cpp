@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/spi/decoded_text.h"
 #include "engine/connectors/gateway_response.h"
+#include "engine/connectors/http/http_oauth.h"
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/http/http_xml.h"
 #include "engine/connectors/http/operation_outcome.h"
@@ -297,6 +298,21 @@ void setResponseVariables(const HttpResponse &answer, ValueMap &map)
     map.insert(u"responseHeaders"_s, MultiMap::fromPairs(MultiMap::Kind::Headers, answer.headers));
 }
 
+// Some servers quote the token, as in "Invalid access token: ...", and responses are stored.
+void maskEchoedToken(HttpResponse &response, const QByteArray &token)
+{
+    constexpr qsizetype shortestDistinct = 12; // A shorter text could be in the content by chance.
+    if (token.size() < shortestDistinct)
+        return;
+    const QByteArray inJson = QByteArray(token).replace("/", "\\/");
+    for (const QByteArray &form : {token, token.toPercentEncoding(), inJson}) {
+        response.statusLine.replace(form, credentialMask);
+        response.body.replace(form, credentialMask);
+        for (auto &[name, value] : response.headers)
+            value.replace(form, credentialMask);
+    }
+}
+
 void setHttpFailure(Response &response, const QString &reason)
 {
     const QByteArray content = response.message;
@@ -357,6 +373,7 @@ ConnectorType HttpSender::descriptor()
     type.addAction(testConnectionAction("host"), testHttpConnection);
     addGiveUpSetting(type);
     addTlsSettings(type, {TlsRole::Client});
+    addOAuthSettings(type);
     type.showWhile({"dataTypeBinary"}, [](const PropertyTree &settings) {
         const QString method = settings.trimmed("method").toLower();
         return method != u"get" && method != u"delete";
@@ -403,7 +420,9 @@ Result<std::unique_ptr<DestinationConnector>> HttpSender::create(ConnectorContex
 Result<void> HttpSender::start()
 {
     ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context(), TlsRole::Client));
+    ASSIGN_OR_RETURN(const auto client, loadOAuthClient(context()));
     m_tls = tls;
+    m_oAuth = client;
     return {};
 }
 
@@ -424,13 +443,62 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
         return failure(MessageStatus::Error, SendResult::NotSent, request.error().message);
     request->tls = m_tls;
     context().connectionChanged(ConnectionState::Sending, endpoint());
+    if (m_oAuth)
+        return sendWithToken(std::move(*request), message, stop);
+    return outcomeOf(*request, exchange(*request, stop), message);
+}
+
+HttpSender::Exchange HttpSender::exchange(const HttpRequest &request, const std::stop_token &stop)
+{
     std::unique_ptr<HttpClient> client = m_clients.take();
-    Result<HttpResponse> answer = client->send(*request, {.token = stop});
-    const HttpResponse initial = client->initialResponse();
-    const SendResult result = sendResultOfFailure(*client);
+    Result<HttpResponse> answer = client->send(request, {.token = stop});
+    Exchange exchanged{std::move(answer), client->initialResponse(), sendResultOfFailure(*client)};
     m_clients.put(std::move(client)); // Also after a failure, because it holds the cookies.
-    const bool wasSentElsewhere = initial.statusCode == 303
-        && namesOtherHost(request->url, initial);
+    return exchanged;
+}
+
+// A token can be revoked before it expires, so one that is answered with 401 is replaced once.
+Response HttpSender::sendWithToken(HttpRequest request, const OutgoingMessage &message,
+                                   const std::stop_token &stop)
+{
+    OAuthClient client = *m_oAuth;
+    client.proxy = request.proxy;
+    request.authentication = HttpAuthentication::None;
+    for (int attempt = 1;; ++attempt) {
+        const Result<QByteArray> token = m_tokens.get(client, m_tls, request.connectTimeout,
+                                                      {.token = stop});
+        if (!token) {
+            const QString what = u"No OAuth token"_s;
+            context().connectionChanged(ConnectionState::Failure,
+                                        what + u": "_s + token.error().message);
+            return sendFailure(MessageStatus::Queued,
+                               attempt == 1 ? SendResult::NotSent : SendResult::Refused,
+                               u"HTTP Sender"_s, what, token.error().message);
+        }
+
+        removeHeader(request.headers, "Authorization");
+        request.headers.emplace_back("Authorization", "Bearer " + *token);
+        Exchange exchanged = exchange(request, stop);
+        maskEchoedToken(exchanged.initial, *token);
+        if (exchanged.answer)
+            maskEchoedToken(*exchanged.answer, *token);
+
+        const int status = (exchanged.answer ? *exchanged.answer : exchanged.initial).statusCode;
+        if (status == 401)
+            m_tokens.discard(*token);
+        // With these, the server may have taken the message, and only refuses to show the result.
+        const bool mayBeAccepted = exchanged.initial.statusCode == 303
+            || exchanged.initial.statusCode == 302;
+        if (status != 401 || mayBeAccepted || attempt == 2)
+            return outcomeOf(request, std::move(exchanged), message);
+    }
+}
+
+Response HttpSender::outcomeOf(const HttpRequest &request, Exchange exchanged,
+                               const OutgoingMessage &message)
+{
+    auto &[answer, initial, result] = exchanged;
+    const bool wasSentElsewhere = initial.statusCode == 303 && namesOtherHost(request.url, initial);
     if (!answer && wasSentElsewhere) {
         return withBackoff(
             failure(MessageStatus::Queued, result,
@@ -439,7 +507,7 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     }
     if (!answer && (initial.statusCode / 100 == 2 || initial.statusCode == 303)) {
         context().connectionChanged(ConnectionState::Idle, endpoint());
-        return unreadResponse(*request, initial, answer.error(), message);
+        return unreadResponse(request, initial, answer.error(), message);
     }
     if (!answer && answer.error().code == ErrorCode::Stopped)
         return failure(MessageStatus::Queued, result, u"the channel was halted"_s);
@@ -451,7 +519,7 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
             removeHeader(answer->headers, name);
     }
     Response response = responseOf(*answer, message);
-    if (const std::optional<QUrl> target = movedTo(*request, *answer)) {
+    if (const std::optional<QUrl> target = movedTo(request, *answer)) {
         setHttpFailure(response,
                        u"The server redirects the request with status %1 to %2."_s.arg(
                            QString::number(answer->statusCode),
@@ -459,7 +527,7 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     } else if (initial.statusCode == 303 && hasPasswordField(answer->body)) {
         setHttpFailure(response,
                        u"The server redirects the request with status 303 to a login page."_s);
-    } else if (wasSentElsewhere && request->body && startsLikeHtml(answer->body)) {
+    } else if (wasSentElsewhere && request.body && startsLikeHtml(answer->body)) {
         setHttpFailure(
             response,
             u"The server redirects the request with status 303 to a web page on another host."_s);
@@ -475,8 +543,8 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     const bool mayBeAccepted = initial.statusCode == 303 || answer->statusCode == 302;
     if (!mayBeAccepted || response.status == MessageStatus::Sent)
         return response;
-    return wasSentElsewhere || isGatewayResponse(request->url, *answer) ? withBackoff(response)
-                                                                        : withoutRetry(response);
+    return wasSentElsewhere || isGatewayResponse(request.url, *answer) ? withBackoff(response)
+                                                                       : withoutRetry(response);
 }
 
 Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessage &message) const

@@ -4,6 +4,7 @@
 #include "engine/channel/spi/connector_type.h"
 #include "engine/net/http_client.h"
 #include "engine/net/http_content.h"
+#include "engine/net/oauth_tokens.h"
 
 #include <memory>
 #include <optional>
@@ -15,7 +16,7 @@ namespace millrace {
 /// Other statuses, connection failures and oversized responses are QUEUED; a request that cannot be
 /// built is ERROR.
 ///
-/// send() is thread-safe. Connections and cookies are kept between sends.
+/// send() is thread-safe. Connections, cookies and the OAuth token are kept between sends.
 class HttpSender : public DestinationConnector
 {
 public:
@@ -34,10 +35,24 @@ private:
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
     static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
 
+    /// What became of one request.
+    struct Exchange
+    {
+        Result<HttpResponse> answer;
+        HttpResponse initial; ///< See HttpClient::initialResponse().
+        SendResult resultOfFailure;
+    };
+    Exchange exchange(const HttpRequest &request, const std::stop_token &stop);
+    Response sendWithToken(HttpRequest request, const OutgoingMessage &message,
+                           const std::stop_token &stop);
+    Response outcomeOf(const HttpRequest &request, Exchange exchanged,
+                       const OutgoingMessage &message);
     Response responseOf(const HttpResponse &answer, const OutgoingMessage &message) const;
     Response failure(MessageStatus status, SendResult result, const QString &detail);
 
     SharedTls m_tls; ///< Set by start().
+    std::optional<OAuthClient> m_oAuth; ///< Set by start().
+    OAuthTokens m_tokens;
     HttpClientPool m_clients;
 };
 
