@@ -4296,10 +4296,6 @@
         <translation>Provider-URL</translation>
     </message>
     <message>
-        <source>The address of the broker, such as amqp://host:5672.</source>
-        <translation>Die Adresse des Brokers, etwa amqp://host:5672.</translation>
-    </message>
-    <message>
         <source>Initial context factory</source>
         <translation>Initial Context Factory</translation>
     </message>
@@ -4326,10 +4322,6 @@
     <message>
         <source>Connection properties</source>
         <translation>Verbindungseigenschaften</translation>
-    </message>
-    <message>
-        <source>For another broker, set remoteURI to its address, such as amqp://host:5672.</source>
-        <translation>Setzen Sie für einen anderen Broker remoteURI auf seine Adresse, etwa amqp://host:5672.</translation>
     </message>
     <message>
         <source>Destination name</source>
@@ -4630,6 +4622,90 @@
     <message>
         <source>Their standard names, such as TLS_AES_256_GCM_SHA384.</source>
         <translation>Die Standardnamen, etwa TLS_AES_256_GCM_SHA384.</translation>
+    </message>
+    <message>
+        <source>Use OAuth 2.0</source>
+        <translation>OAuth 2.0 verwenden</translation>
+    </message>
+    <message>
+        <source>Gets an access token with the client credentials grant, and sends it with each request.</source>
+        <translation>Holt ein Zugriffstoken mit dem Verfahren Client Credentials und sendet es mit jeder Anfrage.</translation>
+    </message>
+    <message>
+        <source>Where the client asks for its tokens.</source>
+        <translation>Wo der Client seine Token anfordert.</translation>
+    </message>
+    <message>
+        <source>Identify by</source>
+        <translation>Ausweisen mit</translation>
+    </message>
+    <message>
+        <source>How the client proves its identity. SMART Backend Services require a signed assertion.</source>
+        <translation>Wie der Client seine Identität nachweist. SMART Backend Services verlangen eine signierte Assertion.</translation>
+    </message>
+    <message>
+        <source>Secret in the header</source>
+        <translation>Geheimnis im Header</translation>
+    </message>
+    <message>
+        <source>Secret in the body</source>
+        <translation>Geheimnis im Inhalt</translation>
+    </message>
+    <message>
+        <source>Signed assertion</source>
+        <translation>Signierte Assertion</translation>
+    </message>
+    <message>
+        <source>Signing key</source>
+        <translation>Signaturschlüssel</translation>
+    </message>
+    <message>
+        <source>The alias of a certificate with its private key, from the certificates in Settings.</source>
+        <translation>Der Alias eines Zertifikats mit privatem Schlüssel, aus den Zertifikaten in den Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Key ID</source>
+        <translation>Schlüssel-ID</translation>
+    </message>
+    <message>
+        <source>The name (kid) under which the server knows the public key.</source>
+        <translation>Der Name (kid), unter dem der Server den öffentlichen Schlüssel kennt.</translation>
+    </message>
+    <message>
+        <source>The permissions to ask for, separated by spaces, such as system/Patient.write.</source>
+        <translation>Die gewünschten Berechtigungen, durch Leerzeichen getrennt, etwa system/Patient.write.</translation>
+    </message>
+    <message>
+        <source>Test Token Request</source>
+        <translation>Token-Abruf testen</translation>
+    </message>
+    <message>
+        <source>Asks for an access token, and discards it.</source>
+        <translation>Fordert ein Zugriffstoken an und verwirft es.</translation>
+    </message>
+    <message>
+        <source>The address of the broker, such as amqp://host:5672. For a cluster, write failover:(amqp://a,amqp://b).</source>
+        <translation>Die Adresse des Brokers, etwa amqp://host:5672. Schreiben Sie für einen Cluster failover:(amqp://a,amqp://b).</translation>
+    </message>
+    <message>
+        <source>For another broker, set remoteURI to its address, such as amqp://host:5672. For a cluster, write failover:(amqp://a,amqp://b).</source>
+        <translation>Setzen Sie für einen anderen Broker remoteURI auf seine Adresse, etwa amqp://host:5672. Schreiben Sie für einen Cluster failover:(amqp://a,amqp://b).</translation>
+    </message>
+    <message>
+        <source>Give up after refusals</source>
+        <translation>Aufgeben nach Ablehnungen</translation>
+    </message>
+    <message>
+        <source>A message that the receiver has refused this often fails, and later ones pass it. An outage never counts. 0 means never.</source>
+        <translation>Eine Nachricht, die der Empfänger so oft abgelehnt hat, schlägt fehl, und spätere überholen sie. Ein Ausfall zählt nie. 0 bedeutet nie.</translation>
+    </message>
+    <message>
+        <source>Longest retry interval</source>
+        <translation>Längste Wartezeit</translation>
+    </message>
+    <message>
+        <source>The retry interval doubles up to this many milliseconds, and Retry-After is honored within them. 0 turns this off.</source>
+        <translation>Die Zeit zwischen Versuchen verdoppelt sich bis zu so vielen Millisekunden, und Retry-After wird bis dahin beachtet. 0 schaltet das aus.</translation>
     </message>
 </context>
 <context>
@@ -17127,6 +17203,46 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Hidden by Mask</source>
         <translation>Maskiert</translation>
+    </message>
+    <message>
+        <source>%1 (held)</source>
+        <translation>%1 (hält)</translation>
+    </message>
+    <message>
+        <source>The fault may be the receiver&apos;s. The queue keeps retrying, but gives up no more until a message is accepted or you choose Continue.</source>
+        <translation>Der Fehler kann beim Empfänger liegen. Die Warteschlange versucht es weiter, gibt aber nichts mehr auf, bis eine Nachricht angenommen wird oder Sie Fortfahren wählen.</translation>
+    </message>
+    <message>
+        <source>Message %1 fails at its next refusal, and can then be repaired.</source>
+        <translation>Nachricht %1 schlägt bei der nächsten Ablehnung fehl und kann dann repariert werden.</translation>
+    </message>
+    <message>
+        <source>Message %1 fails after %2 more refusals, and can then be repaired.</source>
+        <translation>Nachricht %1 schlägt nach %2 weiteren Ablehnungen fehl und kann dann repariert werden.</translation>
+    </message>
+    <message>
+        <source>An outage does not count.</source>
+        <translation>Ein Ausfall zählt nicht.</translation>
+    </message>
+    <message>
+        <source>The retry interval doubles, up to %1.</source>
+        <translation>Die Zeit zwischen Versuchen verdoppelt sich bis auf %1.</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Fortfahren</translation>
+    </message>
+    <message>
+        <source>Lets the queue give up refused messages again</source>
+        <translation>Lässt die Warteschlange abgelehnte Nachrichten wieder aufgeben</translation>
+    </message>
+    <message>
+        <source>Held: three messages in a row were given up.</source>
+        <translation>Die Warteschlange hält: Drei Nachrichten in Folge wurden aufgegeben.</translation>
+    </message>
+    <message>
+        <source>Next:</source>
+        <translation>Als Nächstes:</translation>
     </message>
 </context>
 <context>
