@@ -101,12 +101,15 @@ class Broker:
 class RabbitMq(Broker):
     """`bindings` maps queues to topics, and `arguments` to their optional arguments.
 
-    With a certificates.Certificate, it also serves `tls_url`.
+    With a certificates.Certificate, it also serves `tls_url`. If `joins` is another node, the two
+    form a cluster.
     """
 
-    def __init__(self, box, queues=(), bindings=None, certificate=None, arguments=None):
+    def __init__(self, box, queues=(), bindings=None, certificate=None, arguments=None, joins=None):
         super().__init__(box)
-        folder, epmd, tls_port = self.folder, reserve_port(), reserve_port()
+        folder, tls_port = self.folder, reserve_port()
+        self.joins, self.node = joins, f"test{self.port}@localhost"
+        self.epmd = epmd = joins.epmd if joins else reserve_port()
         self.tls_url = f"amqps://localhost:{tls_port}"
         (folder / "definitions.json").write_text(
             json.dumps(
@@ -146,6 +149,11 @@ class RabbitMq(Broker):
             f"load_definitions = {folder}/definitions.json",
             "log.console = true",
         ]
+        if joins:
+            lines += [
+                "cluster_formation.peer_discovery_backend = classic_config",
+                f"cluster_formation.classic_config.nodes.1 = {joins.node}",
+            ]
         if certificate:
             lines += [
                 f"listeners.ssl.1 = 127.0.0.1:{tls_port}",
@@ -159,10 +167,10 @@ class RabbitMq(Broker):
         self.command = [script]
         self.environment = {
             "PATH": f"{os.path.dirname(name_server)}:{os.environ['PATH']}",
-            "HOME": str(folder),
+            "HOME": str((joins or self).folder),  # It has the cookie that the nodes share.
             "ERL_EPMD_PORT": str(epmd),
             "ERL_EPMD_ADDRESS": "127.0.0.1",
-            "RABBITMQ_NODENAME": "test@localhost",
+            "RABBITMQ_NODENAME": self.node,
             "RABBITMQ_DIST_PORT": str(reserve_port()),
             "RABBITMQ_CONFIG_FILE": f"{folder}/rabbitmq.conf",
             "RABBITMQ_ENABLED_PLUGINS_FILE": f"{folder}/plugins",
@@ -171,8 +179,14 @@ class RabbitMq(Broker):
             "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+sbwt none +sbwtdcpu none +sbwtdio none",
         }
         # Otherwise Erlang starts a name server that outlives the test.
-        box.peer([name_server, "-address", "127.0.0.1", "-port", epmd], epmd)
+        if not joins:
+            box.peer([name_server, "-address", "127.0.0.1", "-port", epmd], epmd)
         self.start()
+
+    def control(self, *arguments):
+        """Runs rabbitmqctl on this node, and returns its output."""
+        command = [pathlib.Path(self.command[0]).with_name("rabbitmqctl"), "-q", *arguments]
+        return subprocess.check_output(command, env=os.environ | self.environment, timeout=120)
 
     def programs(self):
         """Returns the paths of the start script and of Erlang's name server."""
@@ -204,7 +218,9 @@ class RabbitMq4(RabbitMq):
 
     def programs(self):
         prefix = os.environ.get("RABBITMQ4_PREFIX")
-        if not prefix:
+        if not prefix and self.joins:
+            prefix = self.joins.folder / "conda"
+        elif not prefix:
             assert shutil.which(
                 "micromamba"
             ), "RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX"
