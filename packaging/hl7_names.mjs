@@ -6,7 +6,7 @@
 //
 //     npm init -y && npm install hl7v2-dictionary@1.8.0 && node hl7_names.mjs > names.txt
 //
-// ui/hl7/hl7_names.cpp describes the format. Each version lists only what changed in it.
+// engine/authoring/hl7_names.cpp describes the format. Each version lists only what changed in it.
 
 import {dictionaries} from 'hl7v2-dictionary';
 import {readFileSync} from 'node:fs';

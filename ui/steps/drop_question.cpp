@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/drop_question.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/authoring/mapping/edits.h"
 #include "engine/base/literals.h"
-#include "ui/hl7/hl7_names.h"
 #include "ui/steps/row_text.h"
 
 #include <QCoreApplication>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/format_tree.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/literals.h"
-#include "ui/hl7/hl7_names.h"
 #include "ui/steps/fhir_tree.h"
 
 #include <QJsonArray>

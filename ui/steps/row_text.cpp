@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/row_text.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
-#include "ui/hl7/hl7_names.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

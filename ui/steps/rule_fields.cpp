@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/rule_fields.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/base/literals.h"
 #include "ui/document/step_text.h"
-#include "ui/hl7/hl7_names.h"
 #include "ui/steps/row_text.h"
 
 #include <QRegularExpression>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/sample_tree.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_codes.h"
-#include "ui/hl7/hl7_names.h"
 #include "ui/steps/row_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/value_choices.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
-#include "ui/hl7/hl7_names.h"
 #include "ui/widgets/error_line.h"
 
 #include <QCheckBox>

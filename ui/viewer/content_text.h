@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/hl7/hl7_names.h"
+#include "engine/authoring/hl7_names.h"
 #include "ui/viewer/code_spans.h"
 #include "ui/viewer/display_text.h"
 #include "ui/viewer/field_differences.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/viewer/content_tree.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/base/literals.h"
-#include "ui/hl7/hl7_names.h"
 #include "ui/viewer/x12_names.h"
 
 #include <algorithm>

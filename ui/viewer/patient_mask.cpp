@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/viewer/patient_mask.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/authoring/patient_fields.h"
 #include "engine/base/literals.h"
 #include "engine/model/error_text.h"
-#include "ui/hl7/hl7_names.h"
 #include "ui/viewer/sent_properties.h"
 #include "ui/widgets/mask_switch.h"
 

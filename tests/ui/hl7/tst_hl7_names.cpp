@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests HL7 v2 version detection and the names of segments, fields and components.
+#include "engine/authoring/hl7_names.h"
 #include "tests/support/test_main.h"
-#include "ui/hl7/hl7_names.h"
 
 #include <QTest>
 

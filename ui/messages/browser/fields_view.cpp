@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/fields_view.h"
 
+#include "engine/authoring/hl7_names.h"
 #include "engine/base/literals.h"
 #include "engine/search/field_change_terms.h"
 #include "engine/search/field_search.h"
 #include "engine/search/message_filter.h"
 #include "ui/hl7/hl7_codes.h"
-#include "ui/hl7/hl7_names.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/cell_delegates.h"
