@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/admin/feed.h"
 
-#include <utility>
-
 namespace millrace::ui {
 
 void Feed::poll()
 {
-    m_readsAgain = std::exchange(m_isReading, true);
-    if (!m_readsAgain)
+    if (m_reading.tryStart())
         read();
 }
 
@@ -20,9 +17,8 @@ void Feed::pollAfterChange()
 
 void Feed::finishRead(const QString &error)
 {
-    m_isReading = false;
     m_error = error;
-    if (m_readsAgain)
+    if (m_reading.finish())
         poll();
     else
         m_shownChanges = m_changes;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/coalesced_task.h"
+
 #include <QObject>
 
 namespace millrace::ui {
@@ -31,14 +33,13 @@ protected:
     virtual void read() = 0;
     void finishRead(const QString &error = {});
     /// Ends a read whose request was canceled.
-    void abandonRead() { m_isReading = false; }
+    void abandonRead() { m_reading.finish(); }
 
 private:
     QString m_error;
     int m_changes = 0;
     int m_shownChanges = 0;
-    bool m_isReading = false;
-    bool m_readsAgain = false;
+    CoalescedTask m_reading;
 };
 
 } // namespace millrace::ui

@@ -96,7 +96,7 @@ void AlertEdits::apply(const QString &id, const std::optional<Alert> &alert)
 void AlertEdits::reload(const QString &editedId)
 {
     const std::vector<Alert> before = std::exchange(m_stored, m_service.alerts());
-    if (!m_isSaving) { // Otherwise an edit may equal the version that is being replaced.
+    if (!m_saving.isRunning()) { // Otherwise an edit may equal the version that is being replaced.
         std::erase_if(m_edits, [this](const auto &edit) {
             return isSameAlert(edit.second, findAlert(m_stored, edit.first));
         });
@@ -119,8 +119,7 @@ void AlertEdits::revertConflicts()
 
 void AlertEdits::save()
 {
-    m_savesAgain = m_isSaving;
-    if (std::exchange(m_isSaving, true))
+    if (!m_saving.tryStart())
         return;
     // Removals go first, because they may free a name.
     std::vector<Edit> edits(m_edits.begin(), m_edits.end());
@@ -132,7 +131,7 @@ void AlertEdits::save()
 // Whatever is stored beyond the results of this save is someone else's change.
 void AlertEdits::endSave()
 {
-    m_isSaving = false;
+    m_saving.finish();
     m_stored = m_originals;
     reload({});
 }
@@ -140,10 +139,11 @@ void AlertEdits::endSave()
 void AlertEdits::saveNext(std::vector<Edit> edits)
 {
     if (edits.empty()) {
+        const bool savesAgain = m_saving.isRequested();
         endSave();
-        if (m_savesAgain && !m_conflicts.empty())
+        if (savesAgain && !m_conflicts.empty())
             Q_EMIT failed(*m_conflicts.begin(), tr("The alert was changed elsewhere."));
-        else if (m_savesAgain)
+        else if (savesAgain)
             save();
         else if (m_conflicts.empty()) // Otherwise the warning of changedExternally() must stay.
             Q_EMIT saved();

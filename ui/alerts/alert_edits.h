@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "engine/base/coalesced_task.h"
 
 #include <QJsonObject>
 #include <QUndoStack>
@@ -66,8 +67,7 @@ private:
     std::vector<Alert> m_originals; ///< What m_stored was when the running save began.
     std::map<QString, std::optional<Alert>> m_edits; ///< By ID. Empty for a removed alert.
     std::set<QString> m_conflicts; ///< The IDs of edited alerts that were changed elsewhere.
-    bool m_isSaving = false;
-    bool m_savesAgain = false; ///< Another save was requested during this one.
+    CoalescedTask m_saving;
 };
 
 } // namespace millrace::ui

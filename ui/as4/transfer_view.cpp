@@ -215,7 +215,7 @@ void TransferView::selectLastEventOf(int fragment)
 
 void TransferView::loadEnvelope()
 {
-    const int request = ++m_envelopeRequest;
+    const auto ticket = m_envelopeRequest.start();
     m_envelope.reset();
     const auto selected = std::ranges::find(m_detail.events, m_events->selectedKey().toLongLong(),
                                             &as4::Event::id);
@@ -225,8 +225,8 @@ void TransferView::loadEnvelope()
         return m_preview->setNotice(tr("This event has no envelope."));
     m_preview->setNotice({});
     whenReady(this, m_context.service.envelope(m_detail.transfer.id, selected->id),
-              [this, request](const Result<QByteArray> &envelope) {
-                  if (request != m_envelopeRequest)
+              [this, ticket](const Result<QByteArray> &envelope) {
+                  if (ticket.isStale())
                       return;
                   if (!envelope)
                       return m_preview->setNotice(envelope.error().message);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/as4/as4_feed.h"
 #include "ui/core/navigation_target.h"
 
@@ -55,7 +56,7 @@ private:
     RowTable *m_events = nullptr;
     ContentPreview *m_preview = nullptr;
     std::optional<QByteArray> m_envelope;
-    int m_envelopeRequest = 0;
+    LatestRequest m_envelopeRequest;
     bool m_followsEvents = true; ///< Whether the user has left the timeline at its end.
 };
 

@@ -91,7 +91,7 @@ std::vector<qint64> ContentList::selectedNumbers() const
 
 void ContentList::reset(const QString &notice)
 {
-    ++m_rowsRequest;
+    m_rowsRequest.discard();
     m_positions = {0};
     showRows({}, notice);
 }
@@ -110,7 +110,7 @@ void ContentList::showRows(Rows rows, const QString &emptyText)
 
 void ContentList::showSelection()
 {
-    ++m_contentRequest;
+    m_contentRequest.discard();
     const QString key = m_table->selectedKey();
     m_preview->setNotice(key.isEmpty() ? tr("Select one row to see its content.") : QString());
     if (!key.isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/base/result.h"
 #include "engine/base/when_ready.h"
 #include "ui/admin/content_preview.h"
@@ -54,12 +55,10 @@ public:
     {
         m_isLoading = true;
         whenReady(this, future,
-                  [this, emptyText, toRows, request = ++m_rowsRequest](const Result<T> &result) {
-                      if (request != m_rowsRequest)
-                          return;
+                  m_rowsRequest.start().guard([this, emptyText, toRows](const Result<T> &result) {
                       showRows(result ? toRows(*result) : Rows(),
                                result ? emptyText : result.error().message);
-                  });
+                  }));
     }
     /// Shows the PreviewContent that `toContent` makes of the result, unless the selection changes
     /// first.
@@ -67,14 +66,12 @@ public:
     void loadContent(const QFuture<Result<T>> &future, ToContent toContent)
     {
         whenReady(this, future,
-                  [this, toContent, request = m_contentRequest](const Result<T> &result) {
-                      if (request != m_contentRequest)
-                          return;
+                  m_contentRequest.current().guard([this, toContent](const Result<T> &result) {
                       if (result)
                           m_preview->setContent(toContent(*result));
                       else
                           m_preview->setNotice(result.error().message);
-                  });
+                  }));
     }
 
 Q_SIGNALS:
@@ -95,8 +92,8 @@ private:
     QToolButton *m_nextButton = nullptr;
     std::vector<qint64> m_positions{0}; ///< Of the pages up to the current one.
     std::optional<qint64> m_next;
-    int m_rowsRequest = 0;
-    int m_contentRequest = 0;
+    LatestRequest m_rowsRequest;
+    LatestRequest m_contentRequest;
     bool m_isLoading = false;
 };
 

@@ -59,10 +59,9 @@ void ConnectorActionButton::start(const ActionAnswers &answers)
     m_message->setColorToken(Token::Text2);
     m_running = m_run({m_connector, m_action.id, answers});
     whenReady(this, *m_running,
-              [this, answers, round = m_round](const Result<ActionOutcome> &outcome) {
-                  if (round == m_round)
-                      finish(outcome, answers);
-              });
+              m_latest.current().guard([this, answers](const Result<ActionOutcome> &outcome) {
+                  finish(outcome, answers);
+              }));
 }
 
 void ConnectorActionButton::finish(const Result<ActionOutcome> &outcome,
@@ -101,7 +100,7 @@ void ConnectorActionButton::ask(const ActionQuestion &question, const ActionAnsw
 
 void ConnectorActionButton::reset()
 {
-    ++m_round;
+    m_latest.discard();
     if (m_running)
         m_running->cancel();
     m_running.reset();

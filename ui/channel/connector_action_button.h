@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/base/result.h"
 #include "engine/model/connector_type_info.h"
 
@@ -52,7 +53,7 @@ private:
     const Run m_run;
     PropertyTree m_properties; ///< As last seen in the document.
     std::optional<QFuture<Result<ActionOutcome>>> m_running;
-    int m_round = 0; ///< Identifies the latest run, so that stale results are dropped.
+    LatestRequest m_latest; ///< Identifies the latest run, so that stale results are dropped.
     QPointer<QDialog> m_dialog;
     QAbstractButton *m_button;
     ColorLabel *m_message;

@@ -420,13 +420,11 @@ void ConnectorPane::updateVariables()
     m_variableSources = texts;
     runInlineOrAsync(
         this, texts.bytes(), [texts] { return templateVariables(texts); },
-        [this, round = ++m_variablesRound](const std::vector<TemplateVariable> &variables) {
-            if (round != m_variablesRound)
-                return;
+        m_variablesRequest.start().guard([this](const std::vector<TemplateVariable> &variables) {
             m_variables = variables;
             m_help->setVariables(variables);
             offerVariables();
-        });
+        }));
 }
 
 // The settings of a source, and those that are read at the start, have no message.

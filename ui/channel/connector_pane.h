@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
+#include "engine/base/latest_request.h"
 #include "engine/model/channel_problem.h"
 #include "ui/core/path_mappings.h"
 #include "ui/forms/template_variables.h"
@@ -107,7 +108,8 @@ private:
     QByteArray m_currentKey;
     std::optional<VariableSources> m_variableSources;
     std::vector<TemplateVariable> m_variables;
-    int m_variablesRound = 0; ///< Identifies the latest scan, so that stale results are dropped.
+    LatestRequest
+        m_variablesRequest; ///< Identifies the latest scan, so that stale results are dropped.
 
     QComboBox *m_type;
     QScrollArea *m_scroll;

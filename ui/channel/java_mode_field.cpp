@@ -59,13 +59,10 @@ void JavaModeField::chooseMode(int row)
 void JavaModeField::refresh()
 {
     m_mode->setCurrentIndex(int(m_document.channel().javaMode));
-    m_asksAgain = m_isAsking;
-    if (m_isAsking || !isVisible())
+    if (!isVisible() || !m_asking.tryStart())
         return;
-    m_isAsking = true;
     whenReady(this, m_document.chooseJava(), [this](const JavaChoice &choice) {
-        m_isAsking = false;
-        if (m_asksAgain)
+        if (m_asking.finish())
             refresh();
         else
             showChoice(choice);

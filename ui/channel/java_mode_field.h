@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "engine/base/coalesced_task.h"
 
 #include <QWidget>
 
@@ -34,8 +35,7 @@ private:
     ChannelDocument &m_document;
     QComboBox *m_mode;
     ColorLabel *m_choice;
-    bool m_isAsking = false;
-    bool m_asksAgain = false; ///< Something changed while the engine was choosing.
+    CoalescedTask m_asking;
 };
 
 } // namespace millrace::ui

@@ -211,7 +211,7 @@ void SentPreview::showRemark(const QString &text, Token color)
 
 void SentPreview::showResult()
 {
-    const int round = ++m_round;
+    const auto ticket = m_latest.start();
     const std::shared_ptr<const PreviewRun> run = m_session.lastRun();
     const PreviewMask mask{isMaskOn(), run.get()};
     m_bar->refresh(m_isViewing ? &m_session : nullptr, mask);
@@ -229,8 +229,8 @@ void SentPreview::showResult()
         return showNotice(stageContent(message, run->channel, {m_destination, ContentType::Sent})
                               .maskedReason(mask.known().get()));
     }
-    const auto present = [this, round, run, own, mask](const PreparedRequest &prepared) {
-        if (round != m_round)
+    const auto present = [this, ticket, run, own, mask](const PreparedRequest &prepared) {
+        if (ticket.isStale())
             return;
         const ChannelConfig edited = m_previews.editedChannel(m_session.channelId());
         const ConnectorConfig *destination = edited.connector(m_destination);

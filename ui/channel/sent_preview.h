@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/ids.h"
+#include "engine/base/latest_request.h"
 #include "ui/theme/tokens.h"
 
 #include <QWidget>
@@ -57,7 +58,7 @@ private:
     MetaDataId m_destination = -1;
     bool m_isViewing = false; ///< Whether the session counts this widget as a view.
     bool m_isFolded = false;
-    int m_round = 0; ///< Identifies stale background results.
+    LatestRequest m_latest;
     PaneHeader *m_header;
     QLabel *m_remark;
     LinkButton *m_toggle;

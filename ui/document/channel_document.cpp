@@ -151,23 +151,19 @@ void ChannelDocument::save()
 {
     flush();
     endMerging();
-    if (m_isSaving) {
-        m_savesAgain = true;
-        return;
-    }
-    if (!isModified())
+    if (!isModified() && !isSaving())
         compareWithStored();
+    if (!m_saving.tryStart())
+        return;
     std::optional<ChannelConfig> original; // Saving brings back a deleted channel.
     if (m_channelService.channelConfig(id()))
         original.emplace().document = m_stored;
-    m_isSaving = true;
     Q_EMIT savingChanged(true);
     whenReady(this, m_channelService.saveChannel(m_channel, original),
               [this, original, saved = m_channel.document,
                enabled = m_channel.enabled](const Result<void> &outcome) {
-                  m_isSaving = false;
+                  const bool savesAgain = m_saving.finish();
                   Q_EMIT savingChanged(false);
-                  const bool savesAgain = std::exchange(m_savesAgain, false);
                   if (!outcome) {
                       Error error = outcome.error();
                       if (error.code == ErrorCode::Conflict)
@@ -203,7 +199,7 @@ void ChannelDocument::save()
 
 void ChannelDocument::compareWithStored()
 {
-    if (m_isSaving)
+    if (isSaving())
         return;
     const auto stored = m_channelService.channelConfig(id());
     if (!stored || stored->document == m_stored)

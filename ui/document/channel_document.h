@@ -3,6 +3,7 @@
 
 #include "engine/api/channel_service.h"
 #include "engine/authoring/scripts.h"
+#include "engine/base/coalesced_task.h"
 #include "ui/document/type_memory.h"
 
 #include <QObject>
@@ -36,7 +37,7 @@ public:
     QUndoStack *undoStack() { return &m_undoStack; }
     /// Returns whether the content differs from the saved version.
     bool isModified() const { return m_isModified; }
-    bool isSaving() const { return m_isSaving; }
+    bool isSaving() const { return m_saving.isRunning(); }
     /// Returns whether the files that the channel names may be shown. They may not while it is an
     /// import that needs review.
     authoring::ScriptFiles scriptFiles() const;
@@ -110,8 +111,7 @@ private:
     std::optional<ChannelConfig> m_edited; ///< Passed from edit() to its undo command.
     int m_mergeRound = 0;
     bool m_isModified = false;
-    bool m_isSaving = false;
-    bool m_savesAgain = false;
+    CoalescedTask m_saving;
 };
 
 } // namespace millrace::ui

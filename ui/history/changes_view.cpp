@@ -18,21 +18,19 @@ ChangesView::ChangesView(QWidget *parent) : DiffView(parent)
 void ChangesView::compare(const PropertyTree &before, const PropertyTree &after,
                           const std::vector<authoring::SettingDifference> &more)
 {
-    whenReady(
-        this, QtConcurrent::run(authoring::compareDocuments, before, after),
-        [this, more, round = ++m_round](const std::vector<authoring::SettingDifference> &changes) {
-            if (round != m_round)
-                return;
-            m_changes = changes;
-            m_changes.insert(m_changes.end(), more.begin(), more.end());
-            setPlaceholderText(tr("No settings or scripts differ."));
-            showChanges();
-        });
+    whenReady(this, QtConcurrent::run(authoring::compareDocuments, before, after),
+              m_latest.start().guard(
+                  [this, more](const std::vector<authoring::SettingDifference> &changes) {
+                      m_changes = changes;
+                      m_changes.insert(m_changes.end(), more.begin(), more.end());
+                      setPlaceholderText(tr("No settings or scripts differ."));
+                      showChanges();
+                  }));
 }
 
 void ChangesView::showNote(const QString &text)
 {
-    ++m_round;
+    m_latest.discard();
     m_changes.clear();
     setPlaceholderText(text);
     showChanges();

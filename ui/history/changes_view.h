@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/authoring/document_changes.h"
+#include "engine/base/latest_request.h"
 #include "ui/review/diff_view.h"
 
 #include <QTimer>
@@ -33,7 +34,7 @@ private:
     std::vector<authoring::SettingDifference> m_changes;
     size_t m_shownCount = 0;
     QTimer m_portionTimer{this};
-    int m_round = 0; ///< Identifies the latest request.
+    LatestRequest m_latest;
 };
 
 } // namespace millrace::ui

@@ -302,7 +302,7 @@ bool HistoryPage::isDeleted() const
 
 void HistoryPage::showComparison()
 {
-    ++m_round;
+    m_latest.discard();
     const Revision *selected = selectedRevision();
     m_revert->setText(isDeleted() ? tr("Restore this revision") : tr("Revert to this revision"));
     m_revert->setEnabled(selected && (isDeleted() || selected != &m_revisions.front()));
@@ -340,14 +340,12 @@ void HistoryPage::withDocument(qint64 number, const std::function<void(const Pro
     if (number < 0)
         return then({});
     whenReady(this, m_history.document(*m_subject, number),
-              [this, then, round = m_round](const Result<PropertyTree> &document) {
-                  if (round != m_round)
-                      return;
+              m_latest.current().guard([this, then](const Result<PropertyTree> &document) {
                   if (document)
                       then(*document);
                   else
                       m_changes->showNote(document.error().message);
-              });
+              }));
 }
 
 // Returns an empty tree for a deleted subject.

@@ -4,6 +4,7 @@
 #include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 #include "engine/api/history_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/history_target.h"
 #include "ui/core/page.h"
 
@@ -73,7 +74,7 @@ private:
     std::vector<HistoryEntry> m_entries;
     std::vector<Revision> m_revisions; ///< Newest first.
     qint64 m_wantedRevision = 0; ///< Selected when the revisions arrive.
-    int m_round = 0; ///< Identifies the latest comparison.
+    LatestRequest m_latest; ///< Identifies the latest comparison.
     MessageBar *m_bar;
     QComboBox *m_subjects = nullptr;
     QComboBox *m_other = nullptr;

@@ -366,8 +366,7 @@ void LookupTablesPage::commitEditors()
 void LookupTablesPage::save()
 {
     commitEditors();
-    m_savesAgain = m_stored.isSaving();
-    if (m_savesAgain || !m_stored.original().isRequired())
+    if (!m_stored.original().isRequired())
         return;
     const auto fail = [this](const Error &error) {
         m_bar->show(MessageBar::Kind::Error, tr("The lookup tables were not saved."),
@@ -380,8 +379,11 @@ void LookupTablesPage::save()
             return fail(table.error());
         tables.push_back(*table);
     }
+    if (!m_saving.tryStart())
+        return;
+
     std::ranges::sort(tables, {}, &LookupTable::name);
-    ++m_reading;
+    m_reading.discard();
     m_stored.beginSave(tables);
     const auto isSame = [](const Draft &a, const Draft &b) {
         return a.name == b.name && a.description == b.description && a.rows == b.rows;
@@ -398,7 +400,7 @@ void LookupTablesPage::save()
                       else
                           m_undo->resetClean(); // No undo state matches the saved version.
                   }
-                  if (std::exchange(m_savesAgain, false) && outcome)
+                  if (m_saving.finish() && outcome)
                       save();
                   else
                       reload();
@@ -555,16 +557,14 @@ void LookupTablesPage::reload()
     if (m_stored.isSaving())
         return;
     whenReady(this, m_service.lookupTables(),
-              [this, reading = ++m_reading](const Result<LookupTables> &stored) {
-                  if (reading != m_reading)
-                      return;
+              m_reading.start().guard([this](const Result<LookupTables> &stored) {
                   if (stored) {
                       follow(*stored);
                   } else {
                       m_bar->show(MessageBar::Kind::Error, tr("The lookup tables can't be read."),
                                   stored.error().message);
                   }
-              });
+              }));
 }
 
 // Shows changes from elsewhere, except in the tables that have unsaved edits.

@@ -3,6 +3,8 @@
 
 #include "engine/api/configuration_service.h"
 #include "engine/authoring/mapping/table.h"
+#include "engine/base/coalesced_task.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/page.h"
 #include "ui/widgets/saved_state.h"
 
@@ -86,8 +88,8 @@ private:
     Drafts m_drafts;
     std::shared_ptr<const Rows> m_shownRows; ///< What the editor has.
     QJsonObject m_recovered; ///< Edits that wait for the stored tables to arrive.
-    int m_reading = 0; ///< Counts reads and saves, so that an overtaken read is ignored.
-    bool m_savesAgain = false; ///< Another save was requested during this one.
+    LatestRequest m_reading;
+    CoalescedTask m_saving;
     QUndoStack *m_undo;
     MessageBar *m_bar;
     QList<QAction *> m_tableActions; ///< Those that need a current table.

@@ -36,7 +36,7 @@ void EventModel::setQuery(const EventQuery &query, OwnViews ownViews)
     m_query = query;
     m_ownViews = ownViews;
     m_oldestRead.reset();
-    ++m_generation;
+    m_latest.discard();
     readPage();
 }
 
@@ -48,9 +48,7 @@ void EventModel::readPage()
     query.before = m_oldestRead;
     m_isReading = true;
     whenReady(this, m_monitor.serverEvents(query),
-              [this, generation = m_generation](const Result<std::vector<ServerEvent>> &page) {
-                  if (generation != m_generation)
-                      return;
+              m_latest.current().guard([this](const Result<std::vector<ServerEvent>> &page) {
                   const int before = m_oldestRead ? rowCount() : 0;
                   addPage(page ? *page : std::vector<ServerEvent>());
                   // Hidden views must not leave the table too short to scroll for more.
@@ -58,7 +56,7 @@ void EventModel::readPage()
                       return readPage();
                   m_isReading = false;
                   Q_EMIT loaded(page ? QString() : page.error().message);
-              });
+              }));
 }
 
 void EventModel::addPage(std::vector<ServerEvent> events)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/monitor_service.h"
+#include "engine/base/latest_request.h"
 
 #include <QAbstractTableModel>
 
@@ -57,7 +58,7 @@ private:
     OwnViews m_ownViews = OwnViews::Hidden;
     std::optional<qint64> m_oldestRead; ///< The ID at which the next page begins.
     std::vector<ServerEvent> m_events;
-    int m_generation = 0; ///< Detects the result of an earlier query.
+    LatestRequest m_latest; ///< Detects the result of an earlier query.
     bool m_isReading = false;
     bool m_hasOlder = false;
 };

@@ -95,13 +95,11 @@ void TracePage::read()
     if (m_message == 0)
         return showNotice(tr("Select a message in the Message Browser and choose Trace."));
     whenReady(this, m_monitor.trace(m_channel, m_message),
-              [this, generation = ++m_generation](const Result<MessageTrace> &trace) {
-                  if (generation != m_generation)
-                      return;
+              m_latest.start().guard([this](const Result<MessageTrace> &trace) {
                   showNotice(trace ? QString() : trace.error().message);
                   if (trace)
                       m_view->setTrace(*trace, QDateTime::currentMSecsSinceEpoch());
-              });
+              }));
 }
 
 void TracePage::showNotice(const QString &text)

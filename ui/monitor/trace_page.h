@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/monitor_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/page.h"
 
 class QLabel;
@@ -36,7 +37,7 @@ private:
     const ChannelList &m_channels;
     const ChannelId m_channel;
     MessageId m_message = 0;
-    int m_generation = 0; ///< Detects the result of an earlier request.
+    LatestRequest m_latest; ///< Detects the result of an earlier request.
     TraceView *m_view = nullptr;
     QLabel *m_notice = nullptr;
 };

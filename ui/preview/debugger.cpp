@@ -31,7 +31,7 @@ void Debugger::stop()
 {
     if (m_state == State::Inactive)
         return;
-    ++m_round;
+    m_latest.discard();
     m_pending.cancel();
     if (const auto session = std::exchange(m_session, std::nullopt))
         m_service.endDebugging(*session);
@@ -45,8 +45,8 @@ void Debugger::await(const QFuture<Result<DebugState>> &future)
     m_pending = future;
     m_stack.clear();
     m_state = State::Running;
-    whenReady(this, future, [this, round = ++m_round](const Result<DebugState> &state) {
-        if (round == m_round)
+    whenReady(this, future, [this, ticket = m_latest.start()](const Result<DebugState> &state) {
+        if (!ticket.isStale())
             arrive(state);
         else if (state && state->isPaused()) // It paused just before it was stopped.
             m_service.endDebugging(state->session);

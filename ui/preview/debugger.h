@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/preview_service.h"
+#include "engine/base/latest_request.h"
 
 #include <QObject>
 
@@ -60,7 +61,7 @@ private:
     State m_state = State::Inactive;
     std::optional<DebugSessionId> m_session; ///< Unset until the first pause.
     QFuture<Result<DebugState>> m_pending;
-    int m_round = 0; ///< Identifies the answers for sessions that were stopped.
+    LatestRequest m_latest; ///< Identifies the answers for sessions that were stopped.
     std::vector<DebugFrame> m_stack;
     int m_frame = 0;
     QStringList m_watches;

@@ -184,7 +184,7 @@ void DebuggerView::showEvent(QShowEvent *event)
 // Hidden views do not ask, because evaluating a watch can have effects.
 void DebuggerView::refresh()
 {
-    ++m_round;
+    m_latest.discard();
     const Debugger::State state = m_session ? m_session->debugger().state()
                                             : Debugger::State::Inactive;
     m_hint->setVisible(state == Debugger::State::Inactive);
@@ -214,10 +214,9 @@ void DebuggerView::fillValues()
         setFullValue(item, NameColumn, expression);
         item->setIcon(NameColumn, icon(u"watch"_s, Token::Text2));
         whenReady(this, debugger.evaluate(expression),
-                  [this, item, round = m_round](const Result<DebugValue> &value) {
-                      if (round == m_round)
-                          value ? showValue(item, *value) : showError(item, value.error());
-                  });
+                  m_latest.current().guard([this, item](const Result<DebugValue> &value) {
+                      value ? showValue(item, *value) : showError(item, value.error());
+                  }));
     }
     loadChildren(m_values->invisibleRootItem(), debugger.frame()->variables);
 }
@@ -226,22 +225,20 @@ void DebuggerView::loadChildren(QTreeWidgetItem *parent, int reference)
 {
     if (m_session->debugger().state() != Debugger::State::Paused)
         return;
-    whenReady(this, m_session->debugger().childrenOf(reference),
-              [this, parent, round = m_round](const Result<std::vector<DebugValue>> &values) {
-                  if (round != m_round)
-                      return;
-                  if (!values) {
-                      showError(new QTreeWidgetItem(parent), values.error());
-                      return;
-                  }
-                  const PreviewMask mask(isMaskOn(), m_session->lastRun().get());
-                  for (const DebugValue &value : *values) {
-                      auto *item = new QTreeWidgetItem(parent);
-                      setFullValue(item, NameColumn,
-                                   item->parent() ? mask.name(value.name) : value.name);
-                      showValue(item, value);
-                  }
-              });
+    whenReady(
+        this, m_session->debugger().childrenOf(reference),
+        m_latest.current().guard([this, parent](const Result<std::vector<DebugValue>> &values) {
+            if (!values) {
+                showError(new QTreeWidgetItem(parent), values.error());
+                return;
+            }
+            const PreviewMask mask(isMaskOn(), m_session->lastRun().get());
+            for (const DebugValue &value : *values) {
+                auto *item = new QTreeWidgetItem(parent);
+                setFullValue(item, NameColumn, item->parent() ? mask.name(value.name) : value.name);
+                showValue(item, value);
+            }
+        }));
 }
 
 void DebuggerView::showValue(QTreeWidgetItem *item, const DebugValue &value)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/model/preview.h"
 
 #include <QPointer>
@@ -51,7 +52,7 @@ private:
 
     Previews &m_previews;
     QPointer<PreviewSession> m_session;
-    int m_round = 0; ///< Identifies answers whose rows no longer exist.
+    LatestRequest m_latest; ///< Identifies answers whose rows no longer exist.
     QSet<QString> m_expanded; ///< The paths of the rows that the user has expanded.
     QLabel *m_hint;
     QSplitter *m_parts;

@@ -57,7 +57,7 @@ void PreviewSession::connectDebugger()
     connect(&m_debugger, &Debugger::progressed, this, [this](const PreviewResult &result) {
         if (m_debugger.state() == Debugger::State::Inactive)
             m_state = State::Running;
-        ++m_round;
+        m_latest.discard();
         analyze(m_debugged, result);
     });
     connect(&m_debugger, &Debugger::stateChanged, this, [this] {
@@ -158,7 +158,7 @@ void PreviewSession::compareChannel()
 
 void PreviewSession::invalidate(int delay)
 {
-    ++m_round;
+    m_latest.discard();
     m_running.cancel();
     m_state = State::Outdated;
     m_debugger.stop();
@@ -178,8 +178,8 @@ void PreviewSession::schedule(int delay)
 
 void PreviewSession::setSample(PreviewSample sample)
 {
-    const bool debugsFailure = m_failureRound == m_sampleRound;
-    ++m_sampleRound;
+    const bool debugsFailure = m_failureSample && !m_failureSample->isStale();
+    m_sampleRequest.discard();
     m_hasDefaultSample = false;
     m_isLoadingSample = false;
     m_sample = std::move(sample);
@@ -203,9 +203,7 @@ void PreviewSession::loadSample(MessageId id)
     m_isLoadingSample = true;
     invalidate(0);
     whenReady(this, m_previews.services().messages.loadMessage(m_channelId, id),
-              [this, id, round = ++m_sampleRound](const Result<Message> &message) {
-                  if (round != m_sampleRound)
-                      return;
+              m_sampleRequest.start().guard([this, id](const Result<Message> &message) {
                   m_isLoadingSample = false;
                   const ConnectorMessage *source = message
                       ? findConnector(*message, sourceMetaDataId)
@@ -219,7 +217,7 @@ void PreviewSession::loadSample(MessageId id)
                       : !message->damage().isEmpty() ? message->damage()
                                                      : tr("Its Raw content is not stored.");
                   fail(tr("Message %1 can't be used as the sample. %2").arg(grouped(id), reason));
-              });
+              }));
 }
 
 // The user has not asked for it, so the template stays the sample if anything goes wrong.
@@ -229,9 +227,9 @@ void PreviewSession::loadLatestMessage()
     query.channelId = m_channelId;
     query.limit = 1;
     m_isLoadingSample = true;
-    const int round = ++m_sampleRound;
-    const auto use = [this, round](const Result<Message> &message) {
-        if (round != m_sampleRound)
+    const auto ticket = m_sampleRequest.start();
+    const auto use = [this, ticket](const Result<Message> &message) {
+        if (ticket.isStale())
             return;
         m_isLoadingSample = false;
         const ConnectorMessage *source = message ? findConnector(*message, sourceMetaDataId)
@@ -259,16 +257,14 @@ void PreviewSession::setSampleWithAttachments(PreviewSample sample)
         return setSample(std::move(sample));
     m_isLoadingSample = true;
     whenReady(this, m_previews.services().tests.draftTest(m_channelId, sample.message.messageId),
-              [this, sample, round = m_sampleRound](const Result<TestDraft> &draft) {
-                  if (round != m_sampleRound)
-                      return;
+              m_sampleRequest.current().guard([this, sample](const Result<TestDraft> &draft) {
                   PreviewSample complete = sample;
                   for (ConnectorMessage &connector : complete.message.connectorMessages) {
                       if (draft && connector.isSource())
                           connector.raw->data = draft->test.input;
                   }
                   setSample(std::move(complete));
-              });
+              }));
 }
 
 ReplyChoice PreviewSession::reply(const ConnectorConfig &destination) const
@@ -375,10 +371,10 @@ void PreviewSession::start(SideEffects recorded)
     m_state = State::Running;
     m_running = m_previews.services().preview.preview(*request);
     whenReady(this, m_running,
-              [this, request, round = m_round](const Result<PreviewResult> &result) {
+              [this, request, ticket = m_latest.current()](const Result<PreviewResult> &result) {
                   if (result && request->setup.recorded)
                       keepRecording(result->recording);
-                  if (round != m_round)
+                  if (ticket.isStale())
                       return;
                   if (result && m_sample.kind == PreviewSample::Kind::Template
                       && isLostInBatch(request->setup.channel, *result)
@@ -434,7 +430,7 @@ void PreviewSession::debugFailure(MessageId message)
 {
     trust();
     loadSample(message);
-    m_failureRound = m_sampleRound;
+    m_failureSample = m_sampleRequest.current();
 }
 
 void PreviewSession::startDebugger(const std::vector<Breakpoint> &breakpoints)
@@ -458,13 +454,11 @@ void PreviewSession::analyze(const PreviewRequest &request, const PreviewResult 
     whenReady(this, QtConcurrent::run([request, result] {
                   return shareWithAsyncDelete(PreviewRun::of(request, result));
               }),
-              [this, round = m_round](const std::shared_ptr<const PreviewRun> &run) {
-                  if (round != m_round)
-                      return;
+              m_latest.current().guard([this](const std::shared_ptr<const PreviewRun> &run) {
                   m_lastRun = run;
                   m_blocked = run->result.blocked;
                   finish(Obstacle::None);
-              });
+              }));
 }
 
 void PreviewSession::fail(const QString &reason)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/model/channel_test.h"
 #include "ui/preview/debugger.h"
 #include "ui/preview/preview_input.h"
@@ -151,8 +152,8 @@ private:
     PreviewSample m_sample;
     bool m_hasDefaultSample = true;
     bool m_isLoadingSample = false;
-    int m_failureRound = -1; ///< The m_sampleRound that debugFailure() is waiting for.
-    int m_sampleRound = 0; ///< Identifies a stored message that is no longer wanted.
+    std::optional<LatestRequest::Ticket> m_failureSample; ///< What debugFailure() is waiting for.
+    LatestRequest m_sampleRequest; ///< Identifies a stored message that is no longer wanted.
     std::vector<PreviewScriptError> m_storedErrors;
     std::map<MetaDataId, ReplyChoice> m_replies;
     SideEffects m_allowed;
@@ -162,7 +163,7 @@ private:
     int m_views = 0;
     QTimer m_timer{this};
     bool m_isTyping = false;
-    int m_round = 0; ///< Identifies late results.
+    LatestRequest m_latest;
     QFuture<Result<PreviewResult>> m_running;
     PropertyTree m_attempted; ///< The channel at the latest attempt.
     PreviewRequest m_debugged;

@@ -179,17 +179,15 @@ template<typename T, typename Next>
 void SampleRunner::after(const QFuture<T> &future, Next next)
 {
     m_running = QFuture<void>(future);
-    whenReady(this, future, [this, next, round = m_round](const T &result) {
-        if (round != m_round)
-            return;
+    whenReady(this, future, m_latest.current().guard([this, next](const T &result) {
         m_running = {};
         next(result);
-    });
+    }));
 }
 
 void SampleRunner::cancel()
 {
-    ++m_round;
+    m_latest.discard();
     std::exchange(m_running, {}).cancel();
 }
 

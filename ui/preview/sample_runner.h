@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/authoring/samples/sample_verdict.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/navigation_target.h"
 #include "ui/preview/preview_input.h"
 
@@ -91,7 +92,7 @@ private:
 
     const Previews &m_previews;
     QFuture<void> m_running;
-    int m_round = 0; ///< Identifies late results.
+    LatestRequest m_latest;
 };
 
 } // namespace millrace::ui

@@ -99,7 +99,7 @@ StageView::StageView(QWidget *parent)
 
 void StageView::setNotice(const QString &text)
 {
-    ++m_round;
+    m_latest.discard();
     m_caption->hide();
     m_head->hide();
     m_head->clear();
@@ -137,9 +137,7 @@ void StageView::setStage(const StageContent &stage, ContentType type,
     QStringList status;
     if (stage.response)
         status << messageStatusLabel(stage.response->status) << stage.response->statusMessage;
-    const auto present = [=, this, round = ++m_round](const PreparedStage &prepared) {
-        if (round != m_round)
-            return;
+    const auto present = m_latest.start().guard([=, this](const PreparedStage &prepared) {
         if (prepared.notice.isEmpty()) {
             const int x = m_text->horizontalScrollBar()->value();
             const int y = m_text->verticalScrollBar()->value();
@@ -162,7 +160,7 @@ void StageView::setStage(const StageContent &stage, ContentType type,
         parts.removeAll(QString());
         m_caption->setText(hidden(parts.join(u" · "_s)).simplified());
         m_caption->setVisible(!parts.isEmpty());
-    };
+    });
     runInlineOrAsync(
         this, stage.content->data.size() + (input ? input->data.size() : 0),
         [content = *stage.content, type, input, mask] {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/authoring/mapping/table.h"
+#include "engine/base/latest_request.h"
 #include "ui/viewer/stage_content.h"
 
 #include <QWidget>
@@ -45,7 +46,7 @@ private:
     authoring::mapping::Path m_target;
     authoring::mapping::Format m_targetFormat;
     bool m_isOutput = false;
-    int m_round = 0; ///< Identifies stale background results.
+    LatestRequest m_latest;
     QLabel *m_caption;
     QPlainTextEdit *m_head;
     ContentText *m_text;

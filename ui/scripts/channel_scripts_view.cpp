@@ -127,8 +127,8 @@ void ChannelScriptsView::updateCompletions()
     m_keyTexts = texts;
     runInlineOrAsync(
         this, texts.bytes(), [texts] { return findMapKeys(texts); },
-        [this, round = ++m_variablesRound](const QStringList &variables) {
-            for (size_t i = 0; i < parts.size() && round == m_variablesRound; ++i)
+        [this, ticket = m_variablesRequest.start()](const QStringList &variables) {
+            for (size_t i = 0; i < parts.size() && !ticket.isStale(); ++i)
                 m_scripts->editor(int(i))->setVariables(variables);
         });
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/code/channel_names.h"
 #include "ui/core/navigation_target.h"
 #include "ui/document/channel_document.h"
@@ -60,7 +61,7 @@ private:
     QTimer m_namesTimer{this};
     std::vector<CodeTemplate> m_templates; ///< The source of function completions.
     MapKeySources m_keyTexts; ///< The source of variable completions.
-    int m_variablesRound = 0; ///< Identifies stale background results.
+    LatestRequest m_variablesRequest;
 };
 
 } // namespace millrace::ui

@@ -260,10 +260,9 @@ void CodeTemplateForm::updateCompletions()
     runInlineOrAsync(
         this, bytes,
         [templates = std::move(templates)] { return functionsOf(templates, CodeContext::None); },
-        [this, round = ++m_offerRound](const std::vector<ScriptFunction> &functions) {
-            if (round == m_offerRound)
-                m_editor->setFunctions(functions);
-        });
+        m_offerRequest.start().guard([this](const std::vector<ScriptFunction> &functions) {
+            m_editor->setFunctions(functions);
+        }));
 }
 
 void CodeTemplateForm::showNameProblem()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/scripts/code_libraries.h"
 
 #include <QWidget>
@@ -63,7 +64,7 @@ private:
     QWidgetList m_surroundings;
     std::vector<ContextGroup> m_contexts;
     std::vector<CodeTemplate> m_offered; ///< The source of function completions.
-    int m_offerRound = 0; ///< Identifies stale background results.
+    LatestRequest m_offerRequest;
     bool m_isShowing = false;
 };
 

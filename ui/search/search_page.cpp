@@ -173,7 +173,7 @@ void SearchPage::scheduleSearch()
 {
     if (!isVisible())
         return;
-    ++m_round;
+    m_latest.discard();
     m_replace->setEnabled(false); // The listed matches may be those of another search.
     m_searchTimer.start();
 }
@@ -187,12 +187,9 @@ void SearchPage::search()
         return showHits({}, expression ? QString() : expression.error().message);
     const SearchScope scope = m_options->isOn(CodeSegment) ? SearchScope::Code
                                                            : SearchScope::Everything;
-    whenReady(this,
-              QtConcurrent::run(searchWorkspace, m_text.owners(), *expression, scope, maxHits + 1),
-              [this, round = ++m_round](const std::vector<SearchHit> &hits) {
-                  if (round == m_round)
-                      showHits(hits);
-              });
+    whenReady(
+        this, QtConcurrent::run(searchWorkspace, m_text.owners(), *expression, scope, maxHits + 1),
+        m_latest.start().guard([this](const std::vector<SearchHit> &hits) { showHits(hits); }));
 }
 
 void SearchPage::showHits(std::vector<SearchHit> hits, const QString &error)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "engine/base/latest_request.h"
 #include "engine/base/literals.h"
 #include "ui/core/page.h"
 #include "ui/search/workspace_edits.h"
@@ -64,7 +65,7 @@ private:
     WorkspaceText m_text;
     mutable WorkspaceEdits m_edits;
     QTimer m_searchTimer{this};
-    int m_round = 0; ///< Identifies the latest search.
+    LatestRequest m_latest; ///< Identifies the latest search.
     MessageBar *m_bar;
     QLineEdit *m_term = nullptr;
     SegmentedSwitch *m_options = nullptr;

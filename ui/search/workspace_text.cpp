@@ -51,9 +51,8 @@ WorkspaceText::WorkspaceText(ChannelService &channelService, ChannelDocuments &d
       m_editors(std::move(editors))
 {
     connect(&m_collecting, &QFutureWatcherBase::finished, this, [this] {
-        m_isCollecting = false;
         m_owners = m_collecting.result();
-        if (std::exchange(m_collectsAgain, false))
+        if (m_refreshing.finish())
             refresh();
         else
             Q_EMIT refreshed();
@@ -68,10 +67,8 @@ WorkspaceText::~WorkspaceText()
 
 void WorkspaceText::refresh()
 {
-    if (std::exchange(m_isCollecting, true)) {
-        m_collectsAgain = true;
+    if (!m_refreshing.tryStart())
         return;
-    }
     std::map<ChannelId, PropertyTree> edited;
     for (const auto &document : m_documents.all()) {
         document->flush();

@@ -3,6 +3,7 @@
 
 #include "engine/api/channel_service.h"
 #include "engine/authoring/document_fields.h"
+#include "engine/base/coalesced_task.h"
 #include "engine/model/history.h"
 
 #include <QFutureWatcher>
@@ -53,8 +54,7 @@ private:
     const std::shared_ptr<SharedCodeEditors> m_editors;
     TextOwners m_owners;
     QFutureWatcher<TextOwners> m_collecting{this};
-    bool m_isCollecting = false; ///< Until the result is handled.
-    bool m_collectsAgain = false;
+    CoalescedTask m_refreshing;
 };
 
 } // namespace millrace::ui

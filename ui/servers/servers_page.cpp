@@ -183,29 +183,27 @@ const ServerProfile *ServersPage::profile() const
 void ServersPage::loadProfiles(const QString &current, Then then)
 {
     whenReady(this, m_service.servers(),
-              [this, current, then,
-               round = ++m_round](const Result<std::vector<ServerProfile>> &profiles) {
-                  if (round != m_round)
-                      return;
-                  if (!profiles)
-                      return m_bar->show(BarKind::Error, tr("The servers can't be listed."),
-                                         profiles.error().message);
-                  m_profiles = *profiles;
-                  m_server->clear();
-                  for (const ServerProfile &each : m_profiles)
-                      m_server->addItem(each.name);
-                  m_server->setCurrentIndex(std::max(0, m_server->findText(current)));
-                  if (std::exchange(m_current, m_server->currentText())
-                      != m_server->currentText()) {
-                      m_overview = {};
-                      m_proofs.clear();
-                      m_notes.clear();
-                  }
-                  showChannels();
-                  m_status->clear();
-                  if (then == Then::Connect)
-                      refresh();
-              });
+              m_latest.start().guard(
+                  [this, current, then](const Result<std::vector<ServerProfile>> &profiles) {
+                      if (!profiles)
+                          return m_bar->show(BarKind::Error, tr("The servers can't be listed."),
+                                             profiles.error().message);
+                      m_profiles = *profiles;
+                      m_server->clear();
+                      for (const ServerProfile &each : m_profiles)
+                          m_server->addItem(each.name);
+                      m_server->setCurrentIndex(std::max(0, m_server->findText(current)));
+                      if (std::exchange(m_current, m_server->currentText())
+                          != m_server->currentText()) {
+                          m_overview = {};
+                          m_proofs.clear();
+                          m_notes.clear();
+                      }
+                      showChannels();
+                      m_status->clear();
+                      if (then == Then::Connect)
+                          refresh();
+                  }));
 }
 
 // Stays with the server that is shown, if the channel was pulled from that one too.
@@ -237,32 +235,33 @@ void ServersPage::refresh()
     m_status->setText(tr("Connecting…"));
     const auto reading = m_service.overview(profile()->name);
     m_reading = QFuture<void>(reading);
-    whenReady(this, reading, [this, round = m_round](const Result<ServerOverview> &overview) {
-        if (round != m_round)
-            return;
-        m_overview = overview ? *overview : ServerOverview();
-        QStringList parts{overview ? tr("Version %1").arg(overview->version) : tr("Not connected")};
-        if (profile()->access == ServerProfile::Access::ReadOnly)
-            parts += tr("Read-only");
-        if (m_overview.globalScripts != SyncState::Same)
-            parts += tr("Global scripts: %1")
-                         .arg(ServerChannelTable::syncText(m_overview.globalScripts));
-        m_status->setText(parts.join(u" · "_s));
-        showChannels();
-        // The error of a job says more than that of the refresh after it.
-        if (!overview && !(m_bar->hasMessage() && m_bar->kind() == BarKind::Error)) {
-            m_bar->show(BarKind::Error, tr("The server can't be read."), overview.error().message,
-                        {{tr("Edit the server"), [this] { editProfile(*profile()); }}});
-        }
-        offerToFinish();
-        const auto toPush = std::ranges::find(m_overview.channels, std::exchange(m_toPush, {}),
-                                              &ServerChannel::id);
-        if (toPush != m_overview.channels.end() && !m_isBusy) {
-            m_table->setCurrentItem(
-                m_table->topLevelItem(int(toPush - m_overview.channels.begin())));
-            reviewPush(*toPush);
-        }
-    });
+    whenReady(this, reading,
+              m_latest.current().guard([this](const Result<ServerOverview> &overview) {
+                  m_overview = overview ? *overview : ServerOverview();
+                  QStringList parts{overview ? tr("Version %1").arg(overview->version)
+                                             : tr("Not connected")};
+                  if (profile()->access == ServerProfile::Access::ReadOnly)
+                      parts += tr("Read-only");
+                  if (m_overview.globalScripts != SyncState::Same)
+                      parts += tr("Global scripts: %1")
+                                   .arg(ServerChannelTable::syncText(m_overview.globalScripts));
+                  m_status->setText(parts.join(u" · "_s));
+                  showChannels();
+                  // The error of a job says more than that of the refresh after it.
+                  if (!overview && !(m_bar->hasMessage() && m_bar->kind() == BarKind::Error)) {
+                      m_bar->show(BarKind::Error, tr("The server can't be read."),
+                                  overview.error().message,
+                                  {{tr("Edit the server"), [this] { editProfile(*profile()); }}});
+                  }
+                  offerToFinish();
+                  const auto toPush = std::ranges::find(
+                      m_overview.channels, std::exchange(m_toPush, {}), &ServerChannel::id);
+                  if (toPush != m_overview.channels.end() && !m_isBusy) {
+                      m_table->setCurrentItem(
+                          m_table->topLevelItem(int(toPush - m_overview.channels.begin())));
+                      reviewPush(*toPush);
+                  }
+              }));
 }
 
 void ServersPage::editProfile(const ServerProfile &original)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/server_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/page.h"
 
 #include <functional>
@@ -94,7 +95,7 @@ private:
     ChannelId m_toPush; ///< The channel whose push to review once the server has been read.
     QString m_lastError; ///< Of the last job.
     bool m_isBusy = false;
-    int m_round = 0; ///< Identifies late answers.
+    LatestRequest m_latest;
 
     QComboBox *m_server;
     QLabel *m_status;

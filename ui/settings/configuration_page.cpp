@@ -247,8 +247,7 @@ void ConfigurationPage::save()
 {
     if (m_view->viewport()->isAncestorOf(QApplication::focusWidget()))
         m_view->setFocus(Qt::OtherFocusReason); // Commits an open cell editor.
-    m_savesAgain = m_stored.isSaving();
-    if (m_savesAgain)
+    if (!m_saving.tryStart())
         return;
     m_stored.beginSave(m_model->map());
     whenReady(
@@ -256,8 +255,8 @@ void ConfigurationPage::save()
         [this](const Result<void> &outcome) {
             const ConfigurationMap saved = m_stored.endSave(outcome);
             if (!outcome && outcome.error().code == ErrorCode::Conflict)
-                m_savesAgain = false; // The user has to see the notice first.
-            if (m_savesAgain) {
+                m_saving.dropRequest(); // The user has to see the notice first.
+            if (m_saving.finish()) {
                 save();
                 return;
             }

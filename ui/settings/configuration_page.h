@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "engine/base/coalesced_task.h"
 #include "ui/core/page.h"
 #include "ui/widgets/saved_state.h"
 
@@ -66,7 +67,7 @@ private:
     ConfigurationModel *m_model;
     QTableView *m_view;
     SavedState<ConfigurationMap> m_stored;
-    bool m_savesAgain = false; ///< Another save was requested during this one.
+    CoalescedTask m_saving;
     QWidget *m_empty;
     MessageBar *m_bar;
     QToolButton *m_save = nullptr;

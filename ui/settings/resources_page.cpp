@@ -142,10 +142,9 @@ void ResourcesPage::listLibraries()
     m_current = m_resources[row];
     m_remove->setEnabled(m_current.id != defaultResourceId);
     whenReady(this, m_service.resourceLibraries(m_current.id),
-              [this, listing = ++m_listing](const Result<ResourceLibraries> &libraries) {
-                  if (listing == m_listing)
-                      showLibraries(libraries);
-              });
+              m_listing.start().guard([this](const Result<ResourceLibraries> &libraries) {
+                  showLibraries(libraries);
+              }));
 }
 
 void ResourcesPage::showLibraries(const Result<ResourceLibraries> &libraries)

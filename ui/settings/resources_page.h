@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/page.h"
 
 class QTreeWidget;
@@ -37,7 +38,7 @@ private:
     ConfigurationService &m_service;
     std::vector<LibraryResource> m_resources;
     LibraryResource m_current;
-    int m_listing = 0; ///< Identifies the latest request for libraries.
+    LatestRequest m_listing; ///< Identifies the latest request for libraries.
     QTreeWidget *m_table = nullptr;
     QTreeWidget *m_libraries = nullptr;
     ColorLabel *m_status = nullptr;

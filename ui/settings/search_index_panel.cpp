@@ -63,9 +63,9 @@ void SearchIndexPanel::showEvent(QShowEvent *event)
 void SearchIndexPanel::refresh()
 {
     whenReady(this, m_storage.searchIndexes(),
-              [this, request = ++m_latestRequest](const auto &channels) {
+              [this, ticket = m_latestRequest.start()](const auto &channels) {
                   // An outdated answer would undo the user's click for a moment.
-                  if (request != m_latestRequest || m_changesUnderWay > 0)
+                  if (ticket.isStale() || m_changesUnderWay > 0)
                       return;
                   if (isVisible()) // No signal announces progress, or changes by others.
                       m_refreshTimer->start();

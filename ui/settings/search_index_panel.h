@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/storage_service.h"
+#include "engine/base/latest_request.h"
 
 #include <QWidget>
 
@@ -37,7 +38,7 @@ private:
     ErrorLine *m_error;
     QTimer *m_refreshTimer;
     int m_changesUnderWay = 0;
-    int m_latestRequest = 0;
+    LatestRequest m_latestRequest;
 };
 
 } // namespace millrace::ui

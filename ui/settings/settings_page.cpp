@@ -769,8 +769,7 @@ void SettingsPage::refresh()
 
 void SettingsPage::save()
 {
-    m_savesAgain = m_savesLeft > 0;
-    if (m_savesAgain)
+    if (!m_saveTask.tryStart())
         return;
     m_savesLeft = 2;
     m_saving = m_state;
@@ -794,7 +793,7 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
     else
         m_stored.endSave(outcome);
     if (!outcome && outcome.error().code == ErrorCode::Conflict)
-        m_savesAgain = false; // That would overwrite someone else's change.
+        m_saveTask.dropRequest(); // That would overwrite someone else's change.
     m_saveFailed = m_saveFailed || !outcome;
     if (!outcome && isPruner && outcome.error().message.contains(QLatin1String("schedule")))
         showScheduleProblem(outcome.error().message);
@@ -807,7 +806,7 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
         return;
     if (!m_saveFailed)
         m_base = m_saving;
-    if (m_savesAgain)
+    if (m_saveTask.finish())
         return save();
     if (!m_saveFailed && m_state == m_saving)
         m_undo->setClean();

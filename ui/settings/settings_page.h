@@ -4,6 +4,7 @@
 #include "engine/api/configuration_service.h"
 #include "engine/api/message_service.h"
 #include "engine/api/storage_service.h"
+#include "engine/base/coalesced_task.h"
 #include "ui/core/page.h"
 #include "ui/widgets/saved_state.h"
 
@@ -131,7 +132,7 @@ private:
     SavedState<WorkspaceSettings> m_stored;
     SavedState<PrunerSettings> m_storedPruner;
     bool m_saveFailed = false;
-    bool m_savesAgain = false; ///< Another save was requested during this one.
+    CoalescedTask m_saveTask;
 
     QLineEdit *m_search = nullptr;
     QLabel *m_noMatch = nullptr;

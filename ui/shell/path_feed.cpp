@@ -104,7 +104,7 @@ PathFeed::PathFeed(const EngineServices &services, MessagePanes &panes)
     connect(&panes, &MessagePanes::messageChanged, this, &PathFeed::read);
     m_poll.setInterval(std::chrono::seconds(2));
     connect(&m_poll, &QTimer::timeout, this, [this] {
-        if (m_panes.isVisible() && !m_isReading)
+        if (m_panes.isVisible() && !m_reading.isRunning())
             read();
     });
 }
@@ -118,11 +118,13 @@ void PathFeed::whenRead(const QFuture<T> &future, Then then)
 void PathFeed::read()
 {
     m_poll.stop();
-    m_isOutdated = m_isReading;
     const Message *message = m_panes.message();
-    if (m_isReading || !message)
+    if (!m_reading.tryStart())
+        return; // Fast scrolling skips some messages.
+    if (!message) {
+        m_reading.finish();
         return;
-    m_isReading = true;
+    }
     m_message = {message->channelId, message->messageId};
     m_handovers = authoring::handoversOf(*message, m_panes.channel());
     m_links = {};
@@ -171,7 +173,7 @@ void PathFeed::takeTrace(const MessageTrace &trace)
 
 void PathFeed::readNextHandover()
 {
-    if (m_handovers.empty() || m_isOutdated)
+    if (m_handovers.empty() || m_reading.isRequested())
         return finish();
     const Handover handover = m_handovers.back();
     m_handovers.pop_back();
@@ -249,7 +251,7 @@ void PathFeed::findAudited(const Handover &handover, const publisher::AuditQuery
                          brokerStep(handover,
                                     hasFailed ? std::optional(MessageStatus::Error) : std::nullopt,
                                     state, AdminTabId::AuditLog));
-                 } else if (std::ssize(*entries) == query.limit && !m_isOutdated) {
+                 } else if (std::ssize(*entries) == query.limit && !m_reading.isRequested()) {
                      findAudited(handover, {.status = query.status, .before = entries->back().id});
                  } else if (query.status == Deleted) {
                      findAudited(handover, {.status = TooManyTries});
@@ -268,8 +270,7 @@ void PathFeed::add(const Handover &handover, const PathStep &step)
 
 void PathFeed::finish()
 {
-    m_isReading = false;
-    if (m_isOutdated)
+    if (m_reading.finish())
         return read();
     m_panes.path()->setLinks(m_links);
     for (const PathStep &step : m_panes.path()->steps()) {

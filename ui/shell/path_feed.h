@@ -3,6 +3,7 @@
 
 #include "engine/api/engine_services.h"
 #include "engine/authoring/handovers.h"
+#include "engine/base/coalesced_task.h"
 #include "engine/model/message_trace.h"
 #include "engine/model/publisher.h"
 #include "ui/viewer/message_path.h"
@@ -37,8 +38,7 @@ private:
     const EngineServices m_services;
     MessagePanes &m_panes;
     QTimer m_poll;
-    bool m_isReading = false; ///< Reads follow one another, so that fast scrolling skips some.
-    bool m_isOutdated = false;
+    CoalescedTask m_reading;
     std::pair<ChannelId, MessageId> m_message; ///< The one being read.
     std::vector<authoring::Handover> m_handovers; ///< Those still to be read.
     PathLinks m_links;

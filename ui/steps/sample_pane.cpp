@@ -567,7 +567,7 @@ void SamplePane::parse()
     if (!m_commands->transformer())
         return;
     const QByteArray bytes = m_commands->treeContent();
-    const int round = ++m_round;
+    const auto ticket = m_latest.start();
     if (bytes.trimmed().isEmpty()) {
         m_treeWarning->dismiss();
         showState(m_side == TemplateSide::Outbound ? m_addTemplate->toolTip()
@@ -593,8 +593,8 @@ void SamplePane::parse()
         return parsed;
     };
     whenReady(this, QtConcurrent::run(&m_pool, std::move(work)),
-              [this, round](const Parsed &parsed) {
-                  if (round == m_round)
+              [this, ticket](const Parsed &parsed) {
+                  if (!ticket.isStale())
                       show(parsed.serialized, parsed.tree);
               });
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/message_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/step_edits.h"
 #include "ui/steps/field_drag.h"
@@ -178,7 +179,7 @@ private:
     bool m_isTextWaiting = false;
     QByteArray m_shownContent;
     QString m_shownType; ///< The data type and settings that produced the tree.
-    int m_round = 0; ///< Identifies stale results of parse().
+    LatestRequest m_latest; ///< Identifies stale results of parse().
     QThreadPool m_pool; ///< Destroyed first, which waits for the running parse.
 };
 

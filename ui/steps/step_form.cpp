@@ -467,10 +467,8 @@ void StepForm::updateScriptContext()
     m_keyTexts = texts;
     runInlineOrAsync(
         this, texts.bytes(), [texts] { return findMapKeys(texts); },
-        [this, round = ++m_variablesRound](const QStringList &variables) {
-            if (round == m_variablesRound)
-                m_script->setVariables(variables);
-        });
+        m_variablesRequest.start().guard(
+            [this](const QStringList &variables) { m_script->setVariables(variables); }));
 }
 
 void StepForm::focusFirst()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/model/channel_problem.h"
 #include "engine/model/code_template.h"
 #include "ui/code/channel_names.h"
@@ -123,7 +124,7 @@ private:
     std::vector<CodeTemplate> m_templates;
     std::optional<CodeContext> m_functionsFor; ///< The context of the completed functions.
     MapKeySources m_keyTexts; ///< The source of the completed variables.
-    int m_variablesRound = 0; ///< Identifies stale background results.
+    LatestRequest m_variablesRequest;
     QTimer m_scriptTimer{this};
     bool m_isScriptWaiting = false;
     bool m_isTaking = false;

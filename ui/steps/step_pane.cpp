@@ -154,15 +154,15 @@ void StepPane::generate()
     if (!whole)
         return;
     const bool isPart = m_path.size() > 1;
-    const int generation = ++m_generation;
+    const auto ticket = m_latest.start();
     whenReady(
         this,
         QtConcurrent::run(&m_pool,
                           [element = scriptElement(*whole), files = m_document.scriptFiles()] {
                               return authoring::generatedScript(element, files);
                           }),
-        [this, generation, isPart](const Result<QByteArray> &script) {
-            if (generation != m_generation)
+        [this, ticket, isPart](const Result<QByteArray> &script) {
+            if (ticket.isStale())
                 return;
             if (!script)
                 m_generatedNote->setText(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/step_edits.h"
 
@@ -66,7 +67,7 @@ private:
     QLabel *m_generatedNote;
     ScriptEditor *m_generatedScript;
     QTimer m_generateTimer{this};
-    int m_generation = 0;
+    LatestRequest m_latest;
     int m_wantedLine = 0; ///< To be shown once the script has been generated.
     QThreadPool m_pool;
 };

@@ -413,7 +413,7 @@ void StepsPage::insertField(const FieldDrag &field, QWidget *tree)
 
 void StepsPage::check()
 {
-    const int round = ++m_checkRound;
+    const auto ticket = m_checkRequest.start();
     using Problems = std::map<StepPath, StepProblem>;
     auto work = [steps = stepsOf(m_document->tree(), m_list), part = m_list.part] {
         Problems problems;
@@ -423,13 +423,13 @@ void StepsPage::check()
         }
         return problems;
     };
-    whenReady(this, QtConcurrent::run(&m_pool, std::move(work)), [this, round](Problems problems) {
+    whenReady(this, QtConcurrent::run(&m_pool, std::move(work)), [this, ticket](Problems problems) {
         // An Iterator has the syntax errors of its steps too.
         if (m_step->form()->scriptEditor()->isLineUnfinished()) {
             for (StepPath path = m_steps->current(); !path.empty(); path.pop_back())
                 problems.erase(path);
         }
-        if (round == m_checkRound)
+        if (!ticket.isStale())
             m_steps->setProblems(problems);
     });
 }

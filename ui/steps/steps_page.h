@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/page.h"
 #include "ui/document/channel_document.h"
 #include "ui/steps/step_list_pane.h"
@@ -99,7 +100,7 @@ private:
     QString m_statusText;
     bool m_isMoving = false;
     QTimer m_checkTimer{this};
-    int m_checkRound = 0;
+    LatestRequest m_checkRequest;
     QThreadPool m_pool;
 };
 

@@ -149,28 +149,26 @@ void SavedTestsView::reload(const QString &folder)
         Entries entries = {};
     };
     const auto loading = std::make_shared<Loading>(Loading{ids.size()});
-    ++m_loading;
+    m_loading.discard();
     if (m_bar->text() == m_loadError)
         m_bar->dismiss();
     if (ids.empty())
         showLoaded({});
     for (const ChannelId &id : ids) {
-        whenReady(
-            this, m_service.tests(id),
-            [this, id, loading, number = m_loading](const Result<std::vector<ChannelTest>> &tests) {
-                if (number != m_loading)
-                    return;
-                if (!tests) {
-                    m_bar->show(MessageBar::Kind::Error,
-                                tr("The tests of %1 can't be read.").arg(m_channels.name(id)),
-                                tests.error().message);
-                    m_loadError = m_bar->text();
-                }
-                for (const ChannelTest &test : tests ? *tests : std::vector<ChannelTest>())
-                    loading->entries[{id, test.folder}] = {test};
-                if (--loading->missing == 0)
-                    showLoaded(std::move(loading->entries));
-            });
+        whenReady(this, m_service.tests(id),
+                  m_loading.current().guard([this, id, loading](
+                                                const Result<std::vector<ChannelTest>> &tests) {
+                      if (!tests) {
+                          m_bar->show(MessageBar::Kind::Error,
+                                      tr("The tests of %1 can't be read.").arg(m_channels.name(id)),
+                                      tests.error().message);
+                          m_loadError = m_bar->text();
+                      }
+                      for (const ChannelTest &test : tests ? *tests : std::vector<ChannelTest>())
+                          loading->entries[{id, test.folder}] = {test};
+                      if (--loading->missing == 0)
+                          showLoaded(std::move(loading->entries));
+                  }));
     }
 }
 
@@ -377,7 +375,7 @@ void SavedTestsView::run(std::deque<Key> keys, SideEffects allowed)
 
 void SavedTestsView::stop()
 {
-    ++m_running;
+    m_running.discard();
     m_test.cancel();
     m_queue.clear();
     updateCommands();
@@ -395,22 +393,20 @@ void SavedTestsView::runNext()
     dropOutdatedOutcomes(key.first, setup);
     const ChannelTest test = m_entries[key].test;
     m_test = m_service.runTest(setup, test);
-    whenReady(this, m_test,
-              [this, key, setup, test, number = m_running](const Result<TestOutcome> &outcome) {
-                  if (number != m_running)
-                      return;
-                  m_queue.pop_front();
-                  const auto found = m_entries.find(key);
-                  if (found != m_entries.end() && checksTheSame(found->second.test, test)
-                      && hasSameCode(m_tested[key.first], setup)) {
-                      found->second.outcome = outcome ? *outcome
-                                                      : TestOutcome{{outcome.error().message}};
-                      showEntry(found->second);
-                      if (key == currentKey())
-                          showCurrent();
-                  }
-                  runNext();
-              });
+    whenReady(
+        this, m_test,
+        m_running.current().guard([this, key, setup, test](const Result<TestOutcome> &outcome) {
+            m_queue.pop_front();
+            const auto found = m_entries.find(key);
+            if (found != m_entries.end() && checksTheSame(found->second.test, test)
+                && hasSameCode(m_tested[key.first], setup)) {
+                found->second.outcome = outcome ? *outcome : TestOutcome{{outcome.error().message}};
+                showEntry(found->second);
+                if (key == currentKey())
+                    showCurrent();
+            }
+            runNext();
+        }));
 }
 
 TestDialog *SavedTestsView::edit(const ChannelId &channel, const ChannelTest &test)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/test_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/testing/test_display.h"
 
 #include <QWidget>
@@ -87,9 +88,9 @@ private:
     Entries m_entries;
     std::map<ChannelId, PreviewSetup> m_tested; ///< What the outcomes in m_entries are about.
     Key m_wanted; ///< To be selected once it is loaded.
-    int m_loading = 0; ///< Tells the answers to earlier requests from current ones.
+    LatestRequest m_loading; ///< Tells the answers to earlier requests from current ones.
     QString m_loadError; ///< What the bar said when the tests could not be read.
-    int m_running = 0; ///< Likewise.
+    LatestRequest m_running;
     std::deque<Key> m_queue; ///< The first one is running.
     SideEffects m_allowed; ///< For the tests in m_queue.
     QFuture<Result<TestOutcome>> m_test;

@@ -311,7 +311,7 @@ void TestDialog::setDeidentified(bool isOn)
 
 void TestDialog::invalidate()
 {
-    ++m_revision;
+    m_latest.discard();
     m_recording.cancel();
     m_save->setEnabled(false);
     m_typingPause->start();
@@ -330,10 +330,9 @@ void TestDialog::record(RunPermission permission)
     setup.recorded = permission.recorded;
     m_recording = m_service.recordTest(setup, m_draft.test);
     whenReady(this, m_recording,
-              [this, permission, revision = m_revision](const Result<TestRecording> &recording) {
-                  if (revision == m_revision)
-                      showRecording(recording, permission);
-              });
+              m_latest.current().guard([this, permission](const Result<TestRecording> &recording) {
+                  showRecording(recording, permission);
+              }));
 }
 
 void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermission permission)
@@ -397,14 +396,14 @@ void TestDialog::accept()
         return;
     m_save->setEnabled(false);
     whenReady(this, m_service.saveTest(m_setup.channel.id, m_draft.test, m_original),
-              [this, revision = m_revision](const Result<QString> &folder) {
+              [this, ticket = m_latest.current()](const Result<QString> &folder) {
                   if (folder) {
                       Q_EMIT saved(*folder);
                       return QDialog::accept();
                   }
                   if (folder.error().code == ErrorCode::Conflict)
                       m_original = {}; // The user has been told, and may overwrite the change.
-                  if (revision == m_revision)
+                  if (!ticket.isStale())
                       m_save->setEnabled(true);
                   m_problem->show(MessageBar::Kind::Error, tr("The test was not saved."),
                                   folder.error().message);

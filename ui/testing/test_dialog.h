@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/test_service.h"
+#include "engine/base/latest_request.h"
 #include "engine/model/original.h"
 #include "ui/testing/test_display.h"
 
@@ -65,7 +66,7 @@ private:
     std::optional<TestDraft> m_identified; ///< What m_draft was before it was de-identified.
     QStringList m_proposed; ///< Each rule is proposed only once.
     QFuture<Result<TestRecording>> m_recording;
-    int m_revision = 0; ///< Tells answers about an earlier state from current ones.
+    LatestRequest m_latest; ///< Tells answers about an earlier state from current ones.
     QTimer *m_typingPause;
     QLineEdit *m_name;
     QCheckBox *m_deidentify;

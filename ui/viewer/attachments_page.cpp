@@ -133,7 +133,7 @@ void AttachmentsPage::setAttachments(MessageId message,
     m_attachments = attachments;
     m_wanted.clear();
     m_shown.reset();
-    ++m_generation;
+    m_latest.discard();
     m_bar->dismiss();
     m_save->setEnabled(false);
     m_pdf->setContent({});
@@ -170,7 +170,7 @@ void AttachmentsPage::choose()
 {
     const QTreeWidgetItem *item = m_list->currentItem();
     m_shown.reset();
-    ++m_generation;
+    m_latest.discard();
     m_pdf->setContent({});
     m_save->setEnabled(false);
     m_bar->dismiss();
@@ -222,16 +222,14 @@ void AttachmentsPage::addPixels(const QByteArray &piece)
               QtConcurrent::run([header = m_dicomHeader, pieces = std::exchange(m_pixels, {})] {
                   return authoring::completeDicomFile(authoring::dicomFileOf(header), pieces);
               }),
-              [this, generation = ++m_generation](const Result<QByteArray> &file) {
-                  if (generation != m_generation)
-                      return;
+              m_latest.start().guard([this](const Result<QByteArray> &file) {
                   if (!file)
                       return showNotice(
                           tr("Could not read the attachment: %1").arg(file.error().message));
                   m_shown = Attachment{QString::number(m_message), dicomMimeType, *file};
                   m_save->setEnabled(true);
                   showChosen();
-              });
+              }));
 }
 
 void AttachmentsPage::showDicom()
@@ -244,12 +242,10 @@ void AttachmentsPage::showDicom()
             const Result<authoring::DicomListing> listing = authoring::listDicom(file);
             return std::pair(file, listing ? listing->frames : 0);
         },
-        [this, generation = ++m_generation](const std::pair<QByteArray, int> &read) {
-            if (generation != m_generation)
-                return;
+        m_latest.start().guard([this](const std::pair<QByteArray, int> &read) {
             m_picture->setDicom(read.first, std::max(1, read.second)); // It explains a failure.
             m_view->setCurrentWidget(m_picture);
-        });
+        }));
 }
 
 void AttachmentsPage::showImage()
@@ -285,7 +281,7 @@ void AttachmentsPage::showFullSize()
 void AttachmentsPage::showChosen()
 {
     const QByteArray bytes = withoutBase64(*m_shown);
-    ++m_generation;
+    m_latest.discard();
     const auto showNoPreview = [this](qint64 size) {
         showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.")
                        .arg(m_shown->type, byteSize(size)));
@@ -337,12 +333,10 @@ void AttachmentsPage::showText()
                 mask->hide(text, kind);
             return PreparedText::of(std::move(text), kind);
         },
-        [this, generation = ++m_generation](const PreparedText &text) {
-            if (generation != m_generation)
-                return;
+        m_latest.start().guard([this](const PreparedText &text) {
             m_text->setContent(text);
             m_view->setCurrentWidget(m_text);
-        });
+        }));
 }
 
 void AttachmentsPage::setMask(std::shared_ptr<const PatientMask> mask)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/base/result.h"
 #include "engine/model/message.h"
 
@@ -70,7 +71,7 @@ private:
     QString m_wanted;
     std::optional<Attachment> m_shown;
     bool m_unfolds = false; ///< Whether embedded Base64 is expanded.
-    int m_generation = 0; ///< Identifies stale background results.
+    LatestRequest m_latest;
     QByteArray m_dicomHeader; ///< The raw content, if `m_pixelIds` complete it.
     QStringList m_pixelIds; ///< In the order of the file.
     std::vector<QByteArray> m_pixels; ///< Those that have been read.

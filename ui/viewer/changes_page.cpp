@@ -101,7 +101,7 @@ void ChangesPage::setMessage(const Message *message, const ChannelConfig &channe
     m_subject = message
         ? std::make_shared<const Subject>(Subject{*message, channel, destination, std::move(mask)})
         : nullptr;
-    ++m_generation;
+    m_latest.discard();
     m_table->clear();
     m_changes = {};
     fill();
@@ -122,13 +122,11 @@ void ChangesPage::compare()
             return messageChanges(subject->message, subject->channel, subject->destination,
                                   subject->mask.get(), replayed.get());
         },
-        [this, generation = ++m_generation](const MessageChanges &changes) {
-            if (generation != m_generation)
-                return;
+        m_latest.start().guard([this](const MessageChanges &changes) {
             m_changes = changes;
             fill();
             m_pause->start();
-        });
+        }));
 }
 
 void ChangesPage::showEvent(QShowEvent *)
@@ -153,8 +151,8 @@ void ChangesPage::startReplay()
 void ChangesPage::replayRevision(qint64 revision, Timestamp received)
 {
     const HistorySubject subject{HistorySubject::Kind::Channel, m_subject->channel.id};
-    const auto run = [this, generation = m_generation](const Result<PropertyTree> &document) {
-        if (generation != m_generation || !document)
+    const auto run = [this, ticket = m_latest.current()](const Result<PropertyTree> &document) {
+        if (ticket.isStale() || !document)
             return;
         if (const Result<ChannelConfig> channel = authoring::readChannel(*document))
             replay(*channel);
@@ -178,8 +176,8 @@ void ChangesPage::replay(const ChannelConfig &channel)
 
     std::exchange(m_running, *started).cancel();
     whenReady(this, m_running,
-              [this, channel, generation = m_generation](const Result<PreviewResult> &result) {
-                  if (generation != m_generation || !result)
+              [this, channel, ticket = m_latest.current()](const Result<PreviewResult> &result) {
+                  if (ticket.isStale() || !result)
                       return;
                   m_replayed = std::make_shared<const MessageReplay>(
                       MessageReplay{channel, *result});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/viewer/message_changes.h"
 
 #include <QFuture>
@@ -89,7 +90,7 @@ private:
     MessageChanges m_changes;
     QFuture<Result<PreviewResult>> m_running;
     std::shared_ptr<const MessageReplay> m_replayed; ///< Of the message of m_subject, or null.
-    int m_generation = 0; ///< Identifies stale background results.
+    LatestRequest m_latest;
     QTreeWidget *m_table;
     QLabel *m_notice;
     QTimer *m_pause; ///< Saves the replays of messages that the user only passes.

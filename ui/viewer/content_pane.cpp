@@ -184,7 +184,7 @@ QString ContentPane::hidden(const QString &text) const
 
 void ContentPane::setNotice(const QString &text)
 {
-    ++m_contentGeneration;
+    m_contentRequest.discard();
     m_isParsing = false;
     m_source = {};
     clearDetails();
@@ -208,7 +208,7 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
         return;
     }
     if (m_stage.type != ContentType::Sent) {
-        ++m_contentGeneration;
+        m_contentRequest.discard();
         m_isParsing = false;
         showContent(stage, {});
         return;
@@ -223,15 +223,13 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
         [data] {
             return std::make_shared<std::optional<SentProperties>>(readSentProperties(data));
         },
-        [this, stage, isLater, generation = ++m_contentGeneration](
-            const std::shared_ptr<std::optional<SentProperties>> &sent) {
-            if (generation != m_contentGeneration)
-                return;
-            m_isParsing = false;
-            showContent(stage, std::move(*sent));
-            if (isLater)
-                Q_EMIT contentArrived();
-        });
+        m_contentRequest.start().guard(
+            [this, stage, isLater](const std::shared_ptr<std::optional<SentProperties>> &sent) {
+                m_isParsing = false;
+                showContent(stage, std::move(*sent));
+                if (isLater)
+                    Q_EMIT contentArrived();
+            }));
 }
 
 void ContentPane::showContent(const StageContent &stage, std::optional<SentProperties> sent)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/viewer/content_views.h"
 #include "ui/viewer/sent_properties.h"
 
@@ -139,7 +140,7 @@ private:
     const Conversions *m_conversions = nullptr;
     bool m_isSerialized = false;
     bool m_isParsing = false; ///< Whether Sent content is being read in the background.
-    int m_contentGeneration = 0; ///< Identifies stale results of that.
+    LatestRequest m_contentRequest; ///< Identifies stale results of that.
 
     ContentHeader *m_header;
     QAction *m_showsSettings = nullptr;

@@ -102,8 +102,8 @@ bool ContentViews::showsNotice() const
 
 void ContentViews::clear(const QString &notice)
 {
-    ++m_generation;
-    ++m_textGeneration;
+    m_latest.discard();
+    m_textRequest.discard();
     m_isCleared = true;
     m_isReading = m_isDicom = false;
     m_source = {};
@@ -118,7 +118,7 @@ void ContentViews::clear(const QString &notice)
 
 void ContentViews::setSource(Source source)
 {
-    ++m_generation;
+    m_latest.discard();
     m_source = std::move(source);
     const QByteArray &bytes = m_source.content.data;
     const QString &dataType = m_source.content.dataType;
@@ -139,7 +139,7 @@ void ContentViews::setSource(Source source)
     if (m_isText) {
         showText();
     } else {
-        ++m_textGeneration; // An earlier text may still be on its way.
+        m_textRequest.discard(); // An earlier text may still be on its way.
         m_isReading = false;
         clearText();
         findHits();
@@ -203,7 +203,7 @@ void ContentViews::showLevelText(const PreparedText &text)
 
 void ContentViews::clearTables()
 {
-    ++m_tablesGeneration;
+    m_tablesRequest.discard();
     m_tablesAreFilled = m_hasObservations = false;
     m_fhir.reset();
     m_tables->setParts({});
@@ -238,10 +238,8 @@ void ContentViews::fillTables()
         return parts;
     };
     runInlineOrAsync(this, bytes().size(), work,
-                     [this, generation = ++m_tablesGeneration](const ReadableView::Parts &parts) {
-                         if (generation == m_tablesGeneration)
-                             m_tables->setParts(parts);
-                     });
+                     m_tablesRequest.start().guard(
+                         [this](const ReadableView::Parts &parts) { m_tables->setParts(parts); }));
 }
 
 void ContentViews::showNoticePage(const QString &text)
@@ -260,7 +258,7 @@ void ContentViews::showText()
             startOfText(shown.bytes, initialBytesOf(shown.bytes, m_format.kind)).toByteArray();
     m_shown = shown.bytes.size();
     m_hitsInRemainder = 0;
-    ++m_hitsGeneration; // A running search refers to the previous text.
+    m_hitsRequest.discard(); // A running search refers to the previous text.
     updateTruncationNotice();
     const QByteArray json = m_format.kind == TextKind::Json ? m_source.content.data : QByteArray();
     const bool isLater = std::max(m_shown, json.size()) > maxInlineBytes;
@@ -273,22 +271,20 @@ void ContentViews::showText()
             return std::pair(PreparedText::of(shownText(shown, format, indent, mask.get()), format),
                              FhirCheck::of(json));
         },
-        [this, isLater, generation = ++m_textGeneration](
-            const std::pair<PreparedText, std::optional<FhirCheck>> &prepared) {
-            if (generation != m_textGeneration)
-                return;
-            m_isReading = false;
-            m_ownText = prepared.first;
-            m_ownText.text.isCut = m_shown < m_folded.bytes.size();
-            m_text->setContent(m_ownText);
-            m_hasObservations = hasObservations(m_text->fields());
-            m_fhir = prepared.second;
-            m_treeIsFilled = m_tablesAreFilled = false;
-            updateView();
-            findHits();
-            if (isLater)
-                Q_EMIT contentArrived();
-        });
+        m_textRequest.start().guard(
+            [this, isLater](const std::pair<PreparedText, std::optional<FhirCheck>> &prepared) {
+                m_isReading = false;
+                m_ownText = prepared.first;
+                m_ownText.text.isCut = m_shown < m_folded.bytes.size();
+                m_text->setContent(m_ownText);
+                m_hasObservations = hasObservations(m_text->fields());
+                m_fhir = prepared.second;
+                m_treeIsFilled = m_tablesAreFilled = false;
+                updateView();
+                findHits();
+                if (isLater)
+                    Q_EMIT contentArrived();
+            }));
 }
 
 void ContentViews::updateTruncationNotice()
@@ -320,7 +316,7 @@ void ContentViews::setSearch(std::shared_ptr<const ContentSearch> search)
 
 void ContentViews::findHits()
 {
-    const int generation = ++m_hitsGeneration;
+    const auto ticket = m_hitsRequest.start();
     if (!m_search || !m_isText || bytes().isEmpty() || !m_search->appliesTo(m_source.stage)) {
         m_text->setHits({});
         if (std::exchange(m_hitsInRemainder, 0) > 0 && !bytes().isEmpty())
@@ -341,8 +337,8 @@ void ContentViews::findHits()
             return Found{search->hits(text, stage),
                          isMasked ? 0 : search->hitsInRemainder(bytes, shown, stage)};
         },
-        [this, generation](const Found &found) {
-            if (generation != m_hitsGeneration)
+        [this, ticket](const Found &found) {
+            if (ticket.isStale())
                 return;
             m_text->setHits(found.hits);
             if (std::exchange(m_hitsInRemainder, found.behind) != found.behind)
@@ -381,10 +377,7 @@ void ContentViews::fillHex()
     }
     runInlineOrAsync(
         this, bytes().size(), [data = bytes(), mask = m_source.mask] { return mask->hidden(data); },
-        [this, generation = m_generation](const QByteArray &hidden) {
-            if (generation == m_generation)
-                m_hex->setData(hidden);
-        });
+        m_latest.current().guard([this](const QByteArray &hidden) { m_hex->setData(hidden); }));
 }
 
 void ContentViews::fillTree()
@@ -397,14 +390,12 @@ void ContentViews::fillTree()
         [text = m_text->content(), format = m_format, fields = m_text->sharedFields()] {
             return shareWithAsyncDelete(contentNodes(text, format, *fields));
         },
-        [this, generation = m_textGeneration](const std::shared_ptr<const ContentNodes> &nodes) {
-            if (generation != m_textGeneration)
-                return;
+        m_textRequest.current().guard([this](const std::shared_ptr<const ContentNodes> &nodes) {
             m_treeModel->setNodes(nodes);
             if (const int levels = levelsToExpand(*nodes, 2); levels > 0)
                 m_tree->expandToDepth(levels - 1);
             showInTree(m_text->textCursor().position());
-        });
+        }));
 }
 
 void ContentViews::setMarks(std::vector<TextRange> ranges, ContentText::FieldMark mark)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/viewer/content_search.h"
 #include "ui/viewer/content_text.h"
 #include "ui/viewer/readable_tables.h"
@@ -125,10 +126,10 @@ private:
     View m_view = View::Text;
     std::optional<View> m_chosenView; ///< Unset while the user wants usualView().
     // These identify stale background results for the bytes, text, hits and tables.
-    int m_generation = 0;
-    int m_textGeneration = 0;
-    int m_hitsGeneration = 0;
-    int m_tablesGeneration = 0;
+    LatestRequest m_latest;
+    LatestRequest m_textRequest;
+    LatestRequest m_hitsRequest;
+    LatestRequest m_tablesRequest;
     FoldedContent m_folded; ///< The whole content.
     qsizetype m_shown = 0; ///< The number of bytes of m_folded on display.
     std::shared_ptr<const ContentSearch> m_search;

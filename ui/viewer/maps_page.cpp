@@ -164,10 +164,7 @@ void MapsPage::showValue()
     runInlineOrAsync(
         this, utf8.size(),
         [utf8, kind] { return PreparedText::of(displayText(utf8, kind, Indent::On), kind); },
-        [this, generation = ++m_generation](const PreparedText &text) {
-            if (generation == m_generation)
-                m_value->setContent(text);
-        });
+        m_latest.start().guard([this](const PreparedText &text) { m_value->setContent(text); }));
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/model/message.h"
 
 #include <QWidget>
@@ -55,7 +56,7 @@ private:
     std::optional<ConnectorMessage> m_connector;
     std::optional<std::pair<ValueMap, ValueMap>> m_globalMaps;
     std::shared_ptr<const PatientMask> m_mask;
-    int m_generation = 0; ///< Identifies stale background results.
+    LatestRequest m_latest;
 };
 
 } // namespace millrace::ui

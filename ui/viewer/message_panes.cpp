@@ -393,7 +393,7 @@ void MessagePanes::clear(const QString &notice)
 void MessagePanes::updateMask()
 {
     m_mask.reset();
-    const int generation = ++m_maskGeneration;
+    const auto ticket = m_maskRequest.start();
     m_awaitsMask = m_message && isMaskOn();
     if (!m_awaitsMask) {
         showMessage();
@@ -405,8 +405,8 @@ void MessagePanes::updateMask()
     runInlineOrAsync(
         this, bytes,
         [message = *m_message] { return std::make_shared<const PatientMask>(message); },
-        [this, generation](const std::shared_ptr<const PatientMask> &mask) {
-            if (generation != m_maskGeneration)
+        [this, ticket](const std::shared_ptr<const PatientMask> &mask) {
+            if (ticket.isStale())
                 return;
             m_mask = mask;
             m_awaitsMask = false;
@@ -599,7 +599,7 @@ void MessagePanes::setActive(int number)
 // Builds the active pane's tree, but only while it is visible.
 void MessagePanes::updateTree()
 {
-    const int generation = ++m_treeGeneration;
+    const auto ticket = m_treeRequest.start();
     if (m_details->page() != MessageDetails::Page::Tree)
         return;
     const ContentPane *active = pane(m_active);
@@ -613,8 +613,8 @@ void MessagePanes::updateTree()
         [content = text->content(), format = text->format(), fields = text->sharedFields()] {
             return shareWithAsyncDelete(contentNodes(content, format, *fields));
         },
-        [this, notice, generation](const std::shared_ptr<const ContentNodes> &nodes) {
-            if (generation != m_treeGeneration)
+        [this, notice, ticket](const std::shared_ptr<const ContentNodes> &nodes) {
+            if (ticket.isStale())
                 return;
             m_details->tree()->setNodes(nodes, notice);
             m_details->tree()->showPosition(pane(m_active)->text()->textCursor().position());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/model/source_location.h"
 #include "ui/viewer/content_menu.h"
 #include "ui/viewer/content_pane.h"
@@ -174,8 +175,8 @@ private:
     std::shared_ptr<const PatientMask> m_mask; ///< Null while masking is off.
     bool m_awaitsMask = false;
     // These identify stale background results.
-    int m_treeGeneration = 0;
-    int m_maskGeneration = 0;
+    LatestRequest m_treeRequest;
+    LatestRequest m_maskRequest;
 };
 
 } // namespace millrace::ui

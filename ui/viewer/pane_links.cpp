@@ -95,7 +95,7 @@ void PaneLinks::compare()
 {
     m_compared.reset();
     m_equalValues.clear();
-    const int generation = ++m_generation;
+    const auto ticket = m_latest.start();
 
     std::vector<ComparedText> texts(PaneCount);
     qsizetype size = 0;
@@ -111,8 +111,8 @@ void PaneLinks::compare()
 
     runInlineOrAsync(
         this, size, [texts, view = m_panes.view()] { return comparePanes(texts, view); },
-        [this, generation](const ComparedPanes &found) {
-            if (generation != m_generation)
+        [this, ticket](const ComparedPanes &found) {
+            if (ticket.isStale())
                 return;
             pane(RawPane)->showLevelText(found.level ? found.level->front()
                                                      : pane(RawPane)->ownText());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/viewer/content_pane.h"
 #include "ui/viewer/message_changes.h"
 
@@ -86,7 +87,7 @@ private:
     bool m_isOpening = true; ///< Until the user scrolls or selects.
     bool m_isLevel = false; ///< Whether Raw and Sent have corresponding lines level.
     bool m_isFollowing = false; ///< Whether one of those is being scrolled to match the other.
-    int m_generation = 0; ///< Identifies stale background results.
+    LatestRequest m_latest;
 };
 
 } // namespace millrace::ui

@@ -91,7 +91,7 @@ QToolButton *PdfView::addButton(const QString &name, const QString &iconName, co
 
 void PdfView::setContent(const QByteArray &content)
 {
-    ++m_generation;
+    m_latest.discard();
     m_decoding.restart();
     m_content = content;
     m_page = m_pageCount = m_drawnWidth = 0;
@@ -152,16 +152,16 @@ void PdfView::draw()
     const int page = std::max(1, m_page);
     whenReady(this,
               QtConcurrent::run(decodePdfPage, m_content, page, m_drawnWidth, m_decoding.token()),
-              [this, generation = m_generation, page](const Result<DecodedPicture> &drawn) {
-                  take(generation, page, drawn);
+              [this, ticket = m_latest.current(), page](const Result<DecodedPicture> &drawn) {
+                  take(ticket, page, drawn);
               });
 }
 
-void PdfView::take(int generation, int page, const Result<DecodedPicture> &drawn)
+void PdfView::take(LatestRequest::Ticket ticket, int page, const Result<DecodedPicture> &drawn)
 {
     m_isDrawing = false;
     const bool isOutdated = std::exchange(m_isOutdated, false);
-    if (generation != m_generation || isOutdated) {
+    if (ticket.isStale() || isOutdated) {
         draw();
         return;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/viewer/picture_decoder.h"
 
 #include <QWidget>
@@ -42,7 +43,7 @@ private:
     QToolButton *addButton(const QString &name, const QString &iconName, const QString &text,
                            void (PdfView::*run)());
     void draw();
-    void take(int generation, int page, const Result<DecodedPicture> &drawn);
+    void take(LatestRequest::Ticket ticket, int page, const Result<DecodedPicture> &drawn);
     void showNotice(const QString &text);
     void refreshButtons();
     void next() { setPage(m_page + 1); }
@@ -57,7 +58,7 @@ private:
     int m_pageCount = 0; ///< Zero until the first page has been rendered.
     int m_page = 0;
     int m_zoom = 0; ///< Steps from fit-to-width.
-    int m_generation = 0; ///< Identifies stale background results.
+    LatestRequest m_latest;
     bool m_isDrawing = false;
     bool m_isOutdated = false; ///< The page being rendered is no longer needed.
     int m_drawnWidth = 0;

@@ -76,7 +76,7 @@ void TreePage::setNodes(std::shared_ptr<const ContentNodes> nodes, const QString
 
 void TreePage::applyFilter()
 {
-    ++m_generation;
+    m_latest.discard();
     const QString text = m_filter->text();
     if (text.isEmpty()) {
         showRows(m_nodes, 1);
@@ -85,10 +85,9 @@ void TreePage::applyFilter()
     runInlineOrAsync(
         this, qsizetype(m_nodes->size() * sizeof(ContentNode)),
         [nodes = m_nodes, text] { return shareWithAsyncDelete(filterNodes(*nodes, text)); },
-        [this, generation = m_generation](const std::shared_ptr<const ContentNodes> &found) {
-            if (generation == m_generation)
-                showRows(found, INT_MAX);
-        });
+        m_latest.current().guard([this](const std::shared_ptr<const ContentNodes> &found) {
+            showRows(found, INT_MAX);
+        }));
 }
 
 void TreePage::showRows(std::shared_ptr<const ContentNodes> nodes, int levels)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "ui/viewer/content_tree.h"
 
 #include <QWidget>
@@ -39,7 +40,7 @@ private:
 
     std::shared_ptr<const ContentNodes> m_nodes; ///< Unfiltered.
     int m_position = -1; ///< The last argument of showPosition().
-    int m_generation = 0; ///< Identifies stale background results.
+    LatestRequest m_latest;
     ContentTreeModel *m_model;
     FilterEdit *m_filter;
     QTreeView *m_tree;

@@ -215,8 +215,8 @@ QString ComparePage::iconName() const
 
 void ComparePage::load()
 {
-    const int generation = ++m_generation;
-    ++m_marksGeneration;
+    const auto ticket = m_latest.start();
+    m_marksRequest.discard();
     m_stages.clear();
     m_stageList->clear();
     m_differences->clear();
@@ -232,8 +232,8 @@ void ComparePage::load()
             continue;
         side.pane->setChannel(*channel);
         whenReady(this, m_messageService.loadMessage(wanted.channel, wanted.id),
-                  [this, &side, generation, wanted, channel](const Result<Message> &message) {
-                      if (generation != m_generation)
+                  [this, &side, ticket, wanted, channel](const Result<Message> &message) {
+                      if (ticket.isStale())
                           return;
                       if (!message) {
                           side.pane->setNotice(
@@ -259,15 +259,13 @@ void ComparePage::compare()
         return std::pair(messages, compareStages(messages));
     };
     whenReady(this, QtConcurrent::run(work),
-              [this, generation = m_generation](
-                  const std::pair<Messages, std::vector<StageComparison>> &result) {
-                  if (generation != m_generation)
-                      return;
-                  m_sides[0].loaded = result.first[0];
-                  m_sides[1].loaded = result.first[1];
-                  m_stages = result.second;
-                  showStages();
-              });
+              m_latest.current().guard(
+                  [this](const std::pair<Messages, std::vector<StageComparison>> &result) {
+                      m_sides[0].loaded = result.first[0];
+                      m_sides[1].loaded = result.first[1];
+                      m_stages = result.second;
+                      showStages();
+                  }));
 }
 
 void ComparePage::showStages()
@@ -334,7 +332,7 @@ void ComparePage::showStage()
 void ComparePage::markDifferences()
 {
     m_changed = {};
-    const int generation = ++m_marksGeneration;
+    const auto ticket = m_marksRequest.start();
     const ContentText *first = m_sides[0].pane->text();
     const ContentText *second = m_sides[1].pane->text();
     if (first->content().text.isEmpty() || second->content().text.isEmpty())
@@ -345,8 +343,8 @@ void ComparePage::markDifferences()
          formats = std::array{first->format(), second->format()}] {
             return changedRanges(texts, formats);
         },
-        [this, generation](const std::array<ChangedRanges, 2> &changed) {
-            if (generation != m_marksGeneration)
+        [this, ticket](const std::array<ChangedRanges, 2> &changed) {
+            if (ticket.isStale())
                 return;
             m_changed = changed;
             for (const size_t side : {0u, 1u}) {

@@ -3,6 +3,7 @@
 
 #include "engine/api/channel_service.h"
 #include "engine/api/message_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/page.h"
 #include "ui/messages/browser/stage_comparison.h"
 
@@ -67,8 +68,8 @@ private:
     QTreeWidget *m_stageList = nullptr;
     QTreeWidget *m_differences = nullptr;
     // These identify stale background results.
-    int m_generation = 0;
-    int m_marksGeneration = 0;
+    LatestRequest m_latest;
+    LatestRequest m_marksRequest;
 };
 
 } // namespace millrace::ui

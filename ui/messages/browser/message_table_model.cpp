@@ -62,13 +62,12 @@ void MessageTableModel::ask(const MessageQuery &query,
     auto *self = const_cast<MessageTableModel *>(this); // Used only as the callback's context.
     whenReady(
         self, m_loader(query),
-        [self, generation = m_generation,
-         answer = std::move(answer)](const Result<MessagePage> &page) {
-            if (generation == self->m_generation)
+        [ticket = m_latest.current(), answer = std::move(answer)](const Result<MessagePage> &page) {
+            if (!ticket.isStale())
                 answer(page);
         },
-        [self, generation = m_generation] {
-            if (generation == self->m_generation)
+        [self, ticket = m_latest.current()] {
+            if (!ticket.isStale())
                 self->cancel();
         });
 }
@@ -93,7 +92,7 @@ void MessageTableModel::setQuery(const MessageQuery &query)
 
 void MessageTableModel::cancel()
 {
-    ++m_generation;
+    m_latest.discard();
     m_older.cancel();
     m_older = {};
     m_headLoading = false;
@@ -126,13 +125,12 @@ void MessageTableModel::askOlder(const MessageQuery &query,
     m_older = m_loader(query);
     whenReady(
         this, m_older,
-        [this, generation = m_generation,
-         answer = std::move(answer)](const Result<MessagePage> &page) {
-            if (generation == m_generation)
+        [ticket = m_latest.current(), answer = std::move(answer)](const Result<MessagePage> &page) {
+            if (!ticket.isStale())
                 answer(page);
         },
-        [this, generation = m_generation] {
-            if (generation == m_generation)
+        [this, ticket = m_latest.current()] {
+            if (!ticket.isStale())
                 cancel();
         });
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/latest_request.h"
 #include "engine/base/result.h"
 #include "ui/messages/browser/message_list_model.h"
 
@@ -118,7 +119,7 @@ private:
     mutable bool m_aroundLoading = false;
     mutable int m_aroundWanted = -1;
     int m_loadedCount = 0;
-    int m_generation = 0; ///< Identifies stale replies.
+    LatestRequest m_latest;
     QFuture<Result<MessagePage>> m_older;
 };
 

@@ -266,7 +266,7 @@ void SendDialog::channelChanged()
 
 void SendDialog::clearOutcome()
 {
-    ++m_generation;
+    m_latest.discard();
     m_outcome->dismiss();
     m_response->hide();
 }
@@ -436,9 +436,9 @@ void SendDialog::send()
     m_outcome->show(MessageBar::Kind::Info, tr("Sending…"));
     whenReady(
         this, m_messageService.send(m_channelId, message),
-        [this, id = m_channelId, generation = m_generation](const Result<SendOutcome> &result) {
+        [this, id = m_channelId, ticket = m_latest.current()](const Result<SendOutcome> &result) {
             describe();
-            if (generation != m_generation)
+            if (ticket.isStale())
                 return;
             if (result)
                 explain(id, *result, std::chrono::milliseconds(250));
@@ -452,16 +452,16 @@ void SendDialog::send()
 void SendDialog::explain(const ChannelId &id, const SendOutcome &outcome,
                          std::chrono::milliseconds pause)
 {
-    const int generation = m_generation;
+    const auto ticket = m_latest.current();
     whenReady(this, m_messageService.loadMessage(id, outcome.messageId),
               [=, this](const Result<Message> &message) {
-                  if (generation != m_generation)
+                  if (ticket.isStale())
                       return;
                   showOutcome(id, outcome, message ? &*message : nullptr);
                   if (!message || message->outcome() != MessageOutcome::Waiting)
                       return;
                   QTimer::singleShot(pause, this, [=, this] {
-                      if (generation == m_generation && isVisible())
+                      if (!ticket.isStale() && isVisible())
                           explain(id, outcome, 2 * pause);
                   });
               });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/message_service.h"
+#include "engine/base/latest_request.h"
 #include "ui/core/channel_list.h"
 #include "ui/messages/send/line_ends.h"
 
@@ -83,7 +84,7 @@ private:
     ChannelId m_channelId;
     MessageId m_original = 0;
     MessageId m_planned = 0; ///< The original whose destinations have been selected.
-    int m_generation = 0; ///< Identifies the result of an earlier message.
+    LatestRequest m_latest; ///< Identifies the result of an earlier message.
     QByteArray m_fileBytes; ///< Valid until the text is edited.
     QString m_fileName;
     LineEnds m_lineEnds; ///< Those of the loaded content.
