@@ -21,6 +21,7 @@ millrace_add_module(millrace_authoring
         as4_example.cpp
         built_in_channels.cpp
         channel_parts.cpp
+        channel_routes.cpp
         connector_element.cpp
         connector_forms.cpp
         connector_types.cpp

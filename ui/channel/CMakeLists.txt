@@ -5,6 +5,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC COLD
         millrace_model
         millrace_authoring
         millrace_api
+        millrace_search
         millrace_settings
         millrace_ui_theme
         millrace_ui_widgets
@@ -28,6 +29,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC COLD
         connector_pane.cpp
         connector_text.cpp
         connector_text_page.cpp
+        connector_trouble.cpp
         data_types_dialog.cpp
         destination_table.cpp
         destination_table_model.cpp
@@ -38,6 +40,8 @@ millrace_add_module(millrace_ui_channel AUTOMOC COLD
         mapped_path_line.cpp
         outline_rows.cpp
         raw_settings_view.cpp
+        route_node.cpp
+        route_picture.cpp
         sent_preview.cpp
         storage_meter.cpp
         storage_slider.cpp

@@ -8,6 +8,7 @@
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destinations_view.h"
 #include "ui/channel/editor_problems.h"
+#include "ui/channel/route_picture.h"
 #include "ui/channel/storage_view.h"
 #include "ui/channel/summary_view.h"
 #include "ui/core/channel_list.h"
@@ -150,6 +151,10 @@ QWidget *ChannelPage::makeSummary()
     connect(
         m_summary->storage(), &StorageView::settingRequested, this,
         [this](const ConnectorPlace &place) { goTo({PageId::Channel, m_document->id(), place}); });
+    connect(m_summary->route(), &RoutePicture::navigationRequested, this,
+            &Page::navigationRequested);
+    if (m_undelivered)
+        m_summary->route()->follow(*m_channelService, *m_undelivered);
     return m_summary;
 }
 
@@ -168,6 +173,10 @@ QWidget *ChannelPage::makeDestinations()
     m_destinations->table()->addActions({m_importConnector, m_exportConnector});
     if (m_previews)
         m_destinations->enablePreview(*m_previews);
+    if (m_undelivered)
+        m_destinations->follow(*m_undelivered);
+    connect(m_destinations, &DestinationsView::navigationRequested, this,
+            &Page::navigationRequested);
     connect(m_destinations, &DestinationsView::currentChanged, this, [this] {
         Q_EMIT moved();
         Q_EMIT statusTextChanged();
@@ -201,6 +210,16 @@ void ChannelPage::enablePreview(Previews &previews)
         addActions(m_scripts->enablePreview(previews));
     if (m_destinations)
         m_destinations->enablePreview(previews);
+}
+
+void ChannelPage::follow(const ChannelService &service, const UndeliveredFeed &undelivered)
+{
+    m_channelService = &service;
+    m_undelivered = &undelivered;
+    if (m_summary)
+        m_summary->route()->follow(service, undelivered);
+    if (m_destinations)
+        m_destinations->follow(undelivered);
 }
 
 void ChannelPage::connectPane(ConnectorPane *pane)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 #include "engine/api/message_service.h"
 #include "engine/authoring/connector_types.h"
@@ -24,6 +25,7 @@ class MessageBar;
 class Previews;
 class ProblemList;
 class SummaryView;
+class UndeliveredFeed;
 
 /// The page that edits a channel's summary, source, destinations and scripts. It shows one of these
 /// views at a time, and creates each on first use so that it opens quickly. Save errors appear in a
@@ -53,6 +55,9 @@ public:
 
     /// Adds a preview to the scripts and the destinations. `previews` must outlive the page.
     void enablePreview(Previews &previews);
+    /// Shows the channels before this one, and what waits or has failed. The arguments must outlive
+    /// the page.
+    void follow(const ChannelService &service, const UndeliveredFeed &undelivered);
     /// Adds an exported destination, or replaces the source, as one undo step.
     void importConnector(const QString &fileName);
     /// Writes the source or the current destination, as edited, in OIE's format.
@@ -97,6 +102,8 @@ private:
     DestinationsView *m_destinations = nullptr;
     ChannelScriptsView *m_scripts = nullptr;
     Previews *m_previews = nullptr;
+    const ChannelService *m_channelService = nullptr;
+    const UndeliveredFeed *m_undelivered = nullptr;
     QList<QAction *> m_destinationCommands; ///< In the order of destinationCommands().
     QAction *m_showHelp = nullptr;
     QAction *m_importConnector = nullptr;

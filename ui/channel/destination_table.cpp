@@ -147,7 +147,7 @@ public:
     }
 };
 
-// The filter or the transformer, as a link.
+// A count, the filter or the transformer, as a link.
 class LinkDelegate : public TextDelegate
 {
 public:
@@ -199,7 +199,8 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
     setItemDelegateForColumn(Column::Chain, new ChainDelegate(this));
     setItemDelegateForColumn(Column::Name, new NameDelegate(this));
     setItemDelegateForColumn(Column::On, new EnabledDelegate(this));
-    for (const Column column : {Column::Filter, Column::Transformer})
+    for (const Column column :
+         {Column::Waiting, Column::Failed, Column::Filter, Column::Transformer})
         setItemDelegateForColumn(column, new LinkDelegate(this));
     connect(&model, &QAbstractItemModel::dataChanged, this, &DestinationTable::fitColumns);
 }
@@ -231,6 +232,16 @@ void DestinationTable::fitColumns()
                                  + (hasMark ? scaled(20, this) : 0));
         }
     }
+
+    // The counts take room only while there is something to count.
+    for (const Column column : {Column::Waiting, Column::Failed}) {
+        const bool isEmpty =
+            m_model.match(m_model.index(0, column), LinkRole, true, 1, Qt::MatchExactly).isEmpty();
+        setColumnHidden(column, isEmpty);
+        if (isEmpty)
+            widths[column] = 0;
+    }
+
     const QSize add = m_add->sizeHint();
     widths.back() = std::max(widths.back(),
                              titledColumnWidth(0, horizontalHeader(), Column::Transformer)
@@ -247,8 +258,10 @@ void DestinationTable::fitColumns()
     shrink(Column::Endpoint, Column::Filter, 96);
     shrink(Column::Name, Column::Type, 72);
     shrink(Column::Endpoint, Column::Filter, 32);
-    const int share = std::max(0, spare) / (Column::Transformer - Column::Name);
-    for (int column = Column::Name; column < Column::Transformer; ++column) {
+    const std::array growing{Column::Name, Column::Type, Column::Endpoint, Column::Queue,
+                             Column::Filter};
+    const int share = std::max(0, spare) / int(growing.size());
+    for (const Column column : growing) {
         widths[size_t(column)] += share;
         spare -= share;
     }

@@ -45,6 +45,22 @@ void DestinationTableModel::setProblems(const std::map<MetaDataId, int> &problem
         Q_EMIT dataChanged(index(0, Name), index(rowCount() - 1, Name));
 }
 
+void DestinationTableModel::setAttention(const Attention &attention)
+{
+    m_attention = attention;
+    if (!m_ids.empty())
+        Q_EMIT dataChanged(index(0, Waiting), index(rowCount() - 1, Failed));
+}
+
+ConnectorTrouble DestinationTableModel::troubleAt(const QModelIndex &index) const
+{
+    using Kind = ConnectorTrouble::Kind;
+    if (index.column() != Waiting && index.column() != Failed)
+        return {};
+    return ConnectorTrouble::of(index.column() == Failed ? Kind::Failed : Kind::Waiting,
+                                m_attention, m_document.id(), idAt(index.row()));
+}
+
 void DestinationTableModel::syncWithDocument()
 {
     std::vector<MetaDataId> ids;
@@ -97,9 +113,9 @@ QVariant DestinationTableModel::headerData(int section, Qt::Orientation orientat
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    const QString titles[] = {tr("Chain"), tr("On"),     tr("ID"),
-                              tr("Name"),  tr("Type"),   tr("Endpoint"),
-                              tr("Queue"), tr("Filter"), tr("Transformer")};
+    const QString titles[] = {tr("Chain"),  tr("On"),       tr("ID"),         tr("Name"),
+                              tr("Type"),   tr("Endpoint"), tr("Queue"),      tr("Waiting"),
+                              tr("Failed"), tr("Filter"),   tr("Transformer")};
     return section < columnCountValue ? titles[section] : QString();
 }
 
@@ -150,6 +166,19 @@ QVariant DestinationTableModel::data(const QModelIndex &index, int role) const
     const int column = index.column();
     if (column == Chain)
         return chainData(index.row(), role);
+
+    if (const ConnectorTrouble trouble = troubleAt(index); !trouble.count.isEmpty()) {
+        switch (role) {
+        case Qt::DisplayRole:
+        case Qt::AccessibleTextRole: return trouble.count;
+        case Qt::ToolTipRole: return tr("Show these messages");
+        case TextColorTokenRole: return int(trouble.color);
+        case BoldRole:
+        case LinkRole: return true;
+        default: return {};
+        }
+    }
+
     const bool isLink = column == Filter || column == Transformer;
     switch (role) {
     case Qt::DisplayRole:

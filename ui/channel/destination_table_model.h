@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/channel/connector_trouble.h"
 #include "ui/document/channel_document.h"
 #include "ui/widgets/cell_delegates.h"
 
@@ -28,6 +29,8 @@ public:
         Type,
         Endpoint,
         Queue,
+        Waiting,
+        Failed,
         Filter,
         Transformer,
         columnCountValue
@@ -51,6 +54,10 @@ public:
     int rowOf(MetaDataId id) const;
     /// Sets the number of problems of each destination.
     void setProblems(const std::map<MetaDataId, int> &problems);
+    /// Fills the columns Waiting and Failed.
+    void setAttention(const Attention &attention);
+    /// Returns what a cell of those columns shows. For other cells, the result is empty.
+    ConnectorTrouble troubleAt(const QModelIndex &index) const;
     /// Sets "Wait for previous destination". Ignores a row that is out of range.
     void setWaits(int row, bool waits);
     /// Enables or disables the destinations `ids`, as one undo step.
@@ -72,6 +79,7 @@ private:
     const ChannelList &m_channels;
     std::vector<MetaDataId> m_ids;
     std::vector<int> m_chains;
+    Attention m_attention;
     std::map<MetaDataId, int> m_problems;
 };
 

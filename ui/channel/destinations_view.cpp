@@ -6,6 +6,7 @@
 #include "ui/channel/destination_table_model.h"
 #include "ui/channel/sent_preview.h"
 #include "ui/code/script_editor.h"
+#include "ui/core/undelivered_feed.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/property_form.h"
@@ -104,6 +105,10 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
         [this] { select(current()); }, Qt::QueuedConnection);
     connect(m_table, &DestinationTable::moveRequested, this, &DestinationsView::moveBefore);
     connect(m_table, &DestinationTable::linkActivated, this, [this](const QModelIndex &index) {
+        if (const ConnectorTrouble trouble = m_model->troubleAt(index); !trouble.count.isEmpty()) {
+            Q_EMIT navigationRequested(trouble.messages);
+            return;
+        }
         const StepPart part = index.column() == DestinationTableModel::Filter
             ? StepPart::Filter
             : StepPart::Transformer;
@@ -131,6 +136,13 @@ void DestinationsView::chooseNewDestination()
                                               : m_empty->findChild<LinkButton *>();
     const int x = m_empty->isHidden() ? link->width() - m_addMenu->sizeHint().width() : 0;
     m_addMenu->popup(link->mapToGlobal(QPoint(x, link->height())));
+}
+
+void DestinationsView::follow(const UndeliveredFeed &undelivered)
+{
+    const auto show = [this, &undelivered] { m_model->setAttention(undelivered.attention()); };
+    connect(&undelivered, &UndeliveredFeed::changed, this, show);
+    show();
 }
 
 void DestinationsView::enablePreview(Previews &previews)

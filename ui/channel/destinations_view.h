@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "ui/channel/connector_pane.h"
+#include "ui/core/navigation_target.h"
 
 #include <QKeySequence>
 #include <QWidget>
@@ -19,6 +20,7 @@ class DestinationTable;
 class DestinationTableModel;
 class Previews;
 class SentPreview;
+class UndeliveredFeed;
 
 /// Describes a command on the selected destinations.
 struct DestinationCommand
@@ -57,6 +59,8 @@ public:
     void chooseNewDestination();
     /// Shows what the current destination would send. `previews` must outlive the view.
     void enablePreview(Previews &previews);
+    /// Shows what waits and what has failed. `undelivered` must outlive the view.
+    void follow(const UndeliveredFeed &undelivered);
     /// Sets the number of problems of each destination.
     void setProblems(const std::map<MetaDataId, int> &problems);
     /// Returns the actions, in the order of destinationCommands().
@@ -65,6 +69,7 @@ public:
 Q_SIGNALS:
     void currentChanged(millrace::MetaDataId id);
     void stepsRequested(millrace::MetaDataId id, millrace::ui::StepPart part);
+    void navigationRequested(const millrace::ui::NavigationTarget &target);
     /// A command has changed nothing, because the channel would have become unreadable.
     void editFailed(const QString &reason);
 

@@ -8,6 +8,7 @@
 #include "ui/channel/chip_row.h"
 #include "ui/channel/data_types_dialog.h"
 #include "ui/channel/java_mode_field.h"
+#include "ui/channel/route_picture.h"
 #include "ui/channel/storage_table_model.h"
 #include "ui/channel/storage_view.h"
 #include "ui/core/channel_list.h"
@@ -142,8 +143,14 @@ SummaryView::SummaryView(ChannelDocument &document, MessageService &messageServi
       m_storage(new StorageView(document, messageService))
 {
     auto *content = new QWidget(this);
+    m_route = new RoutePicture(document, channels, content);
     m_left = makeLeft();
-    m_halves = new QHBoxLayout(content);
+    m_halves = new QHBoxLayout;
+    auto *rows = new QVBoxLayout(content);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
+    rows->addWidget(m_route);
+    rows->addLayout(m_halves, 1);
     m_halves->setContentsMargins(0, 0, 0, 0);
     m_halves->setSpacing(0);
     m_halves->addWidget(makeStorage(), 1);
@@ -237,7 +244,6 @@ QWidget *SummaryView::makeLeft()
     layout->setContentsMargins(edge, scaled(8, this), edge, edge);
     layout->setSpacing(scaled(4, this));
     layout->addWidget(makeForm(channelGroups()));
-    addVersionRows(*layout);
 
     auto *types = new QWidget(left);
     auto *typesLayout = new QHBoxLayout(types);
@@ -269,6 +275,7 @@ QWidget *SummaryView::makeLeft()
     m_dependenciesRow = makeRow(tr("Dependencies"), m_dependencies);
     layout->addWidget(m_dependenciesRow);
     addJavaRows(*layout);
+    addVersionRows(*layout);
     layout->addSpacing(scaled(8, this));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), left);
     m_columns->setColumns(m_document.channel().metaDataColumns);

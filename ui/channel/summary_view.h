@@ -20,13 +20,14 @@ class ChannelList;
 class ChipRow;
 class MetaDataColumnsTable;
 class PropertyForm;
+class RoutePicture;
 class StorageView;
 struct FormGroup;
 
-/// The Summary: ID, name, initial state, data types, attachments, tags, dependencies, code
-/// template libraries, Java, resources, metadata columns, pruning and storage. Tags and libraries
-/// are saved to the workspace immediately; everything else is an undoable edit of the document.
-/// Errors appear next to the field concerned. UI thread only.
+/// The Summary: the route, ID, name, initial state, data types, attachments, tags, dependencies,
+/// code template libraries, Java, resources, metadata columns, pruning and storage. Tags and
+/// libraries are saved to the workspace immediately; everything else is an undoable edit of the
+/// document. Errors appear next to the field concerned. UI thread only.
 class SummaryView : public QWidget
 {
     Q_OBJECT
@@ -39,6 +40,7 @@ public:
 
     ~SummaryView() override;
 
+    RoutePicture *route() const { return m_route; }
     StorageView *storage() const { return m_storage; }
     /// Returns the number of problems on this tab, without creating it.
     static int problemCount(const ChannelConfig &channel);
@@ -96,6 +98,7 @@ private:
     QWidget *m_left = nullptr;
     QBoxLayout *m_halves = nullptr;
     QScrollArea *m_scroll = nullptr;
+    RoutePicture *m_route = nullptr;
     StorageView *m_storage;
 };
 

@@ -148,14 +148,15 @@ Page *makeCompare(const NavigationTarget &, const PageContext &context, QWidget 
 Page *makeChannel(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
     std::shared_ptr<ChannelDocument> document = context.documents.open(location.subject);
-    return document
-        ? withPreview(new ChannelPage(std::move(document), context.services.messages,
-                                      context.services.configuration, context.channels,
-                                      context.problems,
-                                      {context.services.configuration, context.services.dataDir},
-                                      location.place, parent),
-                      context)
-        : nullptr;
+    if (!document)
+        return nullptr;
+
+    auto *page = new ChannelPage(std::move(document), context.services.messages,
+                                 context.services.configuration, context.channels, context.problems,
+                                 {context.services.configuration, context.services.dataDir},
+                                 location.place, parent);
+    page->follow(context.services.channels, context.undelivered);
+    return withPreview(page, context);
 }
 
 Page *makeHelp(const NavigationTarget &, const PageContext &, QWidget *parent)
