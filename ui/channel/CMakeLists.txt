@@ -31,6 +31,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC COLD
         connector_text_page.cpp
         connector_trouble.cpp
         data_types_dialog.cpp
+        destination_clipboard.cpp
         destination_table.cpp
         destination_table_model.cpp
         destinations_view.cpp

@@ -185,6 +185,10 @@ QWidget *ChannelPage::makeDestinations()
     connect(m_destinations, &DestinationsView::editFailed, this, [this](const QString &reason) {
         m_bar->show(MessageBar::Kind::Error, tr("The destinations were not changed."), reason);
     });
+    connect(m_destinations, &DestinationsView::pastedWithNotes, this,
+            [this](const QStringList &notes) {
+                m_bar->show(MessageBar::Kind::Info, tr("Pasted."), notes.join(u'\n'));
+            });
     for (QAction *command : m_destinations->commands())
         connect(command, &QAction::changed, this, &ChannelPage::enableDestinationCommands);
     return m_destinations;

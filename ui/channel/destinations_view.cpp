@@ -2,6 +2,7 @@
 #include "ui/channel/destinations_view.h"
 
 #include "engine/base/literals.h"
+#include "ui/channel/destination_clipboard.h"
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
 #include "ui/channel/sent_preview.h"
@@ -16,6 +17,8 @@
 #include "ui/widgets/row_menu.h"
 
 #include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QLabel>
 #include <QMenu>
 #include <QPainter>
@@ -189,6 +192,7 @@ std::vector<DestinationCommand> destinationCommands()
 {
     using Ids = std::vector<MetaDataId>;
     const auto isAny = [](const ChannelConfig &, const Ids &ids) { return !ids.empty(); };
+    const auto isAlways = [](const ChannelConfig &, const Ids &) { return true; };
     const auto isOne = [](const ChannelConfig &, const Ids &ids) { return ids.size() == 1; };
     const auto isNotFirst = [](const ChannelConfig &channel, const Ids &ids) {
         return !ids.empty() && ids.front() != channel.destinations.front().metaDataId;
@@ -214,15 +218,25 @@ std::vector<DestinationCommand> destinationCommands()
              isNotFirst},
             {u"moveDestinationDown"_s, DestinationsView::tr("Move down"),
              DestinationsView::tr("Move destination down"), u"chevron-down"_s, key("Alt+Down"),
-             isNotLast}};
+             isNotLast},
+            {u"chainDestination"_s, DestinationsView::tr("Wait for previous, or run in parallel"),
+             DestinationsView::tr("Wait for previous destination, or run in parallel"), QString(),
+             QKeySequence(), isNotFirst},
+            {u"cutDestination"_s, DestinationsView::tr("Cut"),
+             DestinationsView::tr("Cut destination"), QString(), key("Ctrl+X"), isAny},
+            {u"copyDestination"_s, DestinationsView::tr("Copy"),
+             DestinationsView::tr("Copy destination"), QString(), key("Ctrl+C"), isAny},
+            {u"pasteDestination"_s, DestinationsView::tr("Paste"),
+             DestinationsView::tr("Paste destination"), QString(), key("Ctrl+V"), isAlways}};
 }
 
 void DestinationsView::makeCommands()
 {
     void (DestinationsView::*const runs[])() = {
-        &DestinationsView::duplicate, &DestinationsView::rename, &DestinationsView::enable,
-        &DestinationsView::disable,   &DestinationsView::remove, &DestinationsView::moveUp,
-        &DestinationsView::moveDown};
+        &DestinationsView::duplicate, &DestinationsView::rename,        &DestinationsView::enable,
+        &DestinationsView::disable,   &DestinationsView::remove,        &DestinationsView::moveUp,
+        &DestinationsView::moveDown,  &DestinationsView::toggleWaiting, &DestinationsView::cut,
+        &DestinationsView::copy,      &DestinationsView::paste};
     for (const DestinationCommand &command : destinationCommands()) {
         auto *action = new QAction(command.text, this);
         if (!command.iconName.isEmpty())
@@ -289,6 +303,49 @@ void DestinationsView::duplicate()
     });
     if (isAdded && !copies.empty())
         selectAll(copies, copies.front());
+}
+
+void DestinationsView::cut()
+{
+    copy();
+    remove();
+}
+
+void DestinationsView::copy()
+{
+    m_document.flush();
+    QGuiApplication::clipboard()->setMimeData(
+        destinationsMimeData(m_document.tree(), selected()).release());
+}
+
+void DestinationsView::paste()
+{
+    m_document.flush();
+    const Result<PastedDestinations> pasted = withPastedDestinations(
+        m_document.channel(), QGuiApplication::clipboard()->mimeData());
+    if (!pasted) {
+        Q_EMIT editFailed(pasted.error().message);
+        return;
+    }
+    if (!edit(tr("Paste destination"),
+              [&](PropertyTree &document) { document = pasted->channel.document; }))
+        return;
+
+    selectAll(pasted->ids, pasted->ids.front());
+    m_table->setFocus();
+    if (!pasted->notes.isEmpty())
+        Q_EMIT pastedWithNotes(pasted->notes);
+}
+
+void DestinationsView::toggleWaiting()
+{
+    const bool waits = !m_document.channel().connector(current())->waitForPrevious;
+    edit(waits ? DestinationTableModel::tr("Wait for previous destination")
+               : DestinationTableModel::tr("Start a new chain"),
+         [&](PropertyTree &document) {
+             for (const MetaDataId id : selected())
+                 connectorElement(document, id)->set("waitForPrevious", waits ? "true" : "false");
+         });
 }
 
 void DestinationsView::remove()

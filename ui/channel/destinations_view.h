@@ -70,7 +70,9 @@ Q_SIGNALS:
     void currentChanged(millrace::MetaDataId id);
     void stepsRequested(millrace::MetaDataId id, millrace::ui::StepPart part);
     void navigationRequested(const millrace::ui::NavigationTarget &target);
-    /// A command has changed nothing, because the channel would have become unreadable.
+    /// Pasting has adjusted something, or needs the user's attention.
+    void pastedWithNotes(const QStringList &notes);
+    /// A command has changed nothing.
     void editFailed(const QString &reason);
 
 protected:
@@ -81,6 +83,10 @@ private:
     void makeCommands();
     void fillAddMenu();
     void add(const ConnectorTypeInfo &type);
+    void cut();
+    void copy();
+    void paste();
+    void toggleWaiting();
     void duplicate();
     void remove();
     void moveUp() { move(-1); }
