@@ -75,6 +75,7 @@ millrace_add_module(millrace_authoring
         scripts.cpp
         sent_content.cpp
         sent_request.cpp
+        variable_rename.cpp
         windows_paths.cpp
 )
 

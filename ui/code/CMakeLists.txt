@@ -19,6 +19,7 @@ millrace_add_module(millrace_ui_code AUTOMOC COLD
         line_shift.cpp
         problem_strip.cpp
         reference_list.cpp
+        rename_bar.cpp
         script_completion.cpp
         script_editor.cpp
         script_indentation.cpp

@@ -64,6 +64,7 @@ void CodeArea::setUp()
     send(SCI_SETENDATLASTLINE, 1);
     send(SCI_SETMULTIPLESELECTION, 1);
     send(SCI_SETADDITIONALSELECTIONTYPING, 1);
+    send(SCI_SETMULTIPASTE, SC_MULTIPASTE_EACH);
     send(SCI_SETVIRTUALSPACEOPTIONS, SCVS_RECTANGULARSELECTION);
     send(SCI_SETCARETSTICKY, SC_CARETSTICKY_OFF);
     setMarginType(SymbolColumn, SymbolMargin);
@@ -358,6 +359,16 @@ void CodeArea::duplicate()
     send(SCI_SELECTIONDUPLICATE);
 }
 
+void CodeArea::selectNextOccurrence()
+{
+    const bool isWord = send(SCI_ISRANGEWORD, send(SCI_GETSELECTIONSTART),
+                             send(SCI_GETSELECTIONEND));
+    send(SCI_SETSEARCHFLAGS, SCFIND_MATCHCASE | (isWord ? SCFIND_WHOLEWORD : 0));
+    send(SCI_TARGETWHOLEDOCUMENT);
+    send(SCI_MULTIPLESELECTADDNEXT);
+    reveal(caret());
+}
+
 void CodeArea::reindent()
 {
     const int first = hasSelectedText() ? lineOf(send(SCI_GETSELECTIONSTART)) : 0;
@@ -438,8 +449,9 @@ bool CodeArea::handlesKey(const QKeyEvent &event) const
 {
     const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
     switch (event.key()) {
-    case Qt::Key_Slash:
-    case Qt::Key_D: return modifiers == Qt::ControlModifier && !isReadOnly();
+    case Qt::Key_F2: return !modifiers && !isReadOnly();
+    case Qt::Key_D: return (modifiers & ~Qt::ShiftModifier) == Qt::ControlModifier && !isReadOnly();
+    case Qt::Key_Slash: return modifiers == Qt::ControlModifier && !isReadOnly();
     case Qt::Key_I: return modifiers == (Qt::ControlModifier | Qt::ShiftModifier) && !isReadOnly();
     case Qt::Key_Up:
     case Qt::Key_Down: return modifiers == Qt::AltModifier && !isReadOnly();
@@ -492,7 +504,13 @@ void CodeArea::keyPressEvent(QKeyEvent *event)
     }
     switch (event->key()) {
     case Qt::Key_Slash: toggleComment(); break;
-    case Qt::Key_D: duplicate(); break;
+    case Qt::Key_F2: Q_EMIT renameRequested(); break;
+    case Qt::Key_D:
+        if (event->modifiers() & Qt::ShiftModifier)
+            duplicate();
+        else
+            selectNextOccurrence();
+        break;
     case Qt::Key_I: reindent(); break;
     case Qt::Key_Up: moveLines(-1); break;
     case Qt::Key_Down: moveLines(+1); break;
@@ -531,10 +549,14 @@ QMenu *CodeArea::makeContextMenu()
     add("code.selectAll", tr("Select &all"), QKeySequence::SelectAll, length() > 0,
         [this] { selectAll(); });
     menu->addSeparator();
+    add("code.rename", tr("Rename…"), QKeySequence(Qt::Key_F2), isEditable,
+        [this] { Q_EMIT renameRequested(); });
+    add("code.selectNext", tr("Select next occurrence"), QKeySequence(Qt::CTRL | Qt::Key_D),
+        isEditable, [this] { selectNextOccurrence(); });
     add("code.comment", tr("Co&mment or uncomment"), QKeySequence(Qt::CTRL | Qt::Key_Slash),
         isEditable, [this] { toggleComment(); });
-    add("code.duplicate", tr("&Duplicate"), QKeySequence(Qt::CTRL | Qt::Key_D), isEditable,
-        [this] { duplicate(); });
+    add("code.duplicate", tr("&Duplicate"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_D),
+        isEditable, [this] { duplicate(); });
     add("code.reindent", tr("Re&indent"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I),
         isEditable, [this] { reindent(); });
     menu->addSeparator();

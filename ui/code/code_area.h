@@ -82,6 +82,8 @@ public:
 
     void toggleComment();
     void duplicate();
+    /// Selects the word at the caret, or adds the next occurrence of the selected text.
+    void selectNextOccurrence();
     /// Corrects the indentation of the selected lines, or of all lines, as one undo step.
     void reindent();
     /// Creates the context menu. The caller must delete it.
@@ -94,6 +96,7 @@ public:
 
 Q_SIGNALS:
     void focusChanged();
+    void renameRequested();
     /// Emitted when a key has moved past or deleted a character that the editor added.
     void typedOver(char character);
     /// Emitted at the end of a paint event, with a painter for the viewport.

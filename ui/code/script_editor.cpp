@@ -9,6 +9,7 @@
 #include "ui/code/find_bar.h"
 #include "ui/code/line_overlay.h"
 #include "ui/code/line_shift.h"
+#include "ui/code/rename_bar.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
@@ -53,7 +54,8 @@ bool isWordByte(char c)
 ScriptEditor::ScriptEditor(QWidget *parent)
     : QWidget(parent), m_area(new CodeArea(this)), m_overlay(new LineOverlay(*m_area)),
       m_strip(new ProblemStrip(this)), m_findBar(new FindBar(*m_area, this)),
-      m_popup(new CompletionPopup(this)), m_callTip(new CallTip(this))
+      m_renameBar(new RenameBar(*m_area, this)), m_popup(new CompletionPopup(this)),
+      m_callTip(new CallTip(this))
 {
     m_area->setObjectName(u"scriptArea"_s);
     setLabel(tr("Script"));
@@ -64,6 +66,7 @@ ScriptEditor::ScriptEditor(QWidget *parent)
     layout->addWidget(m_area, 1);
     layout->addWidget(m_strip);
     layout->addWidget(m_findBar);
+    layout->addWidget(m_renameBar);
     connectArea();
     m_checkTimer.setSingleShot(true);
     m_checkTimer.setInterval(checkDelay);
@@ -93,6 +96,10 @@ void ScriptEditor::connectArea()
     // Also emitted when the caret returns to its previous position.
     connect(m_area, &QsciScintillaBase::SCN_UPDATEUI, this, &ScriptEditor::caretMoved);
     connect(m_area, &QsciScintillaBase::SCN_CHARADDED, this, &ScriptEditor::characterAdded);
+    connect(m_area, &CodeArea::renameRequested, this, [this] {
+        m_renameBar->open(m_neighbors ? m_neighbors() : authoring::ScriptNeighbors());
+    });
+    connect(m_renameBar, &RenameBar::renamed, this, &ScriptEditor::typingPaused);
     connect(m_area, &CodeArea::typedOver, this, [this](char character) {
         m_popup->hide();
         if (character == ')')
@@ -369,6 +376,9 @@ QStringList ScriptEditor::ownWords(const QString &without) const
 
 void ScriptEditor::complete(Trigger trigger)
 {
+    if (m_area->send(CodeArea::SCI_GETSELECTIONS) > 1)
+        return; // It would complete only one of them.
+
     const int caret = m_area->caret();
     m_query = completionQuery(m_area->lineBefore(caret));
     const bool isQuoted = m_query.kind == CompletionQuery::Kind::Key
@@ -483,7 +493,8 @@ bool ScriptEditor::takesKey(const QKeyEvent &event) const
     const bool hasControl = event.modifiers() & Qt::ControlModifier;
     const int key = event.key();
     if (key == Qt::Key_Escape)
-        return m_popup->isVisible() || m_callTip->isVisible() || m_findBar->isVisible();
+        return m_popup->isVisible() || m_callTip->isVisible() || m_findBar->isVisible()
+            || m_renameBar->isVisible();
     if (m_popup->isVisible()
         && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Tab))
         return !event.modifiers();
@@ -505,6 +516,8 @@ bool ScriptEditor::keyPressed(QKeyEvent &event)
             m_popup->hide();
         else if (m_callTip->isVisible())
             m_callTip->hide();
+        else if (m_renameBar->isVisible())
+            m_renameBar->hide();
         else
             m_findBar->close();
         break;

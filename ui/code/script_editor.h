@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/variable_rename.h"
 #include "ui/code/problem_strip.h"
 #include "ui/code/script_completion.h"
 
@@ -15,6 +16,7 @@ class CodeArea;
 class CompletionPopup;
 class FindBar;
 class LineOverlay;
+class RenameBar;
 
 /// An editor for JavaScript with E4X, with highlighting, completion, call tips, folding, and find
 /// and replace.
@@ -50,6 +52,11 @@ public:
     void setFields(MessageFields fields) { m_completion.setFields(std::move(fields)); }
     /// See ScriptCompletion::setJsonVariables().
     void setJsonVariables(QStringList names) { m_completion.setJsonVariables(std::move(names)); }
+    /// Tells Rename who else sees the script's variables. By default nobody does.
+    void setNeighbors(std::function<authoring::ScriptNeighbors()> neighbors)
+    {
+        m_neighbors = std::move(neighbors);
+    }
     /// Returns the notes and breakpoints that are painted beside the lines.
     LineOverlay *overlay() const { return m_overlay; }
 
@@ -122,6 +129,8 @@ private:
     LineOverlay *m_overlay;
     ProblemStrip *m_strip;
     FindBar *m_findBar;
+    RenameBar *m_renameBar;
+    std::function<authoring::ScriptNeighbors()> m_neighbors;
     CompletionPopup *m_popup;
     CallTip *m_callTip;
     ScriptCompletion m_completion;

@@ -92,6 +92,7 @@ CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent)
     m_surroundings = {header, line, contexts};
     m_editor->setObjectName(u"templateCode"_s);
     m_editor->setLabel(tr("Template code"));
+    m_editor->setNeighbors([] { return authoring::ScriptNeighbors{.isLibrary = true}; });
     m_editor->setUndo(ScriptEditor::Undo::External);
     connect(m_editor, &ScriptEditor::typingPaused, &m_libraries, &CodeLibraries::endMerging);
     connect(m_editor, &ScriptEditor::textEdited, this, [this] {

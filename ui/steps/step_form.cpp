@@ -65,6 +65,32 @@ QString entryText(const StepField &field, const PropertyTree &step, int entry)
     return text.size() > maxEntryTextLength ? text.left(maxEntryTextLength) + u"…"_s : text;
 }
 
+// Adds all that may be JavaScript in the steps below `element`, except for the step `own`.
+void collectStepCode(const PropertyTree &element, const PropertyTree *own, QByteArrayList &code)
+{
+    if (&element == own || element.name == "name" || element.name == "variable")
+        return;
+    code << element.text;
+    for (const PropertyTree &child : element.children)
+        collectStepCode(child, own, code);
+}
+
+// A connector's filter and transformer run together, and its response transformer by itself.
+authoring::ScriptNeighbors neighborsOfStep(const PropertyTree &document, const StepList &list,
+                                           const PropertyTree *step)
+{
+    using enum StepPart;
+    authoring::ScriptNeighbors neighbors;
+    for (const StepPart part : {Filter, Transformer, ResponseTransformer}) {
+        const PropertyTree *holder = stepHolder(document, {list.connector, part});
+        const bool runsTogether = (part == ResponseTransformer)
+            == (list.part == ResponseTransformer);
+        if (runsTogether && holder && holder->child("elements"))
+            collectStepCode(*holder->child("elements"), step, neighbors.scripts);
+    }
+    return neighbors;
+}
+
 } // namespace
 
 CodeContext codeContextOf(const StepList &list)
@@ -106,6 +132,7 @@ StepForm::StepForm(ChannelDocument &document, QWidget *parent)
         if (m_script->isAncestorOf(focused))
             m_isScriptEntered = true;
     });
+    m_script->setNeighbors([this] { return neighborsOfStep(m_document.tree(), m_list, step()); });
     m_script->setUndo(ScriptEditor::Undo::External);
     connect(m_script, &ScriptEditor::typingPaused, this, [this] {
         flush();

@@ -233,8 +233,23 @@ private Q_SLOTS:
         QCOMPARE(m_editor->text(), u"b\na\nc"_s);
         press(Qt::Key_Down, Qt::AltModifier);
         QCOMPARE(m_editor->text(), u"a\nb\nc"_s);
-        press(Qt::Key_D, Qt::ControlModifier);
+        press(Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
         QCOMPARE(m_editor->text(), u"a\nb\nb\nc"_s);
+    }
+
+    void editsSeveralOccurrences()
+    {
+        m_editor->setText(u"id + valid + id + ID + id"_s);
+        m_editor->goTo(1);
+        press(Qt::Key_D, Qt::ControlModifier);
+        press(Qt::Key_D, Qt::ControlModifier);
+        type("val");
+        QCOMPARE(m_editor->text(), u"val + valid + val + ID + id"_s);
+        QVERIFY(!isOffering());
+
+        press(Qt::Key_Escape);
+        type("#");
+        QCOMPARE(m_editor->text().count(u'#'), 1);
     }
 
     void folds()
@@ -519,7 +534,7 @@ private Q_SLOTS:
         QSignalSpy edits(m_editor, &ScriptEditor::textEdited);
         type("b");
         press(Qt::Key_Slash, Qt::ControlModifier);
-        press(Qt::Key_D, Qt::ControlModifier);
+        press(Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
         m_editor->insertAtCaret(u"c"_s);
         QCOMPARE(m_editor->text(), u"a();"_s);
         QCOMPARE(edits.count(), 0);
