@@ -80,6 +80,11 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageServi
     layout->addWidget(m_views, 1);
     addDestinationCommands();
     addFileCommands();
+    QAction *dataTypes = addAction(tr("Set data types…"), this, [this] {
+        showView(View::Summary);
+        m_summary->goTo(u"dataTypes"_s);
+    });
+    dataTypes->setObjectName(u"page.dataTypes"_s);
     m_showHelp = new QAction(tr("Help and variables"), this);
     m_showHelp->setObjectName(u"page.fieldHelp"_s);
     m_showHelp->setCheckable(true);

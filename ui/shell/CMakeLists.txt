@@ -39,6 +39,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         channel_dialogs.cpp
         channel_switcher.cpp
         deploy_check.cpp
+        edit_commands.cpp
         environment_label.cpp
         keys_page.cpp
         locator.cpp

@@ -2,6 +2,7 @@
 #include "ui/shell/locator.h"
 
 #include "engine/base/literals.h"
+#include "ui/shell/edit_commands.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -57,7 +58,7 @@ public:
 
         const QFont grey = secondaryFont(option.font);
         const QString keys = item->action
-            ? item->action->shortcut().toString(QKeySequence::NativeText)
+            ? EditCommands::shownKey(item->action).toString(QKeySequence::NativeText)
             : QString();
         painter->setPen(tokens[Token::Text2]);
         painter->setFont(grey);

@@ -14,6 +14,7 @@
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/channel_dialogs.h"
 #include "ui/shell/channel_switcher.h"
+#include "ui/shell/edit_commands.h"
 #include "ui/shell/environment_label.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/look_commands.h"
@@ -518,6 +519,7 @@ void MainWindow::makePageCommands()
     };
     connect(&m_pages->history(), &NavigationHistory::changed, this, refresh);
     refresh();
+    m_edit = new EditCommands(m_pages);
     connect(new UndoCommands(m_pages), &UndoCommands::performed, this,
             [this](const QString &description) { m_status->showSuccess(description); });
 }
@@ -1042,7 +1044,8 @@ void MainWindow::keyPressEvent(QKeyEvent *event)
                 return;
         }
     }
-    QMainWindow::keyPressEvent(event);
+    if (!m_edit->takeKey(*event))
+        QMainWindow::keyPressEvent(event);
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)

@@ -26,6 +26,7 @@ namespace millrace::ui {
 class BottomPanel;
 class ChannelDialogs;
 class CommandRegistry;
+class EditCommands;
 class Locator;
 class MessageBar;
 class PageArea;
@@ -147,6 +148,7 @@ private:
     StatusLine *m_status = nullptr;
     ChannelDialogs *m_dialogs = nullptr;
     QMenu *m_newChannelMenu = nullptr;
+    EditCommands *m_edit = nullptr;
     Locator *m_locator = nullptr;
     StallWatchdog *m_watchdog = nullptr;
 

@@ -4,9 +4,11 @@
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
+#include "ui/shell/edit_commands.h"
 
 #include <QMainWindow>
 #include <QMenuBar>
+#include <QRegularExpression>
 
 namespace millrace::ui {
 
@@ -19,9 +21,29 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
                            "file.attach", "-", "file.save", "file.saveAll", "-", "window.closeTab",
                            "file.quit"});
     file->insertMenu(m_registry.find(u"file.import"_s), newChannelMenu);
-    addMenu(tr("&Edit"),
-            {"edit.undo", "edit.redo", "-", "edit.search", "edit.definition", "edit.usages", "-",
-             "edit.history"});
+    QMenu *edit = addMenu(tr("&Edit"),
+                          {"edit.undo",
+                           "edit.redo",
+                           "-",
+                           "edit.cut",
+                           "edit.copy",
+                           "edit.paste",
+                           "edit.selectAll",
+                           "-",
+                           "edit.find",
+                           "edit.replace",
+                           "edit.search",
+                           "-",
+                           "edit.selectNext",
+                           "edit.rename",
+                           "edit.comment",
+                           "edit.duplicateLine",
+                           "edit.reindent",
+                           "-",
+                           "edit.definition",
+                           "edit.usages",
+                           "edit.history"});
+    EditCommands::showKeysIn(edit);
     QMenu *view = addMenu(tr("&View"),
                           {"view.dashboard", "-", "go.locator", "go.command", "-", "go.back",
                            "go.forward", "-", "view.mask", "-", "view.channelList",
@@ -40,35 +62,41 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
          {"channel.start", "channel.sendMessage", "channel.edit", "channel.enable",
           "channel.export", "channel.addDestination", "channel.tests"})
         channel->insertSeparator(m_registry.find(QLatin1String(group)));
+    fold(channel, tr("Organize"), {"channel.moveToGroup", "channel.tags", "channel.copyId"});
+    fold(channel, tr("Stored data"),
+         {"channel.removeMessages", "channel.clearStatistics", "channel.storage"});
     m_pageMenu = addMenu(tr("&Page"), {});
-    addMenu(tr("&Tools"),
-            {"tools.codeTemplates",
-             "tools.globalScripts",
-             "tools.lookupTables",
-             "tools.search",
-             "tools.history",
-             "tools.files",
-             "-",
-             "tools.tests",
-             "tools.testPeer",
-             "-",
-             "tools.servers",
-             "tools.broker",
-             "tools.as4",
-             "-",
-             "tools.queues",
-             "tools.connections",
-             "tools.globalMaps",
-             "tools.threads",
-             "tools.timings",
-             "tools.alerts",
-             "tools.events",
-             "-",
-             "tools.settings",
-             "tools.configurationMap",
-             "tools.certificates",
-             "tools.resources",
-             "tools.keys"});
+    m_debugMenu = addMenu(tr("&Debug"), {});
+    QMenu *tools = addMenu(tr("&Tools"),
+                           {"tools.codeTemplates",
+                            "tools.globalScripts",
+                            "tools.lookupTables",
+                            "tools.search",
+                            "tools.history",
+                            "tools.files",
+                            "-",
+                            "tools.tests",
+                            "tools.testPeer",
+                            "-",
+                            "tools.servers",
+                            "tools.broker",
+                            "tools.as4",
+                            "-",
+                            "tools.queues",
+                            "tools.connections",
+                            "tools.globalMaps",
+                            "tools.threads",
+                            "tools.timings",
+                            "tools.alerts",
+                            "tools.events",
+                            "-",
+                            "tools.settings",
+                            "tools.configurationMap",
+                            "tools.certificates",
+                            "tools.resources",
+                            "tools.keys"});
+    fold(tools, tr("Diagnostics"),
+         {"tools.connections", "tools.globalMaps", "tools.threads", "tools.timings"});
     addMenu(tr("&Window"),
             {"window.nextTab", "window.previousTab", "-", "window.split", "window.moveAside",
              "window.moveOut", "window.moveBack", "-", "window.closeTab", "window.closeOthers", "-",
@@ -103,17 +131,65 @@ void WindowMenus::addAll(QMenu *menu, const QString &prefix) const
     }
 }
 
+void WindowMenus::fold(QMenu *menu, const QString &title,
+                       std::initializer_list<const char *> ids) const
+{
+    QMenu *submenu = nullptr;
+    for (const char *id : ids) {
+        QAction *action = m_registry.find(QLatin1String(id));
+        if (!menu->actions().contains(action))
+            continue;
+        if (!submenu) {
+            submenu = new QMenu(title, menu);
+            menu->insertMenu(action, submenu);
+        }
+        menu->removeAction(action);
+        submenu->addAction(action);
+    }
+}
+
 void WindowMenus::fillPageMenu()
 {
+    // One of their commands may be running.
+    for (QMenu *submenu :
+         m_pageMenu->findChildren<QMenu *>() + m_debugMenu->findChildren<QMenu *>())
+        submenu->deleteLater();
     m_pageMenu->clear();
+    m_debugMenu->clear();
+
+    // The Edit menu stands for these.
+    static const QRegularExpression clipboard(
+        uR"(^(steps|page)\.(cut|copy|paste)(Destination)?$)"_s);
     QString group; // The first part of a command's ID.
     for (QAction *action : m_registry.pageCommands()) {
-        const QString own = action->objectName().section(u'.', 0, 0);
-        if (std::exchange(group, own) != own && !m_pageMenu->isEmpty())
-            m_pageMenu->addSeparator();
-        m_pageMenu->addAction(action);
+        const QString id = action->objectName();
+        const QString own = id.section(u'.', 0, 0);
+        if (id.contains(clipboard))
+            continue;
+
+        const bool isOfDebugging = own == u"debug" || own == u"preview";
+        QMenu *menu = isOfDebugging ? m_debugMenu : m_pageMenu;
+        const bool beginsGroup = std::exchange(group, own) != own || id == u"debug.breakpoint";
+        if (beginsGroup && !menu->isEmpty())
+            menu->addSeparator();
+        menu->addAction(action);
     }
-    m_pageMenu->setEnabled(!m_pageMenu->isEmpty()); // Hiding it would move the other menus.
+    fold(m_debugMenu, tr("Show"),
+         {"preview.values", "preview.pane", "preview.input", "preview.sent", "preview.reference",
+          "preview.maximize"});
+    fold(m_pageMenu, tr("Show"),
+         {"messages.showList", "messages.showErrors", "messages.showFields", "messages.rawAndSent",
+          "messages.details", "messages.differences", "messages.indent", "messages.wrap",
+          "messages.lineEnds", "messages.maximizePane", "messages.maximizeTable",
+          "messages.maximizeViewer"});
+    fold(m_pageMenu, tr("Go to"),
+         {"messages.nextHit", "messages.previousHit", "messages.nextChange",
+          "messages.previousChange"});
+    fold(m_pageMenu, tr("Import and export"),
+         {"messages.import", "messages.export", "messages.exportList"});
+
+    for (QMenu *menu : {m_pageMenu, m_debugMenu})
+        menu->setEnabled(!menu->isEmpty()); // Hiding it would move the other menus.
 }
 
 } // namespace millrace::ui

@@ -285,6 +285,18 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
         Q_EMIT m_target->returnPressed();
         return true;
     }
+    // An empty table invites typing, although the focus is on its rows.
+    if (watched == m_view && event->type() == QEvent::KeyPress && m_view->rowsHeight() == 0
+        && m_target->isVisible()) {
+        const auto *key = static_cast<QKeyEvent *>(event);
+        const QString text = key->text().trimmed();
+        if (!text.isEmpty() && text.front().isPrint()
+            && !(key->modifiers() & (Qt::ControlModifier | Qt::AltModifier))) {
+            m_target->setFocus();
+            m_target->insert(text);
+            return true;
+        }
+    }
     // Like a cell, a complete row is committed when the user leaves it.
     if (watched == m_target && event->type() == QEvent::FocusOut) {
         const auto commit = [this] {
@@ -396,9 +408,18 @@ QAction *StepListPane::addCommand(const QString &id, const QString &text, const 
 void StepListPane::makeCommands()
 {
     const auto needsOne = [this](QAction *action) {
+        action->setToolTip(tr("The selected steps or rules"));
         m_ofSelection.push_back(action);
         return action;
     };
+    m_add = addCommand(u"add"_s, tr("Add a step or rule of any type"), u"plus"_s,
+                       Qt::CTRL | Qt::SHIFT | Qt::Key_N, [this] {
+                           m_addMenu->popup(m_view->mapToGlobal(QPoint()));
+                           m_addMenu->setActiveAction(m_addMenu->actions().constFirst());
+                       });
+    m_add->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    m_addScript = addCommand(u"addScript"_s, tr("Add a script after the current step or rule"),
+                             u"script"_s, {}, [this] { add(StepKind::JavaScript); });
     m_moveUp = addCommand(u"moveUp"_s, tr("Move up"), u"chevron-up"_s, Qt::ALT | Qt::Key_Up,
                           [this] { moveByOne(-1); });
     m_moveDown = addCommand(u"moveDown"_s, tr("Move down"), u"chevron-down"_s,
@@ -421,6 +442,7 @@ void StepListPane::makeCommands()
         remove();
     }));
     m_ofList << addCommand(u"paste"_s, tr("Paste"), {}, QKeySequence::Paste, [this] { paste(); });
+    m_ofList.last()->setToolTip(tr("Steps or rules from the clipboard"));
     needsOne(addCommand(u"remove"_s, tr("Delete"), u"trash"_s, QKeySequence::Delete,
                         [this] { remove(); }));
     m_ofList << addCommand(u"import"_s, tr("Import…"), u"import"_s, {}, [this] { chooseImport(); });
@@ -479,6 +501,8 @@ void StepListPane::setList(const StepList &list)
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setAccessibleName(isFilter ? tr("Rules") : tr("Steps"));
     m_header->title()->setText(m_view->accessibleName());
+    m_add->setText(isFilter ? tr("Add rule…") : tr("Add step…"));
+    m_addScript->setText(isFilter ? tr("Add JavaScript rule") : tr("Add JavaScript step"));
     m_join->setVisible(isFilter);
     m_editScript->setVisible(!isFilter);
     m_notice->dismiss();
@@ -809,6 +833,7 @@ void StepListPane::toggleJoin()
 
 void StepListPane::copy()
 {
+    m_document.flush();
     QApplication::clipboard()->setMimeData(
         stepsMimeData(m_document.id(), m_document.tree(), m_list, selected()).release());
 }
@@ -937,6 +962,8 @@ void StepListPane::showMenu(const QPoint &position)
         menu.addActions(m_stepCommands);
         menu.addSeparator();
         menu.addActions(m_commands);
+        menu.removeAction(m_add);
+        menu.removeAction(m_addScript);
     } else {
         menu.addActions(m_ofList);
     }

@@ -173,6 +173,8 @@ private:
     QList<QAction *> m_commands;
     QList<QAction *> m_ofList; ///< Those of m_commands that concern no particular step.
     QList<QAction *> m_stepCommands;
+    QAction *m_add = nullptr;
+    QAction *m_addScript = nullptr;
     QAction *m_moveUp = nullptr;
     QAction *m_moveDown = nullptr;
     QAction *m_join = nullptr;
