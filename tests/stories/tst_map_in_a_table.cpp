@@ -663,7 +663,7 @@ private Q_SLOTS:
         const auto height = [user](const QString &name) {
             return user->inbound()->visualRect(user->field(user->inbound(), name)).height();
         };
-        QCOMPARE_GT(height(u"OBR.22"_s), height(u"OBR.1"_s)); // Its name wraps.
+        QCOMPARE(height(u"OBR.22"_s), height(u"OBR.1"_s)); // Its long name is shortened.
 
         QVERIFY(user->chooseFromMenu("outboundTake", {u"A FHIR R4 resource…"_s}));
         QVERIFY(user->confirm("fhirResourceDialog", u"Bundle"_s));

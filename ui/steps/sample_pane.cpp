@@ -321,6 +321,7 @@ QWidget *SamplePane::makeTree()
     m_tree->header()->setStretchLastSection(true);
     m_tree->hideColumn(1); // The delegate paints the value too. The filter needs its column.
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_tree->setUniformRowHeights(true);
     m_tree->setIndentation(scaled(12, this));
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setDragDropMode(QAbstractItemView::DragDrop);
@@ -525,12 +526,6 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
             && turnPage(row, fromRight < width / 2 + scaled(10, this) ? 1 : -1))
             return true;
     }
-    if (const auto *resize = event->type() == QEvent::Resize ? static_cast<QResizeEvent *>(event)
-                                                             : nullptr;
-        resize && m_tree && watched == m_tree->viewport()
-        && resize->size().width() != resize->oldSize().width())
-        QMetaObject::invokeMethod(m_tree, &QTreeView::doItemsLayout,
-                                  Qt::QueuedConnection); // Captions wrap.
     if (watched == m_text && event->type() == QEvent::FocusOut) {
         flush();
         m_document.endMerging();

@@ -658,10 +658,9 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     const QString explained = u"%1 (%2)"_s.arg(value, meaning);
     if (!value.isEmpty() && !meaning.isEmpty() && metrics.horizontalAdvance(explained) < room)
         value = explained;
-    // The caption comes first, but a field without parts always shows the start of its value.
-    const int least = std::min(metrics.horizontalAdvance(value) + 1, scaled(32, row.font));
-    if (room < least)
-        room = isBranch ? 0 : least;
+    // The name gives way to the value, down to its number and first letters.
+    room = std::max(room,
+                    rect.width() - gap - std::max(rect.width() * 2 / 5, scaled(48, row.font)));
     value = metrics.elidedText(value, Qt::ElideRight, room);
     painter->setPen(tokens[Token::Accent]);
     painter->drawText(rect, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine, value);
@@ -669,11 +668,8 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
         rect.setRight(rect.right() - metrics.horizontalAdvance(value) - gap);
     const bool isAbsent = index.data(SampleTreeModel::AbsentRole).toBool();
     painter->setPen(tokens[isAbsent ? Token::Text2 : Token::Text]);
-    const QRect wrapped = metrics.boundingRect(rect, Qt::TextWordWrap, caption);
-    const bool wraps = wrapped.height() <= rect.height() && wrapped.width() <= rect.width();
-    painter->drawText(
-        rect, Qt::AlignLeft | Qt::AlignVCenter | (wraps ? Qt::TextWordWrap : Qt::TextSingleLine),
-        wraps ? caption : metrics.elidedText(caption, Qt::ElideRight, rect.width()));
+    painter->drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
+                      metrics.elidedText(caption, Qt::ElideRight, rect.width()));
     painter->restore();
 }
 
@@ -688,26 +684,9 @@ QWidget *SampleDelegate::createEditor(QWidget *parent, const QStyleOptionViewIte
     return editor;
 }
 
-// A caption of several words that does not fit beside the marks and a value gets more lines.
-QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
+QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const
 {
-    QSize size(scaled(100, option.font), scaled(22, option.font));
-    const auto *view = qobject_cast<const QTreeView *>(option.widget);
-    const QString caption = index.data(SampleTreeModel::CaptionRole).toString();
-    if (!view || !caption.contains(u' '))
-        return size;
-    const bool hasValue = !index.model()->hasChildren(index)
-        && !index.siblingAtColumn(1).data().toString().isEmpty();
-    int room = view->viewport()->width() - scaled(hasValue ? 58 : 18, option.font);
-    for (QModelIndex outer = index; outer.isValid(); outer = outer.parent())
-        room -= view->indentation();
-    const QFontMetrics metrics(secondaryFont(option.font));
-    const int height = metrics
-                           .boundingRect(QRect(0, 0, std::max(room, size.width() / 2), 0),
-                                         Qt::TextWordWrap, caption)
-                           .height();
-    size.rheight() += std::max(0, height - metrics.height());
-    return size;
+    return {scaled(100, option.font), scaled(22, option.font)};
 }
 
 } // namespace millrace::ui
