@@ -141,8 +141,9 @@ const std::vector<Module> modules = {
     uiModule("messages/browser", "theme widgets hl7 core review messages/filter viewer"),
     uiModule("preview", "theme widgets hl7 core document commands code problems viewer"),
     uiModule("messages/send", "theme widgets core commands preview"),
-    uiModule("scripts", "theme widgets core review document code preview"),
-    uiModule("steps", "theme widgets hl7 core document commands code problems viewer preview"),
+    uiModule("scripts", "theme widgets core review document code forms preview"),
+    uiModule("steps",
+             "theme widgets hl7 core document commands code forms problems viewer preview"),
     uiModule("lookup", "theme widgets core"),
     uiModule("channel",
              "theme widgets core review document commands code forms problems viewer "

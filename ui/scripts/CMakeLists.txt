@@ -10,6 +10,7 @@ millrace_add_module(millrace_ui_scripts AUTOMOC COLD
         millrace_ui_review
         millrace_ui_document
         millrace_ui_code
+        millrace_ui_forms
         millrace_ui_preview
     SOURCES
         channel_scripts_view.cpp

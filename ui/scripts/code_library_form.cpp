@@ -3,13 +3,16 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/channel_list.h"
+#include "ui/forms/form_section.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
+#include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -24,6 +27,8 @@ CodeLibraryForm::CodeLibraryForm(CodeLibraries &libraries, const ChannelList &ch
                                  QWidget *parent)
     : QWidget(parent), m_libraries(libraries), m_channelList(channels)
 {
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
                                scaled(16, this));
@@ -38,31 +43,29 @@ CodeLibraryForm::CodeLibraryForm(CodeLibraries &libraries, const ChannelList &ch
 QWidget *CodeLibraryForm::buildFields()
 {
     auto *fields = new QWidget(this);
-    auto *layout = new QVBoxLayout(fields);
+    auto *layout = new QFormLayout(fields);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(scaled(4, this));
-    auto *nameLabel = new QLabel(tr("Name"), fields);
+    layout->setVerticalSpacing(scaled(4, this));
+    layout->setHorizontalSpacing(scaled(12, this));
+    layout->setLabelAlignment(Qt::AlignLeft);
+    fields->setMaximumWidth(scaled(480, this));
     m_name = new QLineEdit(fields);
     m_name->setObjectName(u"libraryName"_s);
-    m_name->setMaximumWidth(scaled(480, this));
-    nameLabel->setBuddy(m_name);
+    QLabel *nameLabel = makeFormLabel(tr("Name"), m_name, fields);
     m_nameProblem = new ErrorLine(fields);
     m_nameProblem->setObjectName(u"libraryNameProblem"_s);
     m_nameProblem->hide();
-    auto *descriptionLabel = new QLabel(tr("Description"), fields);
     m_description = new QPlainTextEdit(fields);
     m_description->setObjectName(u"libraryDescription"_s);
     m_description->setTabChangesFocus(true);
     m_description->setMaximumSize(scaled(480, this), scaled(72, this));
-    descriptionLabel->setBuddy(m_description);
+    QLabel *descriptionLabel = makeFormLabel(tr("Description"), m_description, fields);
     m_name->setAccessibleName(nameLabel->text());
     m_description->setAccessibleName(descriptionLabel->text());
-    layout->addWidget(nameLabel);
-    layout->addWidget(m_name);
-    layout->addWidget(m_nameProblem);
-    layout->addSpacing(scaled(8, this));
-    layout->addWidget(descriptionLabel);
-    layout->addWidget(m_description);
+    layout->addRow(makeFormHeading(tr("Library"), fields));
+    layout->addRow(nameLabel, m_name);
+    layout->addRow(QString(), m_nameProblem);
+    layout->addRow(descriptionLabel, m_description);
     connect(m_name, &QLineEdit::textEdited, this, [this](const QString &name) {
         edit(
             tr("Rename a library"), [name](CodeTemplateLibrary &library) { library.name = name; },

@@ -5,6 +5,7 @@
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
+#include "ui/forms/form_section.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/error_line.h"
@@ -82,14 +83,17 @@ CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent)
     main->addWidget(header);
     main->addWidget(m_editor, 1);
     layout->addLayout(main, 1);
-    auto *line = new QFrame(this);
-    line->setFrameShape(QFrame::VLine);
-    line->setForegroundRole(QPalette::Mid);
-    line->setFrameShadow(QFrame::Plain);
-    layout->addWidget(line);
+
+    // Maximizing the script hides and shows the holder, which leaves the folding as it is.
+    auto *holder = new QWidget(this);
     QWidget *contexts = buildContexts();
-    layout->addWidget(contexts);
-    m_surroundings = {header, line, contexts};
+    (new QHBoxLayout(holder))->addWidget(contexts);
+    holder->layout()->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(holder);
+    contexts->hide();
+    connect(m_contextLine, &MoreLine::toggled, contexts, &QWidget::setVisible);
+    m_surroundings = {header, holder};
+
     m_editor->setObjectName(u"templateCode"_s);
     m_editor->setLabel(tr("Template code"));
     m_editor->setNeighbors([] { return authoring::ScriptNeighbors{.isLibrary = true}; });
@@ -136,6 +140,9 @@ QWidget *CodeTemplateForm::buildHeader()
     m_nameProblem->hide();
     rows->addLayout(line);
     rows->addWidget(m_nameProblem);
+    m_contextLine = new MoreLine(tr("Context"), header);
+    m_contextLine->setObjectName(u"templateContexts"_s);
+    rows->addWidget(m_contextLine);
     connect(m_name, &QLineEdit::textEdited, this, [this](const QString &name) {
         edit(
             tr("Rename a code template"),
@@ -288,19 +295,29 @@ void CodeTemplateForm::showNameProblem()
 
 void CodeTemplateForm::showContexts(const CodeTemplate &codeTemplate)
 {
+    QStringList summary;
     for (const ContextGroup &group : m_contexts) {
-        size_t on = 0;
+        QStringList chosen;
         for (const auto &[context, box] : group.boxes) {
             const bool isOn = codeTemplate.contexts.contains(context);
             box->setChecked(isOn);
-            on += isOn ? 1 : 0;
+            if (isOn)
+                chosen << box->text();
         }
+        const auto on = size_t(chosen.size());
         const bool isMixed = on > 0 && on < group.boxes.size();
         group.all->setTristate(isMixed);
-        group.all->setCheckState(isMixed      ? Qt::PartiallyChecked
-                                     : on > 0 ? Qt::Checked
-                                              : Qt::Unchecked);
+        if (isMixed) {
+            group.all->setCheckState(Qt::PartiallyChecked);
+            summary << u"%1: %2"_s.arg(group.all->text(), chosen.join(u", "_s));
+        } else if (on > 0) {
+            group.all->setCheckState(Qt::Checked);
+            summary << group.all->text();
+        } else {
+            group.all->setCheckState(Qt::Unchecked);
+        }
     }
+    m_contextLine->setSummary({summary.isEmpty() ? tr("None") : summary.join(u" · "_s), true});
 }
 
 void CodeTemplateForm::contextsClicked()

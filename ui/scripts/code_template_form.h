@@ -14,6 +14,7 @@ class QLineEdit;
 namespace millrace::ui {
 
 class ErrorLine;
+class MoreLine;
 class ScriptEditor;
 
 /// Edits the name, type, contexts and code of a code template. Each change is an undo step in
@@ -59,6 +60,7 @@ private:
     QLineEdit *m_name = nullptr;
     ErrorLine *m_nameProblem = nullptr;
     QComboBox *m_type = nullptr;
+    MoreLine *m_contextLine = nullptr;
     QLabel *m_typeText = nullptr;
     ScriptEditor *m_editor = nullptr;
     QWidgetList m_surroundings;

@@ -12,6 +12,7 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         millrace_ui_document
         millrace_ui_commands
         millrace_ui_code
+        millrace_ui_forms
         millrace_ui_problems
         millrace_ui_viewer
         millrace_ui_preview

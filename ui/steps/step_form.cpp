@@ -6,6 +6,7 @@
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/document/step_text.h"
+#include "ui/forms/form_section.h"
 #include "ui/steps/row_text.h"
 #include "ui/steps/rule_fields.h"
 #include "ui/steps/sample_pane.h"
@@ -171,8 +172,8 @@ void StepForm::build(StepKind kind)
     fields->setBackgroundRole(QPalette::Base);
     m_grid = new QGridLayout(fields);
     m_grid->setContentsMargins(scaled(16, this), scaled(8, this), scaled(16, this), 0);
-    m_grid->setHorizontalSpacing(scaled(16, this));
-    m_grid->setVerticalSpacing(scaled(4, this));
+    m_grid->setHorizontalSpacing(scaled(12, this));
+    m_grid->setVerticalSpacing(scaled(2, this));
     m_grid->setColumnMinimumWidth(0, scaled(labelWidth, this));
     m_grid->setColumnStretch(1, 1);
     const std::vector<StepField> all = stepFields(kind, m_list.part);
@@ -181,6 +182,13 @@ void StepForm::build(StepKind kind)
         for (const StepField &field : all)
             addRow(field);
     }
+
+    // Below all fields, the help moves none of them when the focus changes.
+    m_help = new ColorLabel(Token::Text2, fields);
+    m_help->setObjectName(u"stepHelp"_s);
+    m_help->setWordWrap(true);
+    m_help->setFont(secondaryFont(font()));
+    m_grid->addWidget(m_help, m_grid->rowCount(), 1);
     m_grid->setRowStretch(m_grid->rowCount(), 1);
     m_area->setWidget(fields); // Deletes the previous fields.
     if (isScript)
@@ -194,16 +202,11 @@ void StepForm::addRow(const StepField &field)
     Row row;
     row.input = makeStepInput(field, m_grid->parentWidget());
     const int at = m_grid->rowCount();
-    row.label = new ColorLabel(field.input == StepField::Input::Flag ? QString() : field.label,
-                               Token::Text2, m_grid->parentWidget());
-    row.label->setBuddy(row.input);
-    row.label->setMinimumHeight(scaled(28, this));
-    row.label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    row.label = makeFormLabel(field.input == StepField::Input::Flag ? QString() : field.label,
+                              row.input, m_grid->parentWidget());
+    row.label->setWordWrap(false);
+    row.label->setToolTip(field.help);
     row.below = new QWidget(m_grid->parentWidget());
-    row.help = new QLabel(field.help, row.below);
-    row.help->setForegroundRole(QPalette::PlaceholderText);
-    row.help->setWordWrap(true);
-    row.help->setFont(secondaryFont(font()));
     row.problem = new ErrorLine(row.below);
     row.problem->setWordWrap(true);
     row.problem->setObjectName(row.input->focusProxy()->objectName() + u".problem"_s);
@@ -215,12 +218,11 @@ void StepForm::addRow(const StepField &field)
     link->addWidget(row.quotes);
     link->addStretch();
     auto *below = new QVBoxLayout(row.below);
-    below->setContentsMargins(0, 0, 0, scaled(8, this));
+    below->setContentsMargins(0, 0, 0, 0);
     below->setSpacing(0);
-    below->addWidget(row.help);
     below->addWidget(row.problem);
     below->addLayout(link);
-    m_grid->addWidget(row.label, at, 0, Qt::AlignTop | Qt::AlignRight);
+    m_grid->addWidget(row.label, at, 0, Qt::AlignTop);
     m_grid->addWidget(row.input, at, 1);
     m_grid->addWidget(row.below, at + 1, 1);
     const size_t location = m_rows.size();
@@ -229,7 +231,11 @@ void StepForm::addRow(const StepField &field)
             [this, location] { commitEdit(m_rows.at(location)); });
     connect(row.quotes, &LinkButton::clicked, this,
             [this, location] { putInQuotes(m_rows.at(location)); });
-    connect(row.input, &StepInput::entered, this, [this, input = row.input] { m_entered = input; });
+    connect(row.input, &StepInput::entered, this, [this, input = row.input] {
+        m_entered = input;
+        const StepField &own = input->field();
+        m_help->setText(own.help.isEmpty() ? QString() : u"%1: %2"_s.arg(own.label, own.help));
+    });
     connect(row.input, &StepInput::left, this, [this, location] {
         m_document.endMerging();
         if (!step() || location >= m_rows.size()) // The form is being rebuilt.
@@ -295,7 +301,6 @@ void StepForm::check(Row &row, const PropertyTree &step)
 
 void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
 {
-    row.help->setVisible(!problem && !row.help->text().isEmpty());
     row.problem->setKind(ErrorLine::Kind::Error);
     row.problem->setText(problem ? problem->text : QString());
     row.problem->setVisible(problem.has_value());
@@ -343,7 +348,6 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
     });
     if (entries.empty() && other == m_problems.end())
         return;
-    row.help->hide();
     row.problem->setKind(entries.empty() && other->isError() ? ErrorLine::Kind::Error
                                                              : ErrorLine::Kind::Warning);
     row.problem->setText(entries.empty()

@@ -78,8 +78,7 @@ private:
     {
         StepInput *input = nullptr;
         ColorLabel *label = nullptr;
-        QWidget *below = nullptr; ///< Holds the help or error below the input.
-        QLabel *help = nullptr;
+        QWidget *below = nullptr; ///< Holds the error below the input.
         ErrorLine *problem = nullptr;
         LinkButton *quotes = nullptr; ///< Quotes the entries in `unquoted`.
         std::set<int> unquoted = {};
@@ -116,6 +115,7 @@ private:
     bool m_isScriptEntered = false; ///< Whether it has had the focus for this step.
     QStackedLayout *m_stack;
     QScrollArea *m_area;
+    QLabel *m_help = nullptr; ///< For the field that has or last had the focus.
     QGridLayout *m_grid = nullptr;
     ScriptEditor *m_script;
     QPlainTextEdit *m_unknown;
