@@ -230,6 +230,8 @@ std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &t
         const bool isOfResponse = spec.key.startsWith("responseValidationProperties/");
         if ((isOfIncoming && !isIncoming) || (isOfResponse && slot.part != Part::ResponseIn))
             continue;
+        if (slot.isInbound() && spec.key.startsWith("deserializationProperties/"))
+            continue; // Inbound content is never written.
         specs.push_back(spec);
     }
     return specs;
@@ -256,6 +258,14 @@ void DataTypesDialog::showTypeSlot()
     if (const DataTypeDescription *type = findDataType(m_types, m_shownType)) {
         const QByteArray prefix = m_shown.propertiesPrefix();
         for (FormGroup group : dataTypeGroups(relevant(*type, m_shown))) {
+            // Both directions have settings of the same names. Of outbound content, only the
+            // template is read.
+            const QByteArray key = group.specs.front().key;
+            if (!isIn && key.startsWith("serializationProperties/"))
+                group = {tr("Template serialization"), FormColumn::Right, group.specs, true};
+            else if (!isIn)
+                group.column = FormColumn::Left;
+
             for (PropertySpec &spec : group.specs) {
                 spec.key = prefix + spec.key;
                 if (!spec.shownWhenKey.isEmpty())
@@ -264,6 +274,7 @@ void DataTypesDialog::showTypeSlot()
             groups.push_back(std::move(group));
         }
     }
+    std::ranges::stable_sort(groups, {}, &FormGroup::isFolded);
     m_form->show(
         groups, [slot = m_shown](PropertyTree &document) { return slot.transformerIn(document); },
         u"types:%1:%2"_s.arg(m_shown.connector).arg(int(m_shown.part)));

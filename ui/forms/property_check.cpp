@@ -228,6 +228,7 @@ FoldedValues foldedValues(const QString &title, const std::vector<PropertySpec> 
 {
     QStringList changed;
     QStringList unchanged;
+    bool hasCodedDefault = false;
     QString own; // The value of the setting that the title names.
     for (const PropertySpec &spec : specs) {
         const bool isList = isListKind(spec.kind);
@@ -237,7 +238,12 @@ FoldedValues foldedValues(const QString &title, const std::vector<PropertySpec> 
             ? spec.defaultValue.isEmpty() && element && !element->children.empty()
             : value != spec.defaultValue;
         const bool isNamed = specText(spec.label) == title;
-        if (isNamed && isList && isChanged && own.isEmpty()) {
+        // Bytes, patterns and lists of codes tell the reader nothing until someone changes them.
+        const bool isCoded = spec.kind == PropertyKind::Text && spec.choices.empty()
+            && !value.isEmpty();
+        if (isCoded && !isChanged) {
+            hasCodedDefault = true;
+        } else if (isNamed && isList && isChanged && own.isEmpty()) {
             QStringList names;
             for (const PropertyTree &row : element->children)
                 names += QString::fromUtf8((row.children.empty() ? row : row.children[0]).text);
@@ -263,6 +269,8 @@ FoldedValues foldedValues(const QString &title, const std::vector<PropertySpec> 
     const bool isChanged = !changed.isEmpty();
     if (!own.isEmpty() && !isChanged)
         return {own.first(1).toUpper() + own.sliced(1), false};
+    if (hasCodedDefault && !isChanged)
+        return {PropertyCheckTr::tr("Default"), false};
     if (!own.isEmpty())
         return {changed.join(u" · "_s), true};
     return {(changed + unchanged).join(u" · "_s), isChanged};

@@ -131,11 +131,16 @@ void ChoiceSetField::write(PropertyTree &properties) const
     setPropertyValue(spec(), properties, values.join(','));
 }
 
+// OIE stores the prompt of its list as the value, while nothing is chosen.
+constexpr char oieChoicePrompt[] = "Please Select One";
+
 EditableChoiceField::EditableChoiceField(PropertySpec fieldSpec, QWidget *parent)
     : PropertyField(std::move(fieldSpec), parent), m_box(new QComboBox(this))
 {
     m_box->setEditable(true);
     m_box->setInsertPolicy(QComboBox::NoInsert);
+    if (spec().defaultValue == oieChoicePrompt)
+        m_box->lineEdit()->setPlaceholderText(tr("Choose or type"));
     for (const PropertyChoice &choice : spec().choices)
         addChoice(specText(choice.label), choice.value);
     addBox(rowLayout(this), m_box);
@@ -153,7 +158,9 @@ void EditableChoiceField::addChoice(const QString &text, const QByteArray &value
 
 void EditableChoiceField::read(const PropertyTree &properties)
 {
-    const QByteArray value = properties.value(spec().key, spec().defaultValue);
+    QByteArray value = properties.value(spec().key, spec().defaultValue);
+    if (value == oieChoicePrompt)
+        value.clear();
     const int row = m_box->findData(value.trimmed());
     const QString text = row < 0 ? QString::fromUtf8(value) : m_box->itemText(row);
     if (m_box->currentText() == text) // Avoid moving the caret.
@@ -167,6 +174,11 @@ void EditableChoiceField::read(const PropertyTree &properties)
 
 void EditableChoiceField::write(PropertyTree &properties) const
 {
+    if (m_box->currentText().isEmpty() && spec().defaultValue == oieChoicePrompt) {
+        properties.set(spec().key, oieChoicePrompt);
+        return;
+    }
+
     const int row = m_box->findText(m_box->currentText());
     properties.set(spec().key,
                    row < 0 ? m_box->currentText().toUtf8() : m_box->itemData(row).toByteArray());
