@@ -51,7 +51,12 @@ public:
         millrace::test::waitForIdle();
         return find<QLabel>(name) ? find<QLabel>(name)->text() : QString();
     }
-    QString status() const { return label("previewStatus"); }
+    /// Returns the verdict. An error that has left no result is in the pane, and not below it.
+    QString status() const
+    {
+        const QString below = label("previewStatus");
+        return below.isEmpty() ? label("previewNotice") : below;
+    }
     /// Returns the text of the Input, Output or Sent tab.
     QString content() const
     {

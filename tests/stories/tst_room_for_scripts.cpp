@@ -165,7 +165,8 @@ private Q_SLOTS:
     {
         start(threeSteps("throw new Error('" + QByteArray("no such ward, ").repeated(12)
                          + "sorry');"));
-        const auto *status = m_person->see<QLabel>("previewStatus");
+        const auto *status = m_person->see<QLabel>("previewNotice");
+        QVERIFY(!m_person->find("previewStatus"));
         QVERIFY(status->text().contains(u"sorry") && status->wordWrap());
         QCOMPARE_GE(status->height(), status->heightForWidth(status->width()));
     }

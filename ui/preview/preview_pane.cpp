@@ -101,7 +101,9 @@ PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QW
     m_log->setObjectName(u"previewLog"_s);
     m_log->setAccessibleName(tr("Script log"));
     m_status->setObjectName(u"previewStatus"_s);
-    m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    QSizePolicy statusPolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    statusPolicy.setRetainSizeWhenHidden(true);
+    m_status->setSizePolicy(statusPolicy);
     for (QWidget *page :
          std::initializer_list<QWidget *>{m_stage, m_changes, m_maps, m_log, m_debugger})
         m_pages->addWidget(page);
@@ -333,11 +335,22 @@ void PreviewPane::showState()
     m_bar->refresh(m_pages->isHidden() ? nullptr : m_session.get(), currentMask());
     m_run->setVisible(m_session && !m_session->runsAutomatically());
     m_debug->setVisible(!m_tabBeforeDebugging); // The Debugger tab has its own buttons.
+    showStatus();
+}
+
+void PreviewPane::showStatus()
+{
+    constexpr qsizetype maxNoticeLength = 2000;
     const auto [text, color] = status();
+    const bool isInPane = m_isStatusInPane && !m_pages->isHidden();
+    m_status->setVisible(!isInPane);
+    if (isInPane)
+        m_stage->setNotice(text.left(maxNoticeLength), color);
+
     // A reason gets the lines that it needs, unless it is long enough to displace the output.
     constexpr qsizetype maxWrappedLength = 400;
     m_status->setWordWrap((color == Token::Error || color == Token::Warning) && !m_pages->isHidden()
-                          && text.size() <= maxWrappedLength);
+                          && !isInPane && text.size() <= maxWrappedLength);
     m_status->setText(text.simplified());
     QPalette colors;
     colors.setColor(QPalette::WindowText, Tokens::of(palette())[color]);
@@ -427,7 +440,7 @@ QString PreviewPane::missingResultText() const
         return tr("There is no sample. Choose one, or give the source an inbound template.");
     if (m_session->obstacle() == PreviewSession::Obstacle::Failure || m_session->lastRun()
         || !m_session->problems().empty())
-        return tr("There is no result, because of the error below.");
+        return {};
     return tr("The preview has not run yet.");
 }
 
@@ -458,6 +471,7 @@ void PreviewPane::showResult()
     const auto tab = Tab(m_tabs->currentIndex());
     const Message *shown = message();
     QWidget *page = m_stage;
+    m_isStatusInPane = false;
     if (tab == Debug && m_session) {
         page = m_debugger;
     } else if (tab == Log && m_session) {
@@ -471,6 +485,7 @@ void PreviewPane::showResult()
         page = m_changes;
     } else if (!shown) {
         m_stage->setNotice(missingResultText());
+        m_isStatusInPane = missingResultText().isEmpty();
     } else if (tab == Maps) {
         const PreviewResult &result = m_session->lastRun()->result;
         const ConnectorMessage *own = findConnector(*shown, connector());
@@ -482,6 +497,7 @@ void PreviewPane::showResult()
         showStage(tab, *shown);
     }
     m_pages->setCurrentWidget(page);
+    showStatus();
 }
 
 void PreviewPane::showStage(Tab tab, const Message &message)
@@ -503,9 +519,8 @@ void PreviewPane::showStage(Tab tab, const Message &message)
     const StageContent content = stage(type);
     if (!content.content && !error.isEmpty()) {
         const std::vector<PreviewScriptError> &errors = m_session->lastRun()->result.errors;
-        m_stage->setNotice(!errors.empty() && error.contains(errors.front().text)
-                               ? missingResultText()
-                               : currentMask().sentence(errorReason(error)).left(1000));
+        m_isStatusInPane = !errors.empty() && error.contains(errors.front().text);
+        m_stage->setNotice(currentMask().sentence(errorReason(error)).left(1000), Token::Error);
         return;
     }
     const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);

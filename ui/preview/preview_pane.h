@@ -67,6 +67,8 @@ private:
     void showState();
     std::pair<QString, Token> status() const;
     void showResult();
+    void showStatus();
+    /// Returns an empty string if status() has the reason.
     QString missingResultText() const;
     bool hasSyntaxError() const;
     void showStage(Tab tab, const Message &message);
@@ -91,6 +93,7 @@ private:
     DebuggerView *m_debugger;
     ElidedLabel *m_status;
     PreviewFooter *m_footer;
+    bool m_isStatusInPane = false; ///< An error takes the place of the missing result.
 };
 
 } // namespace millrace::ui

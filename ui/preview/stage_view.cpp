@@ -8,6 +8,7 @@
 #include "ui/theme/status_chip.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/viewer/sent_properties.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/text.h"
 
@@ -66,7 +67,7 @@ PreparedStage prepareStage(Content content, ContentType type, const std::optiona
 
 StageView::StageView(QWidget *parent)
     : QWidget(parent), m_caption(new ElidedLabel(this)), m_head(new QPlainTextEdit(this)),
-      m_text(new ContentText(this)), m_notice(new QLabel(this))
+      m_text(new ContentText(this)), m_notice(new ColorLabel(Token::Text2, this))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -86,7 +87,7 @@ StageView::StageView(QWidget *parent)
     m_notice->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_notice->setWordWrap(true);
     m_notice->setMargin(scaled(12, this));
-    m_notice->setForegroundRole(QPalette::PlaceholderText);
+    m_notice->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -97,7 +98,7 @@ StageView::StageView(QWidget *parent)
     setNotice({});
 }
 
-void StageView::setNotice(const QString &text)
+void StageView::setNotice(const QString &text, Token color)
 {
     m_latest.discard();
     m_caption->hide();
@@ -106,6 +107,7 @@ void StageView::setNotice(const QString &text)
     m_text->hide();
     m_text->setEmpty();
     m_notice->setText(text);
+    m_notice->setColorToken(color);
     m_notice->show();
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/table.h"
 #include "engine/base/latest_request.h"
+#include "ui/theme/tokens.h"
 #include "ui/viewer/stage_content.h"
 
 #include <QWidget>
@@ -14,6 +15,7 @@ class QPlainTextEdit;
 
 namespace millrace::ui {
 
+class ColorLabel;
 class ContentText;
 class PatientMask;
 
@@ -34,7 +36,7 @@ public:
     void setStage(const StageContent &stage, ContentType type, const std::optional<Content> &input,
                   const std::shared_ptr<const PatientMask> &mask, const QStringList &head = {});
     /// Shows `text` instead of content.
-    void setNotice(const QString &text);
+    void setNotice(const QString &text, Token color = Token::Text2);
     /// Outlines what a row of a mapping table writes, in this and later Encoded content. An empty
     /// path marks nothing.
     void markTarget(const authoring::mapping::Path &target,
@@ -50,7 +52,7 @@ private:
     QLabel *m_caption;
     QPlainTextEdit *m_head;
     ContentText *m_text;
-    QLabel *m_notice;
+    ColorLabel *m_notice;
 };
 
 } // namespace millrace::ui
