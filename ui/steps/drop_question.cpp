@@ -5,8 +5,10 @@
 #include "engine/authoring/mapping/edits.h"
 #include "engine/base/literals.h"
 #include "ui/steps/row_text.h"
+#include "ui/theme/fonts.h"
 
 #include <QCoreApplication>
+#include <QLabel>
 #include <QMenu>
 
 #include <algorithm>
@@ -107,12 +109,21 @@ QString withConversionsText(const QString &text, const std::vector<mapping::Conv
         .arg(text, names.join(u", "_s));
 }
 
-QMenu *questionMenu(const QStringList &texts, QWidget *parent,
+QMenu *questionMenu(const QString &question, const QStringList &texts, QWidget *parent,
                     const std::function<void(size_t)> &accept)
 {
     auto *menu = new QMenu(parent);
     menu->setObjectName(u"mappingQuestion"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(question);
+
+    auto *heading = new QLabel(question, menu);
+    heading->setFont(semibold(menu->font()));
+    heading->setMargin(scaled(8, menu));
+    heading->adjustSize();
+    menu->setContentsMargins(0, heading->height(), 0, 0);
+    menu->setMinimumWidth(heading->width());
+
     for (qsizetype at = 0; at < texts.size(); ++at) {
         menu->addAction(QString(texts[at]).replace(u'&', u"&&"_s), parent,
                         [=] { accept(size_t(at)); });

@@ -24,9 +24,9 @@ QString choiceText(const mapping::DropChoice &choice);
 QString withConversionsText(const QString &text, const std::vector<mapping::Conversion> &earlier,
                             const std::vector<mapping::Conversion> &now);
 
-/// Returns a menu with `texts` that calls `accept` with the index of the chosen one. It deletes
-/// itself when it closes.
-QMenu *questionMenu(const QStringList &texts, QWidget *parent,
+/// Returns a menu of the answers `texts` below `question`, which calls `accept` with the index of
+/// the chosen one. It deletes itself when it closes.
+QMenu *questionMenu(const QString &question, const QStringList &texts, QWidget *parent,
                     const std::function<void(size_t)> &accept);
 
 } // namespace millrace::ui

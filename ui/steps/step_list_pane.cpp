@@ -555,7 +555,8 @@ bool StepListPane::setTable(const QString &text, const mapping::Table &table,
     if (!turnsValueIntoText(this->table(), table))
         return writeTable(text, table, row, further);
     m_nextCount = 1;
-    QMenu *menu = questionMenu({tr("Store the value as text, even if it is a number or an object")},
+    QMenu *menu = questionMenu(tr("Change what this step stores?"),
+                               {tr("Store the value as text, even if it is a number or an object")},
                                this, [=, this](size_t) { writeTable(text, table, row, further); });
     connect(&m_document, &ChannelDocument::changed, menu, &QMenu::close);
     menu->popup(

@@ -351,10 +351,11 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
         reading.copy = Assignment::Copy::Text;
         keepRepetitions(reading, table, row);
     }
-    ask({withConversionsText(tr("Replace with %1").arg(sourcesText(readings[0], table.inbound)),
+    ask(tr("This row has a source. Replace it, or join the two?"),
+        {withConversionsText(tr("Replace with %1").arg(sourcesText(readings[0], table.inbound)),
                              present->conversions, readings[0].conversions),
          tr("Join: %1").arg(sourcesText(readings[1], table.inbound))},
-        [=, this](size_t chosen) {
+        Origin::Drag, [=, this](size_t chosen) {
             mapping::Table changed = table;
             rowAt(changed, row)->content = readings[chosen];
             m_steps.setTable(tr("Map a field"), changed, row);
@@ -591,22 +592,33 @@ Result<void> TableEditor::offer(Result<Choices> choices, Origin origin)
     QStringList texts;
     for (const mapping::DropChoice &choice : *choices)
         texts << choiceText(choice);
-    QMenu *menu = ask(texts, apply);
+    QString question = tr("Map the field like this?");
+    if (choices->front().overwrites)
+        question = tr("The target is already mapped. Overwrite it?");
+    else if (choices->size() > 1)
+        question = tr("There can be several. Which do you mean?");
+    QMenu *menu = ask(question, texts, origin, apply);
     // A drop may have missed its field, so Enter must not lose another mapping.
     if (origin == Origin::Drag && choices->front().overwrites)
         menu->setActiveAction(menu->actions().back());
     return {};
 }
 
-QMenu *TableEditor::ask(const QStringList &texts, const std::function<void(size_t)> &accept)
+QMenu *TableEditor::ask(const QString &question, const QStringList &texts, Origin origin,
+                        const std::function<void(size_t)> &accept)
 {
-    QMenu *menu = questionMenu(texts, &m_steps, accept);
+    QMenu *menu = questionMenu(question, texts, &m_steps, accept);
     connect(&m_document, &ChannelDocument::changed, menu,
             &QMenu::close); // The answers are outdated.
     // After a drop, the pointer is on the target. After typing, it may be anywhere.
     const QWidget *page = m_trees.parentWidget();
-    const bool isPointedAt = page->rect().contains(page->mapFromGlobal(QCursor::pos()));
-    menu->popup(isPointedAt ? QCursor::pos() : page->mapToGlobal(page->rect().center()));
+    const bool isPointedAt = origin == Origin::Drag
+        && page->rect().contains(page->mapFromGlobal(QCursor::pos()));
+    const QWidget *typedIn = page->focusWidget() ? page->focusWidget() : m_steps.view();
+    QPoint below = typedIn->mapToGlobal(typedIn->rect().bottomLeft());
+    if (const auto *view = qobject_cast<const QAbstractItemView *>(typedIn))
+        below = view->viewport()->mapToGlobal(view->visualRect(view->currentIndex()).bottomLeft());
+    menu->popup(isPointedAt ? QCursor::pos() : below);
     menu->setActiveAction(menu->actions().front());
     return menu;
 }

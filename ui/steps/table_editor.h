@@ -65,7 +65,8 @@ private:
     void editConversions(const QPoint &position);
     void adaptToFields(mapping::Assignment &assignment) const;
     Result<void> offer(Result<Choices> choices, Origin origin);
-    QMenu *ask(const QStringList &texts, const std::function<void(size_t)> &accept);
+    QMenu *ask(const QString &question, const QStringList &texts, Origin origin,
+               const std::function<void(size_t)> &accept);
 
     ChannelDocument &m_document;
     StepListPane &m_steps;
