@@ -47,6 +47,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/commands/progress_line.cpp
         cli/commands/pruner.cpp
         cli/commands/publish.cpp
+        cli/commands/record_text.cpp
         cli/commands/relay.cpp
         cli/commands/serve.cpp
         cli/commands/storage.cpp

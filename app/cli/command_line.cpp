@@ -169,7 +169,7 @@ CommandParser::CommandParser()
     commands::addExampleCommands(*this);
     commands::addOieCommands(*this);
     commands::addAboutCommands(*this);
-    for (const QString &name : commands::commandsWithTables()) {
+    for (const QString &name : commands::commandsWithJson()) {
         OptionBuilder{m_app.get_subcommand(name.toStdString())}.flag(
             "--json", "Print JSON even on a terminal");
     }

@@ -5,6 +5,7 @@
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/names.h"
+#include "app/cli/commands/progress_line.h"
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
@@ -67,14 +68,16 @@ Result<ExitCode> send(const CommandLine &line, EngineAccess &engine)
     // channel that stores no messages has no outcome.
     const Result<MessageTrace> trace = awaitResult(
         services.monitor.trace(channel, outcome.messageId));
-    printJson({{u"messageId"_s, outcome.messageId},
-               {u"outcome"_s,
-                trace ? QJsonValue(outcomeName(
-                            trace->messages[size_t(trace->requested)].summary.outcome()))
-                      : QJsonValue()},
-               {u"status"_s, statusName(outcome.status)},
-               {u"response"_s,
-                outcome.response ? QJsonValue(responseToJson(*outcome.response)) : QJsonValue()}});
+    printRecord(line,
+                {{u"messageId"_s, outcome.messageId},
+                 {u"outcome"_s,
+                  trace ? QJsonValue(outcomeName(
+                              trace->messages[size_t(trace->requested)].summary.outcome()))
+                        : QJsonValue()},
+                 {u"status"_s, statusName(outcome.status)},
+                 {u"response"_s,
+                  outcome.response ? QJsonValue(responseToJson(*outcome.response)) : QJsonValue()}},
+                printJson);
     return ExitCode::Done;
 }
 
@@ -171,6 +174,7 @@ Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction actio
     const EngineServices &services = engine.services();
     std::vector<ChannelFailure> failures;
     {
+        const ProgressLine progress("Working");
         std::jthread reporter;
         if (action != ChannelAction::Halt)
             reporter = reportWaiting(engine, services.channels, ids);
@@ -217,7 +221,8 @@ Result<ExitCode> redeploy(const CommandLine &line, EngineAccess &engine)
             enabled.push_back(channel.id);
     }
     ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, enabled));
-    ASSIGN_OR_RETURN(const auto failures, awaitResult(services.deployment.redeployAll(accepted)));
+    ASSIGN_OR_RETURN(const auto failures,
+                     resultWithProgress("Redeploying", services.deployment.redeployAll(accepted)));
     return reportOutcomes(engine, ChannelAction::Deploy, enabled, failures);
 }
 

@@ -2,6 +2,7 @@
 // The connector-action command. It prefers a running engine, which has the global maps.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/progress_line.h"
 #include "engine/authoring/connector_element.h"
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
@@ -112,7 +113,8 @@ Result<ExitCode> connectorAction(const CommandLine &line, EngineAccess &engine)
         output = actionListText(*type, connector->properties);
     } else {
         ASSIGN_OR_RETURN(const auto outcome,
-                         awaitResult(services.channels.runConnectorAction(config, call)));
+                         resultWithProgress("Waiting for the connector",
+                                            services.channels.runConnectorAction(config, call)));
         if (outcome.question)
             return openQuestion(*outcome.question);
         if (!outcome.changes.empty() && line.has(u"--save"_s))

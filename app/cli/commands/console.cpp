@@ -2,6 +2,7 @@
 #include "app/cli/commands/console.h"
 
 #include "app/cli/commands/listing.h"
+#include "app/cli/commands/record_text.h"
 #include "app/cli/commands/terminal.h"
 #include "engine/api/channel_service.h"
 #include "engine/authoring/export_file.h"
@@ -73,6 +74,22 @@ void printJsonLine(const QJsonObject &object)
     printOut(line);
 }
 
+void printRecord(const CommandLine &line, const QJsonObject &record, JsonPrinter jsonPrinter)
+{
+    if (printsText(line))
+        printOut(recordLines(record).join(u'\n').toUtf8());
+    else
+        jsonPrinter(record);
+}
+
+void printDone(const CommandLine &line, const QString &verb, qint64 count, const QString &noun)
+{
+    if (printsText(line))
+        printSuccess(verb + u' ' + counted(count, noun));
+    else
+        printJson({{u"done"_s, count}});
+}
+
 Result<void> writeOut(const QByteArray &bytes)
 {
     const bool isWritten = std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stdout)
@@ -118,6 +135,10 @@ ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer)
     }
     if (!answer->isObject() && !answer->isArray())
         return ExitCode::Done;
+    if (printsText(line) && *answer == QJsonArray()) {
+        printOut("(none)");
+        return ExitCode::Done;
+    }
     Listing listing(line);
     if (answer->isObject())
         listing.print(answer->toObject());

@@ -28,6 +28,12 @@ bool printsText(const CommandLine &line);
 void printJson(const QJsonObject &object);
 /// Like printJson(), but always escapes Unicode line separators.
 void printJsonLine(const QJsonObject &object);
+using JsonPrinter = void (*)(const QJsonObject &);
+/// Prints the recordLines() of `record` if printsText(), and otherwise its JSON.
+void printRecord(const CommandLine &line, const QJsonObject &record,
+                 JsonPrinter jsonPrinter = printJsonLine);
+/// Prints a line such as "Deleted 3 messages" if printsText(), and otherwise {"done":3}.
+void printDone(const CommandLine &line, const QString &verb, qint64 count, const QString &noun);
 /// Writes `bytes` to stdout unchanged. Fails with Io.
 Result<void> writeOut(const QByteArray &bytes);
 /// Writes "millrace: " and `text` to stderr, or an object with `level` if the log is in JSON.

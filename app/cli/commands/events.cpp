@@ -171,7 +171,7 @@ Result<ExitCode> events(const CommandLine &line, EngineAccess &engine)
             "Exporting", services.monitor.exportEvents(*query, *path, existing));
         if (!count)
             return failed(count.error());
-        printJson({{u"done"_s, *count}});
+        printDone(line, u"Exported"_s, *count, u"event"_s);
         return ExitCode::Done;
     }
     for (Listing listing(line, printJson);;) {

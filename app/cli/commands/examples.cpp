@@ -122,7 +122,7 @@ Result<ExitCode> createChannel(const CommandLine &line, EngineAccess &engine)
                      awaitResult(services.channels.importXml(writeProperties(*channel))));
     for (const QString &warning : importWarnings(outcome))
         printError(warning, LogLevel::Warning);
-    printJson({{u"id"_s, channel->string("id")}, {u"name"_s, name}});
+    printRecord(line, {{u"id"_s, channel->string("id")}, {u"name"_s, name}}, printJson);
     return ExitCode::Done;
 }
 
@@ -248,7 +248,7 @@ Result<ExitCode> runExample(const CommandLine &line, EngineAccess &engine)
                      name == u"as4"          ? installer.installAs4()
                          : name == u"broker" ? installer.installBroker()
                                              : installer.installAdmissions());
-    printJson(installed);
+    printRecord(line, installed, printJson);
     return ExitCode::Done;
 }
 

@@ -2,6 +2,7 @@
 // The import command. It uses the running engine if there is one, or else opens the workspace.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/progress_line.h"
 #include "app/cli/message_selection.h"
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
@@ -275,8 +276,8 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
     QSet<QString> keys;
     ExitCode code = ExitCode::Done;
     for (const File &file : files) {
-        const auto reply = awaitResult(
-            services.channels.importUntrusted(file.content.xml, *accepted));
+        const auto reply = resultWithProgress(
+            "Importing", services.channels.importUntrusted(file.content.xml, *accepted));
         if (!reply)
             return failed(inFile(file.name, reply.error()));
         for (const QString &warning : file.notes + importWarnings(*reply))

@@ -82,11 +82,12 @@ Result<ExitCode> printChannelJava(const CommandLine &line, EngineAccess &engine)
             problems << problem.sentence();
     }
     ASSIGN_OR_RETURN(const auto choice, awaitResult(channels.chooseJava(*channel)));
-    printJsonLine({{u"mode"_s, javaModeNames().at(int(channel->javaMode))},
-                   {u"resources"_s, resources},
-                   {u"usesJvm"_s, choice.usesJvm},
-                   {u"choice"_s, choice.text()},
-                   {u"problems"_s, problems}});
+    printRecord(line,
+                {{u"mode"_s, javaModeNames().at(int(channel->javaMode))},
+                 {u"resources"_s, resources},
+                 {u"usesJvm"_s, choice.usesJvm},
+                 {u"choice"_s, choice.text()},
+                 {u"problems"_s, problems}});
     return ExitCode::Done;
 }
 

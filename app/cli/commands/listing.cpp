@@ -8,7 +8,8 @@
 
 namespace millrace::commands {
 
-Listing::Listing(const CommandLine &line, JsonPrinter jsonPrinter) : m_jsonPrinter(jsonPrinter)
+Listing::Listing(const CommandLine &line, JsonPrinter jsonPrinter)
+    : m_line(line), m_jsonPrinter(jsonPrinter)
 {
     if (!printsText(line))
         return;
@@ -27,8 +28,11 @@ Listing::~Listing()
 void Listing::print(const QJsonObject &record)
 {
     constexpr size_t rowsPerBlock = 500;
-    if (m_tables.empty())
-        return m_jsonPrinter(record);
+    if (m_tables.empty()) {
+        if (printsText(m_line) && std::exchange(m_hasParagraph, true))
+            printOut({});
+        return printRecord(m_line, record, m_jsonPrinter);
+    }
     for (TextTable &table : m_tables)
         table.add(record);
     if (m_tables.front().pendingRows() >= rowsPerBlock)

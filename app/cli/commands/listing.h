@@ -6,13 +6,12 @@
 
 namespace millrace::commands {
 
-/// Prints the records of a command to stdout. They become tables if stdout is a terminal, the
-/// command has tableLayouts() and --json is not given. Otherwise each is one line of JSON.
+/// Prints the records of a command to stdout. If printsText(), they become the command's
+/// tableLayouts(), or without any, paragraphs. Otherwise each is one line of JSON.
 class Listing
 {
 public:
-    using JsonPrinter = void (*)(const QJsonObject &);
-
+    /// `line` must outlive the listing.
     explicit Listing(const CommandLine &line, JsonPrinter jsonPrinter = printJsonLine);
     /// Prints the remaining rows.
     ~Listing();
@@ -24,6 +23,8 @@ public:
 private:
     void printRows(TextTable &table);
 
+    const CommandLine &m_line;
+    bool m_hasParagraph = false;
     const JsonPrinter m_jsonPrinter;
     std::vector<TextTable> m_tables;
     const TextTable *m_lastPrinted = nullptr;

@@ -244,10 +244,10 @@ Result<QString> archivePassword(const CommandLine &line)
 }
 
 // Prints the job's result. The exit code is 1 if a message failed or the job ended early.
-Result<ExitCode> finishJob(const QFuture<Result<JobOutcome>> &job)
+Result<ExitCode> finishJob(const CommandLine &line, const QFuture<Result<JobOutcome>> &job)
 {
     ASSIGN_OR_RETURN(const auto outcome, awaitResult(job));
-    printJson(jobJson(outcome));
+    printRecord(line, jobJson(outcome), printJson);
     return outcome.failed == 0 && outcome.abortReason.isEmpty() ? ExitCode::Done : ExitCode::Failed;
 }
 
@@ -256,7 +256,8 @@ volatile std::sig_atomic_t isCancelRequested = 0;
 
 // Like finishJob(), for a stored job. SIGINT and SIGTERM cancel it after the current message, and a
 // second signal ends the command at once.
-Result<ExitCode> finishReprocessing(const std::function<QFuture<Result<JobOutcome>>()> &start)
+Result<ExitCode> finishReprocessing(const CommandLine &line,
+                                    const std::function<QFuture<Result<JobOutcome>>()> &start)
 {
     struct sigaction action = {};
     action.sa_handler = [](int) { isCancelRequested = 1; };
@@ -285,7 +286,7 @@ Result<ExitCode> finishReprocessing(const std::function<QFuture<Result<JobOutcom
         printError(u"warning: %1 messages have ended in an error"_s.arg(outcome->endedInError),
                    LogLevel::Warning);
     }
-    return finishJob(job);
+    return finishJob(line, job);
 }
 
 Result<ConnectorCounts> countUndelivered(const CommandLine &line, const EngineServices &services,
@@ -489,7 +490,7 @@ Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
     printError(u"warning: the scripts run again for each message whose stored content is no longer "
                "valid, as after a change to its channel"_s,
                LogLevel::Warning);
-    return finishReprocessing([&] { return services.messages.resumeReprocessing(*id); });
+    return finishReprocessing(line, [&] { return services.messages.resumeReprocessing(*id); });
 }
 
 Result<ExitCode> cancelJob(const CommandLine &line, EngineAccess &engine)
@@ -558,7 +559,8 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
                      engine.open(onlyPlans ? Need::Inspect : Need::RunningEngine,
                                  subscriptionForSelection(line)));
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
-    ASSIGN_OR_RETURN(const auto plans, awaitResult(services.messages.planReprocess({request})));
+    ASSIGN_OR_RETURN(const auto plans,
+                     resultWithProgress("Planning", services.messages.planReprocess({request})));
     const ReprocessPlan &plan = plans.front();
     warnOfVersions(request, plans, services.channels.snapshots());
     if (onlyPlans) {
@@ -571,7 +573,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         }
         if (!later.isEmpty())
             json.insert(u"laterChannels"_s, later);
-        printJson(json);
+        printRecord(line, json, printJson);
         return ExitCode::Done;
     }
     const auto lacksKeyColumn = [](const ReprocessPlan &each) {
@@ -583,7 +585,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
             {ErrorCode::Invalid, u"--leave-out-outdated needs --key-column in this channel"_s});
     for (const ReprocessPlan &each : plans)
         warnOfPlan(request, each, services.channels.snapshots());
-    return finishReprocessing([&] { return services.messages.reprocess(request); });
+    return finishReprocessing(line, [&] { return services.messages.reprocess(request); });
 }
 
 Result<ExitCode> resolveMessages(const CommandLine &line, EngineAccess &engine)
@@ -598,8 +600,9 @@ Result<ExitCode> resolveMessages(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Write, subscriptionForSelection(line)));
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
-    ASSIGN_OR_RETURN(const qint64 count, awaitResult(services.messages.resolve(request)));
-    printJson({{u"done"_s, count}});
+    ASSIGN_OR_RETURN(const qint64 count,
+                     resultWithProgress("Marking", services.messages.resolve(request)));
+    printDone(line, u"Changed"_s, count, u"message"_s);
     return ExitCode::Done;
 }
 
@@ -615,9 +618,9 @@ Result<ExitCode> readdress(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     if (!destinations->empty())
-        return finishJob(services.messages.readdressQueue(channel, destinations->front()));
+        return finishJob(line, services.messages.readdressQueue(channel, destinations->front()));
     ASSIGN_OR_RETURN(const auto outdated, awaitResult(services.messages.outdatedQueues({channel})));
-    printJson(outdatedQueuesJson(outdated));
+    printRecord(line, outdatedQueuesJson(outdated), printJson);
     return ExitCode::Done;
 }
 
@@ -673,21 +676,24 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
     }
     if (line.has(u"--dry-run"_s)) {
         ASSIGN_OR_RETURN(const ConnectorCounts counts, countUndelivered(line, services, request));
-        printJson(dryRunJson(counts));
+        printRecord(line, dryRunJson(counts), printJson);
         return ExitCode::Done;
     }
     if (all) {
         warnOfAllUndelivered(services.monitor, channel);
         using enum DeleteAllRequest::WhenRunning;
-        return exitCodeOf(awaitResult(services.messages.deleteAllMessages(
-            {channel, line.has(u"--restart"_s) ? StopAndRestart : Refuse,
-             line.has(u"--clear-statistics"_s)})));
+        return exitCodeOf(
+            resultWithProgress("Deleting",
+                               services.messages.deleteAllMessages(
+                                   {channel, line.has(u"--restart"_s) ? StopAndRestart : Refuse,
+                                    line.has(u"--clear-statistics"_s)})));
     }
     // An error that also concerns the deletion is reported with it.
     if (const Result<ConnectorCounts> counts = countUndelivered(line, services, request))
         warnOfUndelivered(*counts);
-    ASSIGN_OR_RETURN(const auto count, awaitResult(services.messages.deleteMessages(request)));
-    printJson({{u"done"_s, count}});
+    ASSIGN_OR_RETURN(const auto count,
+                     resultWithProgress("Deleting", services.messages.deleteMessages(request)));
+    printDone(line, u"Deleted"_s, count, u"message"_s);
     return ExitCode::Done;
 }
 
@@ -708,7 +714,7 @@ Result<ExitCode> importMessages(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     const auto job = services.messages.importMessages(channel, files, *password);
-    ASSIGN_OR_RETURN(const JobOutcome outcome, awaitResult(job));
+    ASSIGN_OR_RETURN(const JobOutcome outcome, resultWithProgress("Importing", job));
     if (outcome.skipped > 0)
         printError(u"%1 messages had been imported before"_s.arg(outcome.skipped),
                    LogLevel::Warning);
@@ -722,7 +728,7 @@ Result<ExitCode> importMessages(const CommandLine &line, EngineAccess &engine)
         printError(u"%1 of the imported messages were exported from another channel"_s.arg(
                        outcome.foreign),
                    LogLevel::Warning);
-    return finishJob(job);
+    return finishJob(line, job);
 }
 
 Result<ExitCode> clearStatistics(const CommandLine &line, EngineAccess &engine)
@@ -787,7 +793,7 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
     const auto written = resultWithProgress("Exporting", services.messages.exportMessages(request));
     if (!written)
         return failed(written.error());
-    printJson({{u"done"_s, *written}});
+    printDone(line, u"Exported"_s, *written, u"message"_s);
     return ExitCode::Done;
 }
 

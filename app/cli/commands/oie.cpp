@@ -45,7 +45,9 @@ Result<std::vector<ChannelId>> oieChannels(const OieCall &call)
         if (!ids.back().isEmpty())
             continue;
         if (!overview) {
-            ASSIGN_OR_RETURN(overview, awaitResult(call.servers.overview(call.server)));
+            ASSIGN_OR_RETURN(
+                overview,
+                resultWithProgress("Waiting for the server", call.servers.overview(call.server)));
         }
         const auto found = std::ranges::find(overview->channels, name, &ServerChannel::name);
         if (found == overview->channels.end())
@@ -149,8 +151,9 @@ Result<ExitCode> printOieStatus(const OieCall &call)
 {
     constexpr std::array syncNames{"same",      "changed-here", "changed-there", "changed-both",
                                    "only-here", "only-there",   "invalid"};
-    ASSIGN_OR_RETURN(const ServerOverview overview,
-                     awaitResult(call.servers.overview(call.server)));
+    ASSIGN_OR_RETURN(
+        const ServerOverview overview,
+        resultWithProgress("Waiting for the server", call.servers.overview(call.server)));
     if (overview.globalScripts != SyncState::Same)
         printOieWarnings({u"the global scripts are "_s
                           + QLatin1String(syncNames.at(size_t(overview.globalScripts)))});
@@ -214,9 +217,11 @@ Result<ExitCode> pullFromOie(const OieCall &call)
                  .arg(importPartName(change.part), change.name.simplified())});
     for (const QString &problem : outcome.problems)
         printError(escapedForTerminal(problem));
-    printJson({{u"channels"_s, outcome.channels},
-               {u"messages"_s, outcome.messages},
-               {u"pulledBefore"_s, outcome.knownMessages}});
+    printRecord(call.line,
+                {{u"channels"_s, outcome.channels},
+                 {u"messages"_s, outcome.messages},
+                 {u"pulledBefore"_s, outcome.knownMessages}},
+                printJson);
     return outcome.problems.isEmpty() ? ExitCode::Done : ExitCode::Failed;
 }
 
@@ -368,13 +373,12 @@ struct OieAction
 constexpr char oieProfileOptions[] = "--url --user --password-file --fingerprint --access";
 // Even reading from a server can change the workspace, because a refused login is stored.
 constexpr OieAction oieActions[] = {
-    {"servers", "List the servers", "--json", Need::Read, listOieServers},
+    {"servers", "List the servers", "", Need::Read, listOieServers},
     {"add SERVER", "Add a server, which is read-only at first", oieProfileOptions, Need::Create,
      addOieServer},
     {"set SERVER", "Change its profile", oieProfileOptions, Need::Write, changeOieServer},
     {"remove SERVER", "Forget it", "", Need::Write, removeOieServer},
-    {"status SERVER", "Compare its channels with the workspace's", "--json", Need::Write,
-     printOieStatus},
+    {"status SERVER", "Compare its channels with the workspace's", "", Need::Write, printOieStatus},
     {"pull SERVER", "Import its channels and a sample of their messages",
      "--channel --messages --id --rate --deidentify --configuration-map --overwrite --accept",
      Need::Write, pullFromOie},
@@ -405,7 +409,7 @@ Result<ExitCode> workWithOie(const CommandLine &line, EngineAccess &engine)
             {ErrorCode::Invalid, u"usage: millrace oie "_s + QLatin1String(action->usage)});
     const bool readsFolder = line.files.first() == u"push" || line.files.first() == u"prove";
     QStringList options = words(action->options)
-        + words("--data-dir --key-file --ssh --remote-program");
+        + words("--json --data-dir --key-file --ssh --remote-program");
     if (readsFolder)
         options << u"--ignore-files"_s;
     for (const auto &[option, values] : line.options) {

@@ -38,7 +38,7 @@ private:
 
 /// Blocks until `future` has finished, showing its progress, and returns its result.
 template<typename T>
-T resultWithProgress(const QByteArray &label, const QFuture<T> &future)
+auto resultWithProgress(const QByteArray &label, const QFuture<T> &future)
 {
     ProgressLine progress(label);
     for (bool isLast = !progress.isVisible(); !isLast;) {

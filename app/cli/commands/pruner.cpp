@@ -2,6 +2,7 @@
 // The Data Pruner commands.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/progress_line.h"
 #include "app/cli/message_json.h"
 #include "engine/base/literals.h"
 
@@ -40,7 +41,7 @@ Result<ExitCode> prune(const CommandLine &line, EngineAccess &engine)
     RETURN_IF_ERROR(engine.open(Need::Inspect, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Write, rpc::Subscription::Status));
-    ASSIGN_OR_RETURN(const auto reports, awaitResult(services.messages.prune()));
+    ASSIGN_OR_RETURN(const auto reports, resultWithProgress("Pruning", services.messages.prune()));
     QJsonArray channels;
     ExitCode code = ExitCode::Done;
     for (const PruneReport &report : reports) {
@@ -48,7 +49,7 @@ Result<ExitCode> prune(const CommandLine &line, EngineAccess &engine)
         if (!report.problem.isEmpty())
             code = ExitCode::Failed;
     }
-    printJson({{u"channels"_s, channels}});
+    printRecord(line, {{u"channels"_s, channels}}, printJson);
     return code;
 }
 
@@ -87,16 +88,19 @@ Result<ExitCode> prunerSettings(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Write, rpc::Subscription::Status));
     return retryOnConflict([&]() -> Result<ExitCode> {
-        ASSIGN_OR_RETURN(const auto original, awaitResult(services.messages.prunerSettings()));
+        ASSIGN_OR_RETURN(const auto original,
+                         resultWithProgress("Pruning", services.messages.prunerSettings()));
         ASSIGN_OR_RETURN(const PrunerSettings edited, withPrunerOptions(line, original));
         RETURN_IF_ERROR(awaitResult(services.messages.setPrunerSettings(edited, original)));
-        printJson(
+        printRecord(
+            line,
             {{u"enabled"_s, edited.enabled},
              {u"schedule"_s, edited.schedule},
              {u"blockSize"_s, edited.blockSize},
              {u"archives"_s, edited.archives},
              {u"archiveFolder"_s, edited.archiveFolder},
-             {u"eventDays"_s, edited.eventDays ? QJsonValue(*edited.eventDays) : QJsonValue()}});
+             {u"eventDays"_s, edited.eventDays ? QJsonValue(*edited.eventDays) : QJsonValue()}},
+            printJson);
         return ExitCode::Done;
     });
 }

@@ -241,7 +241,7 @@ Result<ExitCode> publish(const CommandLine &line, EngineAccess &engine)
             return failed({receipt.error().code, u"%1: %2"_s.arg(file, receipt.error().message)});
         QJsonObject printed = publisherJson(*receipt).toObject();
         printed.insert(u"file"_s, file);
-        printJsonLine(printed);
+        printRecord(line, printed);
     }
     return ExitCode::Done;
 }

@@ -18,11 +18,11 @@ QString pathOperand(const CommandLine &line)
     return QDir::cleanPath(QDir::current().absoluteFilePath(line.files.front()));
 }
 
-ExitCode printBackupReport(const Result<BackupReport> &report)
+ExitCode printBackupReport(const CommandLine &line, const Result<BackupReport> &report)
 {
     if (!report)
         return failed(report.error());
-    printJsonLine({{u"messages"_s, report->messages}, {u"includesKey"_s, report->includesKey}});
+    printRecord(line, {{u"messages"_s, report->messages}, {u"includesKey"_s, report->includesKey}});
     return ExitCode::Done;
 }
 
@@ -39,7 +39,7 @@ Result<ExitCode> backup(const CommandLine &line, EngineAccess &engine)
                    "and passwords. Move millrace.key out of it and keep that separately."_s,
                    LogLevel::Warning);
     }
-    return printBackupReport(report);
+    return printBackupReport(line, report);
 }
 
 ExitCode restore(const CommandLine &line)
@@ -54,7 +54,7 @@ ExitCode restore(const CommandLine &line)
         printError(u"the backup was restored, but the workspace can't be opened"_s);
         return failed(engine.error());
     }
-    return printBackupReport(report);
+    return printBackupReport(line, report);
 }
 
 ExitCode compact(const CommandLine &line)
@@ -67,7 +67,7 @@ ExitCode compact(const CommandLine &line)
         printError(freed.error().message);
         return freed.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
     }
-    printJsonLine({{u"freedBytes"_s, *freed}});
+    printRecord(line, {{u"freedBytes"_s, *freed}});
     return ExitCode::Done;
 }
 
@@ -78,7 +78,7 @@ ExitCode setAsideDamaged(const CommandLine &line)
         printError(names.error().message);
         return names.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
     }
-    printJsonLine({{u"setAside"_s, QJsonArray::fromStringList(*names)}});
+    printRecord(line, {{u"setAside"_s, QJsonArray::fromStringList(*names)}});
     return ExitCode::Done;
 }
 
@@ -103,9 +103,10 @@ Result<ExitCode> check(const CommandLine &line, EngineAccess &engine)
     }();
     if (!report)
         return failed(report.error());
-    printJsonLine({{u"messages"_s, report->messages},
-                   {u"problemCount"_s, report->problemCount},
-                   {u"problems"_s, QJsonArray::fromStringList(report->problems)}});
+    printRecord(line,
+                {{u"messages"_s, report->messages},
+                 {u"problemCount"_s, report->problemCount},
+                 {u"problems"_s, QJsonArray::fromStringList(report->problems)}});
     return report->problemCount == 0 ? ExitCode::Done : ExitCode::Failed;
 }
 
@@ -127,7 +128,7 @@ ExitCode rotateKey(const CommandLine &line)
     }();
     if (!key)
         return failed(key.error());
-    printJsonLine({{u"fingerprint"_s, key->id}, {u"oldKeyFile"_s, key->oldKeyFile}});
+    printRecord(line, {{u"fingerprint"_s, key->id}, {u"oldKeyFile"_s, key->oldKeyFile}});
     return ExitCode::Done;
 }
 

@@ -44,10 +44,6 @@ const std::vector<CommandTables> &commandTables()
         {"channels", "", {{{
             {"NAME", "name"}, {"GROUP", "group"}, {"TAGS", "tags"}, {"ENABLED", "enabled"},
             {"SOURCE", "source"}, {"DESTINATIONS", "destinations"}}}}},
-        // These print text of their own, and are here for their --json.
-        {"preview", "", {}},
-        {"folder", "", {}},
-        {"settings", "", {}},
         {"lookup", "show", {{{{"KEY", "key"}, {"VALUE", "value"}}}}},
         {"lookup", "", {{{
             {"NAME", "name"}, {"ROWS", "rows", Number}, {"DESCRIPTION", "description"}}}}},
@@ -180,9 +176,16 @@ std::span<const TableLayout> tableLayouts(const CommandLine &line)
     return {};
 }
 
-QStringList commandsWithTables()
+QStringList commandsWithJson()
 {
-    QStringList names;
+    // These print records or a text of their own.
+    QStringList names =
+        QStringLiteral(
+            "backup check compact create-channel delete-messages example export-messages folder "
+            "import-messages java preview prune pruner-settings publish readdress reprocess "
+            "resolve "
+            "restore rotate-key send set-aside-damaged settings test-listen test-send trace")
+            .split(u' ');
     for (const CommandTables &each : commandTables())
         names << QString::fromLatin1(each.command);
     names.removeDuplicates();

@@ -40,7 +40,7 @@ struct TableLayout
 /// Returns the tables for the output of `line`, or none if it is not a list. A command that has
 /// several tables prints one record.
 std::span<const TableLayout> tableLayouts(const CommandLine &line);
-/// Returns the names of the commands that can print tables.
-QStringList commandsWithTables();
+/// Returns the names of the commands that print JSON to a pipe, and so take --json.
+QStringList commandsWithJson();
 
 } // namespace millrace::commands

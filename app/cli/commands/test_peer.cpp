@@ -40,6 +40,21 @@ QJsonObject testExchangeJson(const TestExchange &exchange)
             {u"milliseconds"_s, exchange.milliseconds}};
 }
 
+void printExchange(const CommandLine &line, const TestExchange &exchange)
+{
+    QJsonObject json = testExchangeJson(exchange);
+    if (!printsText(line))
+        return printJsonLine(json);
+
+    for (const QString &key : {u"message"_s, u"reply"_s}) {
+        QJsonObject part = json[key].toObject();
+        part.remove(u"bytes"); // The content once more, in Base64.
+        json[key] = part;
+    }
+    printRecord(line, json);
+    printOut({});
+}
+
 Result<TestRequest> readTestRequest(const CommandLine &line)
 {
     TestRequest request;
@@ -86,7 +101,7 @@ Result<TestReply> readTestReply(const CommandLine &line)
 }
 
 // Prints the exchanges as they finish, until there have been `count`.
-ExitCode printExchanges(TestPeerService &peer, qint64 count)
+ExitCode printExchanges(const CommandLine &line, TestPeerService &peer, qint64 count)
 {
     for (TestListenerNews last; last.finishedCount < count;) {
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
@@ -96,7 +111,7 @@ ExitCode printExchanges(TestPeerService &peer, qint64 count)
         qint64 missed = news->finishedCount - last.finishedCount;
         for (const TestExchange &exchange : news->exchanges) {
             if (exchange.isFinished) {
-                printJsonLine(testExchangeJson(exchange));
+                printExchange(line, exchange);
                 --missed;
             }
         }
@@ -123,7 +138,7 @@ ExitCode testSend(const CommandLine &line)
     const Result<TestExchange> exchange = Engine::createTestPeer()->send(*request).result();
     if (!exchange)
         return misused(exchange.error());
-    printJsonLine(testExchangeJson(*exchange));
+    printExchange(line, *exchange);
     if (!exchange->problem.isEmpty())
         return failed({ErrorCode::Io, u"%1: %2"_s.arg(exchange->peer, exchange->problem)});
     return exchange->isNegative ? failed({ErrorCode::Invalid, u"the reply is negative"_s})
@@ -152,7 +167,7 @@ ExitCode testListen(const CommandLine &line)
     if (const Result<void> started = peer->startListener(address).result(); !started)
         return failed(started.error());
     printError(u"listening on %1:%2"_s.arg(address.host).arg(address.port));
-    return printExchanges(*peer, *count);
+    return printExchanges(line, *peer, *count);
 }
 
 } // namespace
@@ -166,8 +181,7 @@ void addTestPeerCommands(CommandList &list)
         .option("--header", "'NAME: VALUE'", "Add an HTTP header (repeatable)")
         .option("--timeout", "MS", "How long to wait for a connection or reply; 10000 by default")
         .example("test-send --to 127.0.0.1:6661 admission.hl7");
-    list.add(Topic::Test, "test-listen", testListen,
-             "Receive MLLP or HTTP messages and print them, one JSON object per line")
+    list.add(Topic::Test, "test-listen", testListen, "Receive MLLP or HTTP messages and print them")
         .option("--port", "N", "The port (required)")
         .option("--host", "ADDRESS", "The local address instead of 127.0.0.1")
         .flag("--http", "Accept HTTP instead of MLLP")

@@ -4,6 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
+#include "app/cli/commands/record_text.h"
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
@@ -230,7 +231,10 @@ Result<ExitCode> trace(const CommandLine &line, EngineAccess &engine)
     const Result<MessageTrace> traced = services.monitor.trace(channel, *id).result();
     if (!traced)
         return failed(traced.error());
-    printJsonLine(traceJson(*traced));
+    if (printsText(line))
+        printOut(traceLines(traceJson(*traced)).join(u'\n').toUtf8());
+    else
+        printJsonLine(traceJson(*traced));
     return ExitCode::Done;
 }
 

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/record_text.h"
+
+#include "app/cli/commands/terminal.h"
+#include "engine/authoring/sent_content.h"
+#include "engine/base/literals.h"
+
+#include <QDateTime>
+#include <QJsonArray>
+#include <QRegularExpression>
+
+namespace millrace::commands {
+
+namespace {
+
+// The names and values in a map or in settings are what the user types, and are printed as they
+// are.
+enum class RecordPart { Own, UserData };
+
+QStringList valueLines(const QJsonValue &value, RecordPart part);
+
+// Turns "channelId" into "Channel ID".
+QString labelOfKey(QString key)
+{
+    static const QRegularExpression wordStart(u"(?<=[a-z])(?=[A-Z])"_s);
+    if (key == u"metaDataId")
+        return u"Connector ID"_s;
+
+    QStringList words = key.replace(wordStart, u" "_s).toLower().split(u' ');
+    for (QString &word : words) {
+        if (word == u"id" || word == u"url" || word == u"jvm" || word == u"tls")
+            word = word.toUpper();
+    }
+    const QString label = words.join(u' ');
+    return label.left(1).toUpper() + label.mid(1);
+}
+
+QStringList indentedLines(QStringList lines)
+{
+    for (QString &line : lines)
+        line.prepend(u"  "_s);
+    return lines;
+}
+
+// JSON sorts its keys by the alphabet. A reader first wants to know what it is and how it ended.
+QStringList keysForReader(const QJsonObject &object)
+{
+    static const QStringList first =
+        u"name channel connectorName messageId id metaDataId outcome status state done messages "
+        u"failed "
+        "time peer summary head errors warnings raw processedRaw transformed encoded sent"_s.split(
+            u' ');
+    QStringList keys = object.keys();
+    std::ranges::stable_sort(keys, {}, [&](const QString &key) {
+        const bool isNested = object[key].isObject() || object[key].isArray();
+        return std::tuple(isNested, first.contains(key) ? first.indexOf(key) : first.size(),
+                          key == u"processedResponse");
+    });
+    return keys;
+}
+
+QJsonValue withLocalTime(const QString &key, const QJsonValue &value)
+{
+    const bool isTime = key == u"time" || key == u"arrival" || key.endsWith(u"Date");
+    const QDateTime time = isTime ? QDateTime::fromString(value.toString(), Qt::ISODateWithMs)
+                                  : QDateTime();
+    return time.isValid() ? time.toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss.zzz") : value;
+}
+
+// Returns null for what would only bury the rest, such as the many zeros of a repair's plan.
+QJsonValue valueForReader(const QString &key, const QJsonValue &value)
+{
+    static const QStringList internal{u"chainId"_s, u"orderId"_s, u"errorCode"_s, u"exact"_s};
+    static const QStringList tallies{u"groups"_s, u"skipped"_s};
+    const bool isEmptyGroup = value[u"count"] == 0;
+    if (internal.contains(key) || isEmptyGroup || (key == u"job" && value == 0))
+        return {};
+    if (key == u"undelivered" && value == QJsonArray())
+        return u"none"_s;
+
+    if (const QJsonValue text = value[u"text"];
+        text.isString() && !value[u"dataType"].isUndefined())
+        return key == u"sent" ? QString::fromUtf8(authoring::sentPayload(text.toString().toUtf8()))
+                              : text;
+
+    if (tallies.contains(key) && value.isObject()) {
+        QJsonObject counts = value.toObject();
+        for (const QString &name : counts.keys()) {
+            if (counts.value(name) == 0)
+                counts.remove(name);
+        }
+        return counts;
+    }
+    return withLocalTime(key, value);
+}
+
+QStringList objectLines(const QJsonObject &object, RecordPart part)
+{
+    static const QStringList maps{u"maps"_s, u"metaData"_s, u"properties"_s, u"attributes"_s,
+                                  u"settings"_s};
+    const bool isOwn = part == RecordPart::Own;
+
+    QStringList lines;
+    for (const QString &key : isOwn ? keysForReader(object) : object.keys()) {
+        const QJsonValue value = isOwn && !maps.contains(key) ? valueForReader(key, object[key])
+                                                              : object[key];
+        const QStringList inner = valueLines(value,
+                                             maps.contains(key) ? RecordPart::UserData : part);
+        const QString label = escapedForTerminal(isOwn ? labelOfKey(key) : key) + u':';
+        if (inner.size() == 1 && !value.isObject() && !value.isArray())
+            lines << label + u' ' + inner.first();
+        else if (!inner.isEmpty())
+            lines << label << indentedLines(inner);
+    }
+    return lines;
+}
+
+QStringList valueLines(const QJsonValue &value, RecordPart part)
+{
+    static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
+    if (value.isObject())
+        return objectLines(value.toObject(), part);
+    if (value.isBool() && part == RecordPart::Own)
+        return {value.toBool() ? u"yes"_s : u"no"_s};
+
+    QStringList lines;
+    if (value.isArray()) {
+        for (const QJsonValue &item : value.toArray()) {
+            QStringList inner = indentedLines(valueLines(item, part));
+            if (!inner.isEmpty())
+                inner.first()[0] = u'-';
+            lines << inner;
+        }
+        return lines;
+    }
+
+    for (const QString &line : value.toVariant().toString().split(lineEnd))
+        lines << escapedForTerminal(line);
+    if (lines.last().isEmpty())
+        lines.removeLast();
+    return lines;
+}
+
+QStringList tracedMessageLines(const QJsonObject &trace, int index)
+{
+    const QJsonArray messages = trace[u"messages"].toArray();
+    const QJsonValue message = messages[index];
+
+    // By connector. A sender's row may have been deleted, or the postprocessor may have routed.
+    std::map<int, QStringList> below;
+    for (const QJsonValue &connector : message[u"connectors"].toArray()) {
+        const QString time = withLocalTime(u"time"_s, connector[u"receivedDate"]).toString();
+        below[connector[u"metaDataId"].toInt()] << escapedForTerminal(u"%1: %2  %3"_s.arg(
+            connector[u"connectorName"].toString(), connector[u"status"].toString(), time));
+    }
+    for (int next = 0; next < messages.size(); ++next) {
+        if (messages[next][u"sender"].toInt(-1) == index)
+            below[messages[next][u"senderMetaDataId"].toInt()]
+                << indentedLines(tracedMessageLines(trace, next));
+    }
+    for (const QJsonValue &gap : trace[u"gaps"].toArray()) {
+        if (gap[u"message"].toInt() != index)
+            continue;
+        const QString text = u"  Gap in the path (%1) %2"_s.arg(gap[u"reason"].toString(),
+                                                                gap[u"otherChannel"].toString());
+        below[gap[u"metaDataId"].toInt()] << escapedForTerminal(text);
+    }
+
+    QStringList lines{escapedForTerminal(u"%1, message %2: %3"_s.arg(
+        message[u"channel"].toString(), QString::number(message[u"messageId"].toInteger()),
+        message[u"outcome"].toString()))};
+    for (const auto &[connector, own] : below)
+        lines << indentedLines(own);
+    return lines;
+}
+
+} // namespace
+
+QStringList recordLines(const QJsonObject &record)
+{
+    const QStringList lines = objectLines(record, RecordPart::Own);
+    return lines.isEmpty() ? QStringList(u"(none)"_s) : lines;
+}
+
+QStringList traceLines(const QJsonObject &trace)
+{
+    const QJsonArray messages = trace[u"messages"].toArray();
+    QStringList lines;
+    for (int index = 0; index < messages.size(); ++index) {
+        if (messages[index][u"sender"].isUndefined())
+            lines << tracedMessageLines(trace, index);
+    }
+    return lines;
+}
+
+} // namespace millrace::commands

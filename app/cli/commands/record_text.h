@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Formats the JSON of a command for a reader. Nothing is shortened, what is empty is left out, and
+/// the lines are safe to print on a terminal.
+
+#include <QJsonObject>
+
+namespace millrace::commands {
+
+/// Returns a line such as "Freed bytes: 4096" for each value, with nested ones indented. A message
+/// of messageToJson() lists its stages in their order.
+QStringList recordLines(const QJsonObject &record);
+
+/// Returns the messages of traceJson(), each indented below the connector that has sent it.
+QStringList traceLines(const QJsonObject &trace);
+
+} // namespace millrace::commands
