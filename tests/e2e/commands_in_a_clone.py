@@ -368,5 +368,21 @@ def a_failing_file_reader_has_a_reason(w):
     expect(reasons(), ["Source error"])
 
 
+@check
+def a_broken_export_does_not_stop_the_others(w):
+    folder = w.folder / "exports"
+    write(folder / "good.xml", w.channel("good").read_text())
+    write(folder / "cut.xml", w.channel("cut").read_text()[:900])
+    preview = ("preview", "--channel", "good", write(w.folder / "message", "text"))
+
+    done = run(w, folder, *preview)
+    assert "cut.xml" in done.stderr and json.loads(done.stdout)["processed"], done
+    expect(run(w, folder, *preview, "--allow", "files", code=1).stdout, "")
+    done = run(w, folder, "test", code=1)
+    assert "cut.xml" in done.stdout and "1 failed" in done.stdout, done
+    assert "cut.xml" in run(w, folder, "import", folder, code=1).stderr
+    expect([channel["name"] for channel in w.json("channels")], ["good"])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, GitSandbox))

@@ -238,4 +238,21 @@ Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAcc
     return opened;
 }
 
+Result<OpenedWorkspace> openWithoutBrokenExports(const CommandLine &line, EngineAccess &engine)
+{
+    Result<OpenedWorkspace> opened = openWhatIsUsable(line, engine);
+    if (!opened || opened->leftOut.isEmpty())
+        return opened;
+
+    const bool hasOtherExports = !opened->isChannelFile && !opened->project->exports().empty();
+    const bool hasEffects = line.has(u"--accept"_s) || line.has(u"--allow"_s)
+        || line.has(u"--record-calls"_s);
+    if (!hasOtherExports || hasEffects)
+        return Error{ErrorCode::Invalid, opened->leftOut.join(u"\n  "_s)};
+
+    for (const QString &reason : std::as_const(opened->leftOut))
+        printError(u"warning: continuing without "_s + reason, LogLevel::Warning);
+    return opened;
+}
+
 } // namespace millrace::commands

@@ -39,6 +39,10 @@ enum class LinkedFolder { Check, Ignore };
 /// loaded. Main thread only.
 Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine,
                                               LinkedFolder linked = LinkedFolder::Check);
+/// Like openWorkspaceOrFolder(), but warns of the unusable files in a folder of exports and leaves
+/// them out. It does not with an option that keeps the results or lets scripts act, because a
+/// missing library could change those.
+Result<OpenedWorkspace> openWithoutBrokenExports(const CommandLine &line, EngineAccess &engine);
 /// Like openWorkspaceOrFolder(), but leaves out the items that cannot be loaded.
 Result<OpenedWorkspace> openWhatIsUsable(const CommandLine &line, EngineAccess &engine,
                                          LinkedFolder linked = LinkedFolder::Check);

@@ -31,18 +31,22 @@ Error inFile(const QString &name, const Error &error)
     return {error.code, u"%1: %2"_s.arg(name, error.message)};
 }
 
-Result<std::vector<File>> readImportedFolder(const QString &name)
+// Exports are independent files, so those that cannot be read are only added to `leftOut`. The
+// files of a layout form one configuration.
+Result<std::vector<File>> readImportedFolder(const QString &name, std::vector<Error> &leftOut)
 {
     const bool isProject = ProjectFolder::isProject(name);
     ASSIGN_OR_RETURN(const ProjectFolder project,
                      isProject ? ProjectFolder::read(name) : ProjectFolder::readExports(name));
-    if (!project.errors().empty()) {
+    if (!project.errors().empty() && project.exports().empty()) {
         QStringList reasons{u"nothing was imported"_s};
         for (const Error &error : project.errors())
             reasons << error.message;
         return inFile(name, {ErrorCode::Invalid, reasons.join(u"\n  "_s)});
     }
     if (!isProject) {
+        for (const Error &error : project.errors())
+            leftOut.push_back(inFile(name, error));
         std::vector<File> files;
         for (const ExportedFile &exported : project.exports()) {
             ASSIGN_OR_RETURN(const auto content, authoring::prepareImport({}, exported.xml));
@@ -247,9 +251,10 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
         return ExitCode::Usage;
     }
     std::vector<File> files;
+    std::vector<Error> leftOut;
     for (const QString &name : line.files) {
         if (QFileInfo(name).isDir()) {
-            ASSIGN_OR_RETURN(const std::vector<File> inFolder, readImportedFolder(name));
+            ASSIGN_OR_RETURN(const std::vector<File> inFolder, readImportedFolder(name, leftOut));
             files.insert(files.end(), inFolder.begin(), inFolder.end());
         } else {
             ASSIGN_OR_RETURN(files.emplace_back(), readImportedFile(name));
@@ -289,6 +294,8 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
             code = failed(
                 inFile(file.name, {ErrorCode::Invalid, u"only part of it was imported"_s}));
     }
+    for (const Error &error : leftOut)
+        code = failed({error.code, u"not imported: "_s + error.message});
     printPathCommand(line, services, imported);
     printSuccess(importSummary(outcomes, keys.size()));
     return code;

@@ -207,7 +207,7 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
         printError(request.error().message);
         return request.error().code == ErrorCode::Invalid ? ExitCode::Usage : ExitCode::Failed;
     }
-    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWithoutBrokenExports(line, engine));
     if (!namesPreviewedChannel(line) && workspace.currentChannel.isEmpty())
         return misused(noChannelToPreview());
     RETURN_IF_ERROR(completeRequest(line, workspace, *request));

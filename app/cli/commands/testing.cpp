@@ -170,7 +170,7 @@ Result<void> checkOnlyOption(const CommandLine &line, const EngineServices &serv
 Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEffects allowed,
                           std::vector<ChannelOutcomes> &all)
 {
-    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWithoutBrokenExports(line, engine));
     ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
     RETURN_IF_ERROR(checkOnlyOption(line, workspace.services, channels));
     const auto add = [&all](ChannelOutcomes outcomes) {
@@ -181,7 +181,9 @@ Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEff
         ? ProblemPlaces(workspace)
         : ProblemPlaces(workspace.services, nullptr);
     const std::vector<FoundProblem> problems = checkWorkspace(workspace, channels, places);
-    add(printProblems(u"Code templates and global scripts"_s, {}, problems));
+    add(printProblems(workspace.leftOut.isEmpty() ? u"Code templates and global scripts"_s
+                                                  : u"Files and shared code"_s,
+                      {}, problems));
     std::vector<TestUpdate> updates;
     for (const ChannelConfig &channel : channels) {
         ASSIGN_OR_RETURN(ChannelOutcomes outcomes,
