@@ -1284,6 +1284,10 @@
         <source>none</source>
         <translation>keins</translation>
     </message>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
 </context>
 <context>
     <name>PropertySpec</name>
@@ -6104,6 +6108,49 @@
     </message>
 </context>
 <context>
+    <name>millrace::authoring::VariableRename</name>
+    <message>
+        <source>Other scripts may use %1. Replace it with Search in workspace.</source>
+        <translation>Andere Skripte können %1 verwenden. Ersetzen Sie den Namen mit „Im Arbeitsbereich suchen“.</translation>
+    </message>
+    <message>
+        <source>%1 is a name that the engine provides.</source>
+        <translation>%1 ist ein Name, den die Engine bereitstellt.</translation>
+    </message>
+    <message>
+        <source>Another step or rule of this connector also uses %1.</source>
+        <translation>Ein anderer Schritt oder eine Regel dieses Konnektors verwendet %1 ebenfalls.</translation>
+    </message>
+    <message>
+        <source>Correct the syntax error first.</source>
+        <translation>Korrigieren Sie zuerst den Syntaxfehler.</translation>
+    </message>
+    <message>
+        <source>Place the cursor on a variable or function that this script declares.</source>
+        <translation>Setzen Sie den Cursor auf eine Variable oder Funktion, die dieses Skript deklariert.</translation>
+    </message>
+    <message>
+        <source>Names can&apos;t be followed in a script that uses &quot;%1&quot;.</source>
+        <translation>In einem Skript mit „%1“ lassen sich Namen nicht verfolgen.</translation>
+    </message>
+    <message>
+        <source>In an XML filter, %1 may also be the name of an element.</source>
+        <translation>In einem XML-Filter kann %1 auch der Name eines Elements sein.</translation>
+    </message>
+    <message>
+        <source>%1 is declared in a block and also used outside it.</source>
+        <translation>%1 ist in einem Block deklariert und wird auch außerhalb verwendet.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid name.</source>
+        <translation>„%1“ ist kein gültiger Name.</translation>
+    </message>
+    <message>
+        <source>This script already uses %1.</source>
+        <translation>Dieses Skript verwendet %1 bereits.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ActionQuestionDialog</name>
     <message>
         <source>Filter</source>
@@ -8712,6 +8759,14 @@
         <source>The destinations were not changed.</source>
         <translation>Die Ziele wurden nicht geändert.</translation>
     </message>
+    <message>
+        <source>Set data types…</source>
+        <translation>Datentypen festlegen…</translation>
+    </message>
+    <message>
+        <source>Pasted.</source>
+        <translation>Eingefügt.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelScriptsView</name>
@@ -8994,6 +9049,14 @@
         <source>Close &amp;brackets and quotes</source>
         <translation>Klammern und Anführungs&amp;zeichen schließen</translation>
     </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Umbenennen…</translation>
+    </message>
+    <message>
+        <source>Select next occurrence</source>
+        <translation>Nächstes Vorkommen auswählen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::CodeLibraries</name>
@@ -9103,6 +9166,10 @@
     <message>
         <source>Applies to the channels that the filter shows</source>
         <translation>Gilt für die Kanäle, die der Filter zeigt</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>Bibliothek</translation>
     </message>
 </context>
 <context>
@@ -9289,6 +9356,10 @@
     <message>
         <source>Drag-and-drop code</source>
         <translation>Drag-and-drop-Code</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keiner</translation>
     </message>
 </context>
 <context>
@@ -10319,6 +10390,10 @@
         <source>Later entries of the same type change with it, unless a step or a template decides their type.</source>
         <translation>Spätere Einträge desselben Typs ändern sich mit, sofern kein Schritt und keine Vorlage ihren Typ bestimmt.</translation>
     </message>
+    <message>
+        <source>Template serialization</source>
+        <translation>Serialisierung der Vorlage</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DeadMessagesTab</name>
@@ -10615,6 +10690,17 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::DestinationClipboard</name>
+    <message>
+        <source>The clipboard has no destination.</source>
+        <translation>Die Zwischenablage enthält kein Ziel.</translation>
+    </message>
+    <message>
+        <source>D%1 seems to use a response by its number, such as d1. Check that the number is still right.</source>
+        <translation>D%1 scheint eine Antwort über ihre Nummer zu verwenden, etwa d1. Prüfen Sie, ob die Nummer noch stimmt.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::DestinationTable</name>
     <message>
         <source>Destinations</source>
@@ -10710,6 +10796,18 @@
     <message>
         <source>after D%1</source>
         <translation>nach D%1</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Show these messages</source>
+        <translation>Diese Nachrichten anzeigen</translation>
     </message>
 </context>
 <context>
@@ -10960,6 +11058,38 @@
         <source>Disable destination</source>
         <translation>Ziel deaktivieren</translation>
     </message>
+    <message>
+        <source>Wait for previous, or run in parallel</source>
+        <translation>Auf vorheriges warten oder parallel ausführen</translation>
+    </message>
+    <message>
+        <source>Wait for previous destination, or run in parallel</source>
+        <translation>Auf vorheriges Ziel warten oder parallel ausführen</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>Ausschneiden</translation>
+    </message>
+    <message>
+        <source>Cut destination</source>
+        <translation>Ziel ausschneiden</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Copy destination</source>
+        <translation>Ziel kopieren</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>Einfügen</translation>
+    </message>
+    <message>
+        <source>Paste destination</source>
+        <translation>Ziel einfügen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DiffView</name>
@@ -11195,6 +11325,104 @@
     <message>
         <source>No messages have been repaired or resent yet.</source>
         <translation>Bisher wurden keine Nachrichten repariert oder erneut gesendet.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EditCommands</name>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation>A&amp;usschneiden</translation>
+    </message>
+    <message>
+        <source>Move the selection to the clipboard</source>
+        <translation>Die Auswahl in die Zwischenablage verschieben</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the selection to the clipboard</source>
+        <translation>Die Auswahl in die Zwischenablage kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>&amp;Einfügen</translation>
+    </message>
+    <message>
+        <source>Insert what is on the clipboard</source>
+        <translation>Den Inhalt der Zwischenablage einfügen</translation>
+    </message>
+    <message>
+        <source>Select &amp;all</source>
+        <translation>&amp;Alles auswählen</translation>
+    </message>
+    <message>
+        <source>Select the whole text or list</source>
+        <translation>Den ganzen Text oder die ganze Liste auswählen</translation>
+    </message>
+    <message>
+        <source>F&amp;ind…</source>
+        <translation>Su&amp;chen…</translation>
+    </message>
+    <message>
+        <source>Find text in the script or page</source>
+        <translation>Text im Skript oder auf der Seite suchen</translation>
+    </message>
+    <message>
+        <source>R&amp;eplace…</source>
+        <translation>Erse&amp;tzen…</translation>
+    </message>
+    <message>
+        <source>Find and replace text in the script</source>
+        <translation>Text im Skript suchen und ersetzen</translation>
+    </message>
+    <message>
+        <source>Re&amp;name variable…</source>
+        <translation>Variable um&amp;benennen…</translation>
+    </message>
+    <message>
+        <source>Rename the variable or function at the cursor</source>
+        <translation>Die Variable oder Funktion am Cursor umbenennen</translation>
+    </message>
+    <message>
+        <source>Select next &amp;occurrence</source>
+        <translation>&amp;Nächstes Vorkommen auswählen</translation>
+    </message>
+    <message>
+        <source>Edit several places of the script at once</source>
+        <translation>Mehrere Stellen des Skripts zugleich bearbeiten</translation>
+    </message>
+    <message>
+        <source>Co&amp;mment or uncomment</source>
+        <translation>Ko&amp;mmentar umschalten</translation>
+    </message>
+    <message>
+        <source>Turn the selected lines off or on</source>
+        <translation>Die ausgewählten Zeilen aus- oder einschalten</translation>
+    </message>
+    <message>
+        <source>Duplicate &amp;line</source>
+        <translation>&amp;Zeile duplizieren</translation>
+    </message>
+    <message>
+        <source>Repeat the line or the selected text</source>
+        <translation>Die Zeile oder den ausgewählten Text wiederholen</translation>
+    </message>
+    <message>
+        <source>Reindent</source>
+        <translation>Neu einrücken</translation>
+    </message>
+    <message>
+        <source>Format the indentation of the script</source>
+        <translation>Die Einrückung des Skripts formatieren</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EditableChoiceField</name>
+    <message>
+        <source>Choose or type</source>
+        <translation>Auswählen oder eingeben</translation>
     </message>
 </context>
 <context>
@@ -16501,10 +16729,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Es gibt kein Beispiel. Wählen Sie eines, oder geben Sie der Quelle eine Eingangsvorlage.</translation>
     </message>
     <message>
-        <source>There is no result, because of the error below.</source>
-        <translation>Wegen des Fehlers unten gibt es kein Ergebnis.</translation>
-    </message>
-    <message>
         <source>Script log %1</source>
         <translation>Skriptprotokoll %1</translation>
     </message>
@@ -17345,6 +17569,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::RenameBar</name>
+    <message>
+        <source>New name</source>
+        <translation>Neuer Name</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RepairChoices</name>
     <message>
         <source>The receiver never got them.</source>
@@ -17594,6 +17825,40 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The folder %1 does not exist. Create it and put JAR files into it.</source>
         <translation>Der Ordner %1 existiert nicht. Ordner anlegen und JAR-Dateien darin ablegen.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RouteNode</name>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 wartend</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RoutePicture</name>
+    <message>
+        <source>Scripts</source>
+        <translation>Skripte</translation>
+    </message>
+    <message>
+        <source>Route of the messages</source>
+        <translation>Weg der Nachrichten</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <translation>deaktiviert</translation>
+    </message>
+    <message>
+        <source>through its %1</source>
+        <translation>über dessen %1</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>von %1</translation>
     </message>
 </context>
 <context>
@@ -20990,6 +21255,42 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Outside an Iterator, the step fails unless an earlier one creates it.</source>
         <translation>Außerhalb eines Iterators schlägt der Schritt fehl, wenn kein früherer das Element anlegt.</translation>
     </message>
+    <message>
+        <source>The selected steps or rules</source>
+        <translation>Die ausgewählten Schritte oder Regeln</translation>
+    </message>
+    <message>
+        <source>Add a step or rule of any type</source>
+        <translation>Einen Schritt oder eine Regel beliebigen Typs hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add a script after the current step or rule</source>
+        <translation>Ein Skript nach dem aktuellen Schritt oder der aktuellen Regel hinzufügen</translation>
+    </message>
+    <message>
+        <source>Steps or rules from the clipboard</source>
+        <translation>Schritte oder Regeln aus der Zwischenablage</translation>
+    </message>
+    <message>
+        <source>Add rule…</source>
+        <translation>Regel hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add step…</source>
+        <translation>Schritt hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add JavaScript rule</source>
+        <translation>JavaScript-Regel hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add JavaScript step</source>
+        <translation>JavaScript-Schritt hinzufügen</translation>
+    </message>
+    <message>
+        <source>Change what this step stores?</source>
+        <translation>Ändern, was dieser Schritt speichert?</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepPane</name>
@@ -21777,6 +22078,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The row was changed elsewhere.</source>
         <translation>Die Zeile wurde an anderer Stelle geändert.</translation>
+    </message>
+    <message>
+        <source>This row has a source. Replace it, or join the two?</source>
+        <translation>Diese Zeile hat eine Quelle. Ersetzen oder beide verbinden?</translation>
+    </message>
+    <message>
+        <source>Map the field like this?</source>
+        <translation>Das Feld so zuordnen?</translation>
+    </message>
+    <message>
+        <source>The target is already mapped. Overwrite it?</source>
+        <translation>Das Ziel ist bereits zugeordnet. Überschreiben?</translation>
+    </message>
+    <message>
+        <source>There can be several. Which do you mean?</source>
+        <translation>Es kann mehrere geben. Was ist gemeint?</translation>
     </message>
 </context>
 <context>
@@ -23023,6 +23340,34 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>&amp;Scale</source>
         <translation>S&amp;kalierung</translation>
+    </message>
+    <message>
+        <source>Organize</source>
+        <translation>Organisieren</translation>
+    </message>
+    <message>
+        <source>Stored data</source>
+        <translation>Gespeicherte Daten</translation>
+    </message>
+    <message>
+        <source>&amp;Debug</source>
+        <translation>Debu&amp;ggen</translation>
+    </message>
+    <message>
+        <source>Diagnostics</source>
+        <translation>Diagnose</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Go to</source>
+        <translation>Gehe zu</translation>
+    </message>
+    <message>
+        <source>Import and export</source>
+        <translation>Import und Export</translation>
     </message>
 </context>
 <context>
