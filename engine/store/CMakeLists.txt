@@ -59,6 +59,7 @@ millrace_add_module(millrace_store
         sql_message_store.cpp
         statistics.cpp
         stored_rows.cpp
+        totals.cpp
         trouble_queries.cpp
         upgrade.cpp
         volume_history.cpp

@@ -7,6 +7,7 @@
 #include "engine/store/search/search_index.h"
 #include "engine/store/spool/spooled_attachments.h"
 #include "engine/store/statistics.h"
+#include "engine/store/totals.h"
 
 #include <QVariant>
 
@@ -580,6 +581,7 @@ Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
     return {};
 }
 
+// Each position is a new row, of which the highest counts. totals.h says why it is no update.
 Result<void> BatchApplier::run(const WriteBatch::StoreBatchPosition &operation)
 {
     ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::StoreBatchPosition));
@@ -588,7 +590,13 @@ Result<void> BatchApplier::run(const WriteBatch::StoreBatchPosition &operation)
     bindOptional(*sql, 3, operation.position.firstId);
     sql->bind(4, qint64(operation.position.sequenceId));
     sql->bind(5, operation.position.bytes);
-    return sql->post();
+    RETURN_IF_ERROR(sql->post());
+
+    ASSIGN_OR_RETURN(SqlStatement *const remove, statement(Sql::RemovePreviousPosition));
+    remove->bindCopy(1, operation.channelId);
+    remove->bindCopy(2, operation.position.inputId);
+    remove->bind(3, qint64(operation.position.sequenceId) - 1);
+    return remove->post();
 }
 
 Result<void> BatchApplier::run(const WriteBatch::RemoveBatchPosition &operation)
@@ -601,18 +609,17 @@ Result<void> BatchApplier::run(const WriteBatch::RemoveBatchPosition &operation)
 
 Result<void> BatchApplier::updateTotals(const ChannelStatistics &difference, MessageId nextId)
 {
-    Result<void> state;
-    if (isStored(difference.channel))
-        state = addStatistics(std::nullopt, difference.channel);
+    if (isStored(difference.channel) || nextId != 0)
+        RETURN_IF_ERROR(addTotals(std::nullopt, difference.channel, nextId));
     for (const auto &[connector, change] : difference.connectors) {
-        if (state && isStored(change))
-            state = addStatistics(connector, change);
+        if (isStored(change))
+            RETURN_IF_ERROR(addTotals(connector, change, 0));
     }
-    return state && nextId != 0 ? storeNextId(nextId) : state;
+    return {};
 }
 
-Result<void> BatchApplier::addStatistics(std::optional<MetaDataId> connector,
-                                         const ConnectorStatistics &difference)
+Result<void> BatchApplier::addTotals(std::optional<MetaDataId> connector,
+                                     const ConnectorStatistics &difference, MessageId nextId)
 {
     ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::AddStatistics));
     if (connector)
@@ -626,6 +633,11 @@ Result<void> BatchApplier::addStatistics(std::optional<MetaDataId> connector,
         sql->bind(parameter++, difference.current.*counter);
         sql->bind(parameter++, difference.lifetime.*counter);
     }
+
+    if (!m_connection.isSqlite())
+        sql->bind(parameter, nextId);
+    else if (nextId != 0)
+        RETURN_IF_ERROR(storeNextId(nextId));
     return sql->post();
 }
 
@@ -652,12 +664,10 @@ QByteArray BatchApplier::text(Sql which) const
 {
     if (which == Sql::StoreMetaData)
         return metaDataText();
-    return templateText(which)
-        .replace('@', QByteArray::number(m_local))
-        .replace("GREATEST", m_connection.dialect().greatest);
+    return templateText(which).replace('@', QByteArray::number(m_local));
 }
 
-// text() replaces @ with the channel's number and GREATEST with the dialect's function.
+// text() replaces @ with the channel's number.
 QByteArray BatchApplier::templateText(Sql which) const
 {
     // ?1 is the message ID; ?2 is true for unconditional removal.
@@ -713,25 +723,15 @@ QByteArray BatchApplier::templateText(Sql which) const
     case Sql::StoreBatchPosition:
         return "INSERT INTO batch_position (channel_id, input_id, first_id, sequence_id, "
                "total_size)"
-               " VALUES (?1, ?2, ?3, ?4, ?5) ON CONFLICT (channel_id, input_id) DO UPDATE"
-               " SET sequence_id = excluded.sequence_id, total_size = excluded.total_size";
+               " VALUES (?1, ?2, ?3, ?4, ?5) ON CONFLICT (channel_id, input_id, sequence_id)"
+               " DO UPDATE SET total_size = excluded.total_size";
+    case Sql::RemovePreviousPosition:
+        return "DELETE FROM batch_position WHERE channel_id = ?1 AND input_id = ?2"
+               " AND sequence_id = ?3";
     case Sql::RemoveBatchPosition:
         return "DELETE FROM batch_position WHERE channel_id = ?1 AND input_id = ?2";
-    case Sql::AddStatistics:
-        return "INSERT INTO d_ms@ AS s (metadata_id, server_id, received, received_lifetime, "
-               "filtered, filtered_lifetime,"
-               " sent, sent_lifetime, error, error_lifetime) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, "
-               "?8, ?9, ?10)"
-               " ON CONFLICT (coalesce(metadata_id, -1), server_id) DO UPDATE SET"
-               " received = GREATEST(0, s.received + excluded.received),"
-               " received_lifetime = GREATEST(0, s.received_lifetime + excluded.received_lifetime),"
-               " filtered = GREATEST(0, s.filtered + excluded.filtered),"
-               " filtered_lifetime = GREATEST(0, s.filtered_lifetime + excluded.filtered_lifetime),"
-               " sent = GREATEST(0, s.sent + excluded.sent), sent_lifetime = GREATEST(0, "
-               "s.sent_lifetime + excluded.sent_lifetime),"
-               " error = GREATEST(0, s.error + excluded.error), error_lifetime = GREATEST(0, "
-               "s.error_lifetime + excluded.error_lifetime)";
-    case Sql::StoreNextId: return "UPDATE d_msq@ SET id = GREATEST(id, ?1)";
+    case Sql::AddStatistics: return Totals::changeSql(m_connection, m_local);
+    case Sql::StoreNextId: return "UPDATE d_msq@ SET id = ?1 WHERE id < ?1";
     case Sql::MarkPending: return SearchIndex::markingSql(m_local);
     case Sql::StoreMetaData:
     case Sql::Count: break;

@@ -81,6 +81,7 @@ private:
         RemoveAttachment,
         StoreAttachment,
         StoreBatchPosition,
+        RemovePreviousPosition,
         RemoveBatchPosition,
         AddStatistics,
         StoreNextId,
@@ -107,8 +108,8 @@ private:
     Result<void> run(const WriteBatch::StoreBatchPosition &operation);
     Result<void> run(const WriteBatch::RemoveBatchPosition &operation);
 
-    Result<void> addStatistics(std::optional<MetaDataId> connector,
-                               const ConnectorStatistics &difference);
+    Result<void> addTotals(std::optional<MetaDataId> connector,
+                           const ConnectorStatistics &difference, MessageId nextId);
     Result<void> storeContents(std::span<const WriteBatch::StoreContent *const> rows);
     Result<void> expandDeltas(MessageId messageId);
     Result<void> storeNextId(MessageId next);

@@ -75,7 +75,6 @@ private:
         ChannelStatistics before, after, change;
         MessageId nextId = 0; // 0 if no message was inserted.
     };
-    // Sorted, so that all writers lock the channels' rows in the same order.
     using ChannelUpdates = std::map<LocalChannelId, ChannelUpdate>;
 
     struct NewMessage

@@ -115,7 +115,7 @@ CREATE TABLE channel (id VARCHAR(36) NOT NULL PRIMARY KEY, name TEXT NOT NULL, r
 CREATE TABLE configuration (category VARCHAR(255) NOT NULL, name VARCHAR(255) NOT NULL, value TEXT,
     PRIMARY KEY (category, name));
 CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(64) NOT NULL, first_id BIGINT NOT NULL,
-    sequence_id INT NOT NULL, total_size BIGINT NOT NULL, PRIMARY KEY (channel_id, input_id)) CLUSTERED;
+    sequence_id INT NOT NULL, total_size BIGINT NOT NULL, PRIMARY KEY (channel_id, input_id, sequence_id)) CLUSTERED;
 )sql";
 
 // Early workspaces of version 1 lack this table.
@@ -268,6 +268,30 @@ ALTER TABLE d_ms@ REPLICA IDENTITY FULL;
 ALTER TABLE d_msq@ REPLICA IDENTITY FULL;
 )sql";
 
+// Added in version 14, on PostgreSQL; see totals.h.
+constexpr const char *appendedTotals = R"sql(
+CREATE TABLE IF NOT EXISTS totals_change (transaction_id BIGINT NOT NULL DEFAULT txid_current(), local_channel_id BIGINT NOT NULL,
+    metadata_id INT, server_id VARCHAR(36) NOT NULL, received INT NOT NULL, received_lifetime INT NOT NULL,
+    filtered INT NOT NULL, filtered_lifetime INT NOT NULL, sent INT NOT NULL, sent_lifetime INT NOT NULL,
+    error INT NOT NULL, error_lifetime INT NOT NULL, next_id BIGINT NOT NULL);
+ALTER TABLE totals_change REPLICA IDENTITY FULL;
+CREATE INDEX IF NOT EXISTS totals_change_transaction ON totals_change (transaction_id);
+CREATE INDEX IF NOT EXISTS totals_change_channel ON totals_change (local_channel_id);
+CREATE INDEX IF NOT EXISTS journal_position_order ON journal_position (position);
+)sql";
+
+// Version 14 has added sequence_id to the key.
+constexpr const char *postgresChanges14 = R"sql(
+ALTER TABLE batch_position DROP CONSTRAINT batch_position_pkey, ADD PRIMARY KEY (channel_id, input_id, sequence_id);
+)sql";
+constexpr const char *sqliteChanges14 = R"sql(
+ALTER TABLE batch_position RENAME TO former_position;
+CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(64) NOT NULL, first_id BIGINT NOT NULL,
+    sequence_id INT NOT NULL, total_size BIGINT NOT NULL, PRIMARY KEY (channel_id, input_id, sequence_id)) WITHOUT ROWID;
+INSERT INTO batch_position SELECT * FROM former_position;
+DROP TABLE former_position;
+)sql";
+
 const char *onlyOnPostgres(const char *sql, const SqlConnection &connection)
 {
     return connection.isSqlite() ? "" : sql;
@@ -411,7 +435,8 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
         withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
         + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
         + withTypes(version6Tables, dialect) + withTypes(pathTables, dialect)
-        + withTypes(volumeTables, dialect) + onlyOnPostgres(workspaceIdentities, connection)));
+        + withTypes(volumeTables, dialect) + onlyOnPostgres(workspaceIdentities, connection)
+        + onlyOnPostgres(appendedTotals, connection)));
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
                                            {currentVersion, keyId});
     return inserted ? Result<void>() : inserted.error();
@@ -520,6 +545,13 @@ Result<void> alterToVersion12(SqlConnection &connection)
                    .append(onlyOnPostgres(channelIdentities, connection))
                    .replace('@', QByteArray::number(local));
     return connection.execute(sql + "UPDATE schema_version SET version = 12;");
+}
+
+Result<void> alterToVersion14(SqlConnection &connection)
+{
+    QByteArray sql = connection.isSqlite() ? sqliteChanges14 : postgresChanges14;
+    sql += onlyOnPostgres(appendedTotals, connection);
+    return connection.execute(sql + "UPDATE schema_version SET version = 14;");
 }
 
 Result<void> createFailedTransferTable(SqlConnection &connection)

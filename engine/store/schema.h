@@ -34,7 +34,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 13;
+inline constexpr int currentVersion = 14;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -63,6 +63,8 @@ Result<void> alterToVersion10(SqlConnection &connection);
 Result<void> alterToVersion11(SqlConnection &connection);
 /// Adds the columns of version 12 to the tables of version 11.
 Result<void> alterToVersion12(SqlConnection &connection);
+/// Changes the tables of version 13 into those of version 14.
+Result<void> alterToVersion14(SqlConnection &connection);
 /// Creates the table that versions 7 to 9 had in place of path_entry, so that it can be copied.
 Result<void> createFailedTransferTable(SqlConnection &connection);
 /// Fills path_entry and channel_route from that table, which it drops, and from the messages.

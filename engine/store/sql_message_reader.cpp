@@ -170,7 +170,8 @@ Result<std::optional<BatchPosition>> SqlMessageReader::batchPosition(const Chann
     ASSIGN_OR_RETURN(
         QSqlQuery row,
         channel.connection.query(u"SELECT first_id, sequence_id, total_size FROM batch_position"
-                                 " WHERE channel_id = ? AND input_id = ?"_s,
+                                 " WHERE channel_id = ? AND input_id = ?"
+                                 " ORDER BY sequence_id DESC LIMIT 1"_s,
                                  {channelId, inputId}));
     if (!row.next())
         return std::optional<BatchPosition>();

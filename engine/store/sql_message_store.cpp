@@ -25,6 +25,7 @@
 #include "engine/store/spool/spooled_attachments.h"
 #include "engine/store/sql_message_reader.h"
 #include "engine/store/statistics.h"
+#include "engine/store/totals.h"
 #include "engine/store/upgrade.h"
 
 #include <QDateTime>
@@ -114,50 +115,6 @@ void reportLogProblem(SqlMessageStore &store, const QString &name, EventLevel le
     event.level = level;
     event.attributes.insert(u"reason"_s, text);
     (void)store.eventStore().appendEvents({event}); // A read-only store can only log it.
-}
-
-Result<ChannelStatistics> loadStatistics(SqlConnection &connection, LocalChannelId local)
-{
-    ChannelStatistics statistics;
-    ASSIGN_OR_RETURN(
-        QSqlQuery rows,
-        connection.query(
-            u"SELECT metadata_id, received, received_lifetime, filtered, filtered_lifetime,"
-            " sent, sent_lifetime, error, error_lifetime FROM d_ms%1"_s.arg(local)));
-    while (rows.next()) {
-        ConnectorStatistics &row = rows.isNull(0) ? statistics.channel
-                                                  : statistics.connectors[rows.value(0).toInt()];
-        int column = 1;
-        for (qint64 Counters::*counter :
-             {&Counters::received, &Counters::filtered, &Counters::sent, &Counters::error}) {
-            row.current.*counter = rows.value(column++).toLongLong();
-            row.lifetime.*counter = rows.value(column++).toLongLong();
-        }
-    }
-    // The redundant IN term lets SQLite use the partial index.
-    ASSIGN_OR_RETURN(
-        QSqlQuery queued,
-        connection.query(u"SELECT id, count(*) FROM d_mm%1 WHERE status = 'Q' AND status IN ('P', "
-                         "'Q') AND id <> 0 GROUP BY id"_s.arg(local)));
-    while (queued.next()) {
-        const qint64 count = queued.value(1).toLongLong();
-        for (ConnectorStatistics *row :
-             {&statistics.connectors[queued.value(0).toInt()], &statistics.channel}) {
-            row->current.queued += count;
-            row->lifetime.queued += count;
-        }
-    }
-    return statistics;
-}
-
-Result<MessageId> loadNextId(SqlConnection &connection, LocalChannelId local)
-{
-    ASSIGN_OR_RETURN(
-        QSqlQuery query,
-        connection.query(
-            u"SELECT (SELECT max(id) FROM d_msq%1), (SELECT max(id) FROM d_m%1)"_s.arg(local)));
-    query.next();
-    return std::max<MessageId>({1, query.value(0).toLongLong(), query.value(1).toLongLong() + 1});
 }
 
 Error noSuchChannel(const ChannelId &channelId)
@@ -370,6 +327,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         if (SqlConnection::isAddress(options.database)) {
             ASSIGN_OR_RETURN(auto opened, JournalConnection::open(options.database, pool.attach));
             server = std::move(opened);
+            store->m_totalsMerger = std::make_unique<TotalsMerger>(options.database);
         }
         store->m_journal = std::make_unique<Journal>(options.database, position, *store->m_writers,
                                                      options.journalAfterMessages,
@@ -483,8 +441,8 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
 
         std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
         if (!channel) { // a channel that is open already keeps its counters and its next id
-            const Result<ChannelStatistics> statistics = loadStatistics(connection, local);
-            const Result<MessageId> nextId = loadNextId(connection, local);
+            const Result<ChannelStatistics> statistics = Totals::statistics(connection, local);
+            const Result<MessageId> nextId = Totals::nextId(connection, local);
             if (!statistics || !nextId)
                 return statistics ? nextId.error() : statistics.error();
             channel = std::make_shared<OpenChannel>();
@@ -543,7 +501,8 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
             return noSuchChannel(channelId);
         RETURN_IF_ERROR(
             MessagePaths::prepareRemovalOfAll({connection, m_codec, channelId, *old, {}}));
-        ASSIGN_OR_RETURN(const MessageId nextId, loadNextId(connection, *old));
+        RETURN_IF_ERROR(Totals::merge(connection, *old));
+        ASSIGN_OR_RETURN(const MessageId nextId, Totals::nextId(connection, *old));
         ASSIGN_OR_RETURN(const LocalChannelId local,
                          Schema::recreateChannelTables(connection, channelId, nextId));
         ASSIGN_OR_RETURN(const auto tables,
@@ -817,7 +776,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
             ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channelId));
             if (!local.has_value())
                 return {};
-            Result<ChannelStatistics> loaded = loadStatistics(connection, *local);
+            Result<ChannelStatistics> loaded = Totals::statistics(connection, *local);
             if (!loaded)
                 return loaded.error();
             statistics = std::move(loaded).value();
@@ -845,8 +804,12 @@ Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clea
                              Schema::localChannelId(connection, clearing.channelId));
             if (!local.has_value())
                 return noSuchChannel(clearing.channelId);
-            if (const QByteArray sql = clearingSql(*local, clearing); !sql.isEmpty())
-                RETURN_IF_ERROR(connection.execute(sql));
+            if (const QByteArray sql = clearingSql(*local, clearing); !sql.isEmpty()) {
+                RETURN_IF_ERROR(inTransaction(connection, [&]() -> Result<void> {
+                    RETURN_IF_ERROR(Totals::merge(connection, *local));
+                    return connection.execute(sql);
+                }));
+            }
             if (const std::shared_ptr<OpenChannel> channel = openedChannel(clearing.channelId)) {
                 const std::lock_guard lock(channel->mutex);
                 clearCounters(channel->unwritten, clearing);

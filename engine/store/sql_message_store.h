@@ -19,6 +19,7 @@ namespace millrace {
 class ReaderPool;
 class Journal;
 class SearchIndexer;
+class TotalsMerger;
 class SpooledAttachments;
 struct OpenChannel;
 
@@ -129,6 +130,7 @@ private:
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;
     std::map<ChannelId, QDeadlineTimer> m_unreadableStatistics; // When to try again.
     const std::unique_ptr<ReaderPool> m_readers; // Null for SQLite.
+    std::unique_ptr<TotalsMerger> m_totalsMerger; // Null if read-only or on SQLite.
     const std::unique_ptr<WriterPool> m_writers;
     std::unique_ptr<SearchIndexer> m_indexer;
     std::unique_ptr<Journal> m_journal; // Null if read-only.

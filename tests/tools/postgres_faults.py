@@ -159,7 +159,7 @@ def wait_for_progress(sender):
 
 
 def wait_for_journal(box):
-    query = "SELECT position FROM journal_position"
+    query = "SELECT max(position) FROM journal_position"
     before = box.number(query)
     until(lambda: box.number(query) > before, "a commit through the journal", 30)
 
@@ -293,7 +293,7 @@ ADMIN_FAULTS = {
     "vacuum_full": (vacuum_full, "bc", 5),
     "reindex": (lambda box: in_transaction(box, "REINDEX TABLE d_mm@"), "bc", 5),
     "table_lock": (lambda box: in_transaction(box, "LOCK TABLE d_m@"), "bc", 5),
-    "row_lock": (lambda box: in_transaction(box, "SELECT 1 FROM d_ms@ FOR UPDATE"), "bc", 5),
+    "row_lock": (lambda box: in_transaction(box, "SELECT 1 FROM d_ms@ FOR UPDATE"), "abc", 5),
     "terminated": (terminated, "abc", 5),
     "connection_limit": (connection_limit, "ab", 5),
     "dead_host": (dead_host, "abc", 40),

@@ -10,6 +10,7 @@
 #include "engine/store/spool/spool.h"
 #include "engine/store/spool/spool_copy.h"
 #include "engine/store/sql_configuration_store.h"
+#include "engine/store/totals.h"
 #include "engine/store/workspace_database.h"
 
 #include <QCryptographicHash>
@@ -92,6 +93,8 @@ private:
         }
         if (state && version < 10)
             state = Schema::convertEarlierPaths(m_target);
+        if (state && version >= 14)
+            state = Totals::mergeIntoCopy(m_source, m_target);
         if (state)
             state = m_target.execute(
                 "UPDATE schema_version SET version = "

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/db/engine_presence.h"
 #include "engine/store/batch_handler.h"
 #include "engine/store/journal/log_damage.h"
 
@@ -11,6 +12,19 @@
 namespace millrace {
 
 namespace {
+
+// A transaction on PostgreSQL holds this from storing a position until it ends.
+const QByteArray journalPositionLock = "pg_advisory_xact_lock("
+    + QByteArray::number(EnginePresence::engineLockKey + 2) + ')';
+
+// On PostgreSQL each position is a new row, of which the highest counts; see totals.h.
+QByteArray storePositionSql(const SqlConnection &connection, const QByteArray &position)
+{
+    if (connection.isSqlite())
+        return "UPDATE journal_position SET position = " + position;
+    return "INSERT INTO journal_position SELECT CAST(" + position + " AS BIGINT) FROM "
+        + journalPositionLock;
+}
 
 Result<void> keepForLater(SqlConnection &connection, const JournaledBatch &item)
 {
@@ -52,7 +66,7 @@ public:
             return {};
         if (!m_storePosition) {
             ASSIGN_OR_RETURN(auto prepared,
-                             m_connection.prepare("UPDATE journal_position SET position = ?1"));
+                             m_connection.prepare(storePositionSql(m_connection, "?1")));
             m_storePosition = std::move(prepared);
         }
         m_storePosition->bind(1, *position);
@@ -166,7 +180,7 @@ private:
     const OnRejection m_onRejection;
     std::map<const ChannelTables *, BatchApplier> m_appliers;
     std::unique_ptr<SqlStatement> m_storePosition;
-    // Those of this transaction. Sorted, so that all writers lock their totals in the same order.
+    // Those of this transaction.
     std::map<LocalChannelId, Channel> m_channels;
 };
 
@@ -266,10 +280,11 @@ Result<std::vector<JournaledBatch>> batchesOf(SqlConnection &connection,
 
 Result<qint64> storedJournalPosition(SqlConnection &connection)
 {
+    if (!connection.isSqlite())
+        RETURN_IF_ERROR(connection.execute("SELECT " + journalPositionLock));
     ASSIGN_OR_RETURN(QSqlQuery row,
-                     connection.query(u"SELECT position FROM journal_position"_s
-                                      + QLatin1String(connection.dialect().lockForUpdate)));
-    if (!row.next() || row.value(0).toLongLong() < 0)
+                     connection.query(u"SELECT max(position) FROM journal_position"_s));
+    if (!row.next() || row.isNull(0) || row.value(0).toLongLong() < 0)
         return Error{ErrorCode::Corrupt,
                      u"%1 lacks the position of its journal"_s.arg(connection.name())};
     return row.value(0).toLongLong();
@@ -288,7 +303,7 @@ Result<void> postponeJournaled(SqlConnection &connection, std::span<const Journa
     RETURN_IF_ERROR(transaction.begin());
     for (const JournaledBatch &item : batches)
         RETURN_IF_ERROR(keepForLater(connection, item));
-    RETURN_IF_ERROR(connection.query(u"UPDATE journal_position SET position = ?"_s, {position}));
+    RETURN_IF_ERROR(connection.execute(storePositionSql(connection, QByteArray::number(position))));
     return transaction.commit();
 }
 

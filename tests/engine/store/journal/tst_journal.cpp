@@ -1073,7 +1073,9 @@ private Q_SLOTS:
         setReplica({});
         QVERIFY_OK(synced.get());
         QCOMPARE(run(u"SELECT count(*) FROM journal_rejected"_s), 0);
-        QCOMPARE(run(u"SELECT received FROM d_ms1 WHERE metadata_id IS NULL"_s), count);
+        QCOMPARE(run(u"SELECT sum(received) FROM (SELECT metadata_id, received FROM d_ms1"
+                     " UNION ALL SELECT metadata_id, received FROM totals_change) parts"
+                     " WHERE metadata_id IS NULL"_s), count);
         QVERIFY_OK(workspace.commit(batchesOf(++count)));
         QCOMPARE(workspace.totals().received, count);
         workspace.open();
