@@ -277,6 +277,9 @@ Result<void> PostgresConnection::configure(DatabaseAccess access)
                      "SET statement_timeout = 0; SET tcp_user_timeout = 25000;"
                      "SELECT set_config('synchronous_commit', 'on', false) WHERE "
                      "current_setting('synchronous_commit') = 'off';";
+    // A prepared statement keeps the plan that it got while its table was nearly empty. The penalty
+    // for a scan that cannot be avoided would in turn make the server compile the query.
+    sql += "SET enable_seqscan = off; SET jit = off;";
     if (access == DatabaseAccess::ReadOnly)
         sql += "SET default_transaction_read_only = on;";
     m_lockTimeout = LockTimeout::standard;
