@@ -36,9 +36,10 @@ public:
     bool operator()(const UpdateStatus &operation)
     {
         InsertConnectorMessage *row = rowOf(operation);
-        if (row)
-            row->status = operation.now;
-        return operation.send ? (*this)(*operation.send) : bool(row);
+        if (!row)
+            return extendEarlierUpdate(operation);
+        row->status = operation.now;
+        return !operation.send || (*this)(*operation.send);
     }
     bool operator()(const UpdateSend &operation)
     {
@@ -82,6 +83,22 @@ public:
     bool operator()(const auto &) { return false; }
 
 private:
+    // For example, QUEUED to PENDING and PENDING to SENT become QUEUED to SENT.
+    bool extendEarlierUpdate(const UpdateStatus &operation)
+    {
+        const auto isSameRow = [&operation](const auto &each) {
+            return each.metaDataId == operation.metaDataId && each.messageId == operation.messageId;
+        };
+        UpdateStatus *earlier = last<UpdateStatus>(isSameRow);
+        if (!earlier || earlier->now != MessageStatus::Pending || operation.previous != earlier->now
+            || (operation.send && last<UpdateSend>(isSameRow)))
+            return false;
+
+        earlier->now = operation.now;
+        if (operation.send)
+            earlier->send = operation.send;
+        return true;
+    }
     // Returns nothing if only the database can tell.
     std::optional<bool> takesEffect(const auto &removal)
     {
