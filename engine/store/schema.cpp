@@ -613,7 +613,8 @@ Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection,
         connection, u"SELECT local_channel_id FROM d_channels WHERE channel_id = ?"_s, {channelId});
 }
 
-Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId)
+Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId,
+                                           const std::vector<MetaDataColumn> &columns)
 {
     ASSIGN_OR_RETURN(auto existing, localChannelId(connection, channelId));
     LocalChannelId local = existing.value_or(0);
@@ -648,6 +649,15 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
             sql += disableCompression.arg(table, u"content"_s).toUtf8();
     }
     sql.replace('@', QByteArray::number(local));
+
+    if (checkColumnNames(columns, connection.dialect())) {
+        const QByteArray lastFixed = "millrace_encrypted " + connection.dialect().bytesType;
+        QByteArray definitions = lastFixed;
+        for (const MetaDataColumn &column : columns)
+            definitions += ", " + quoted(column.name.toUpper()) + ' '
+                + sqlName(column.type, connection.dialect());
+        sql.replace(lastFixed, definitions);
+    }
     RETURN_IF_ERROR(connection.execute(sql));
     return local;
 }

@@ -84,8 +84,10 @@ Result<std::map<ChannelId, LocalChannelId>> localChannelIds(SqlConnection &conne
 /// Returns the channel's local number, or std::nullopt if it has no tables.
 Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection,
                                                      const ChannelId &channelId);
-/// Creates the channel's number and tables if they are missing. Returns the number.
-Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId);
+/// Creates the channel's number and tables if they are missing. Returns the number. New tables
+/// get `columns` if those are valid, which is much faster on SQLite than adding them later.
+Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId,
+                                           const std::vector<MetaDataColumn> &columns = {});
 /// Detaches the channel from its tables and leaves them to freeRemovedSlice(). Dropping large
 /// tables at once would block all other channels.
 Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &channelId);

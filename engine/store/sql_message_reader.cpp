@@ -127,6 +127,8 @@ Result<std::vector<ConnectorMessage>> SqlMessageReader::connectorMessages(
 Result<QueueExtent> SqlMessageReader::queueExtent(const ChannelId &channelId, MetaDataId metaDataId,
                                                   MessageStatus status)
 {
+    if (m_isUnused(channelId))
+        return QueueExtent();
     ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return QueueQueries::queueExtent(channel, metaDataId, status);
 }
@@ -189,6 +191,8 @@ Result<qint64> SqlMessageReader::count(const ChannelId &channelId)
 
 Result<MessageId> SqlMessageReader::highestId(const ChannelId &channelId)
 {
+    if (m_isUnused(channelId))
+        return MessageId(0);
     ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
     return channel.number(u"SELECT max(id) FROM d_m%1"_s.arg(channel.local));
 }
@@ -201,8 +205,8 @@ Result<SqlMessageReader::Rows> SqlMessageReader::rowsOf(const ChannelId &channel
     // The connection may have broken since its last use.
     for (bool isRetry = false;; isRetry = true) {
         std::optional<ReaderPool::Loan> loan;
-        if (m_pool && recent == Recent::Required) {
-            ASSIGN_OR_RETURN(loan, m_pool->lend(channelId));
+        if (recent == Recent::Required) {
+            ASSIGN_OR_RETURN(loan, m_pool.lend(channelId));
         } else {
             RETURN_IF_ERROR(connect());
         }

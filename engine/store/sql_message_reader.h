@@ -10,22 +10,25 @@ namespace millrace {
 class Journal;
 class Spool;
 
-/// Implements MessageReader on a read-only connection, which it opens on first use and replaces if
-/// it is lost. No transaction outlasts a call, so the write-ahead log can shrink. With a
-/// ReaderPool, only searches and counts, which can take long, use that connection. Any other
-/// call borrows one, so that a queue's reader holds none.
+/// Implements MessageReader on read-only connections. Searches and counts, which can take long, use
+/// one that it opens on first use and replaces if it is lost. Any other call borrows one, so that a
+/// queue's reader holds none. No transaction outlasts a call, so the write-ahead log can shrink.
 ///
 /// Calls fail with NotFound if the channel has no tables, and with Io, Busy or Corrupt on database
 /// errors. Use it from a single thread.
 class SqlMessageReader final : public MessageReader
 {
 public:
-    /// `database` is a path or URI, as for SqlConnection::open(). `spool` and `skipped`, and
-    /// `journal` and `pool`, which may be null, must outlive the reader.
+    /// Returns true only if a channel is known never to have had a message.
+    using IsUnused = std::function<bool(const ChannelId &)>;
+
+    /// `database` is a path or URI, as for SqlConnection::open(). The references, and `journal`,
+    /// which may be null, must outlive the reader.
     SqlMessageReader(QString database, ContentCodec codec, const Spool &spool,
-                     SkippedMessages &skipped, Journal *journal, ReaderPool *pool)
+                     SkippedMessages &skipped, Journal *journal, ReaderPool &pool,
+                     IsUnused isUnused)
         : m_database(std::move(database)), m_codec(std::move(codec)), m_spool(spool),
-          m_skipped(skipped), m_journal(journal), m_pool(pool)
+          m_skipped(skipped), m_journal(journal), m_pool(pool), m_isUnused(std::move(isUnused))
     {}
 
     Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after,
@@ -82,7 +85,10 @@ private:
     const Spool &m_spool;
     SkippedMessages &m_skipped;
     Journal *const m_journal;
-    ReaderPool *const m_pool;
+    ReaderPool &m_pool;
+    // Spares a new channel its first reads. After each new table, SQLite parses the whole schema
+    // again.
+    const IsUnused m_isUnused;
     std::unique_ptr<SqlConnection> m_connection;
     std::optional<QString> m_serverId;
 };

@@ -366,10 +366,7 @@ SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<Writer
       m_attachments(m_options.access == DatabaseAccess::ReadWrite
                         ? std::make_shared<SpooledAttachments>(m_spool, m_options.database, m_codec)
                         : nullptr),
-      m_readers(SqlConnection::isAddress(m_options.database)
-                    ? std::make_unique<ReaderPool>(m_options.database)
-                    : nullptr),
-      m_writers(std::move(writers)),
+      m_readers(std::make_unique<ReaderPool>(m_options.database)), m_writers(std::move(writers)),
       m_indexer(std::make_unique<SearchIndexer>(m_options.database, m_codec, *m_writers)),
       m_configuration(*m_writers, m_codec), m_events(*m_writers, m_serverId)
 {}
@@ -381,6 +378,7 @@ QString SqlMessageStore::databaseVersion()
 
 SqlMessageStore::~SqlMessageStore()
 {
+    m_readers.reset(); // Only a writer can remove the write-ahead log, and only if it closes last.
     m_indexer.reset();
     m_journal.reset();
     // A failure only causes a needless warning from reportLostLog() at the next start.
@@ -430,7 +428,7 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
         SqlTransaction transaction(connection);
         RETURN_IF_ERROR(transaction.begin());
         ASSIGN_OR_RETURN(const LocalChannelId local,
-                         Schema::createChannelTables(connection, channelId));
+                         Schema::createChannelTables(connection, channelId, columns));
         if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, local,
                                                                              columns);
             !reconciled)
@@ -858,8 +856,15 @@ bool SqlMessageStore::mayNeedRecovery(const ChannelId &channelId)
 
 std::unique_ptr<MessageReader> SqlMessageStore::openReader()
 {
+    const auto isUnused = [this](const ChannelId &id) {
+        const std::shared_ptr<OpenChannel> channel = openedChannel(id);
+        if (!channel || channel->nextId > 1)
+            return false;
+        const std::lock_guard lock(channel->mutex);
+        return channel->statistics.connectors.empty();
+    };
     return std::make_unique<SqlMessageReader>(m_options.database, m_codec, m_spool, m_skipped,
-                                              m_journal.get(), m_readers.get());
+                                              m_journal.get(), *m_readers, isUnused);
 }
 
 std::shared_ptr<OpenChannel> SqlMessageStore::openedChannel(const ChannelId &channelId) const

@@ -129,7 +129,7 @@ private:
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;
     std::map<ChannelId, QDeadlineTimer> m_unreadableStatistics; // When to try again.
-    const std::unique_ptr<ReaderPool> m_readers; // Null for SQLite.
+    std::unique_ptr<ReaderPool> m_readers;
     std::unique_ptr<TotalsMerger> m_totalsMerger; // Null if read-only or on SQLite.
     const std::unique_ptr<WriterPool> m_writers;
     std::unique_ptr<SearchIndexer> m_indexer;
