@@ -12,9 +12,10 @@
 namespace millrace {
 
 ChangeNotifier::ChangeNotifier(EngineServices services, std::function<int()> configurationVersion,
-                               ChannelDeployer &deployer, EventBus &events)
+                               std::function<bool()> areChannelsWatched, ChannelDeployer &deployer,
+                               EventBus &events)
     : m_services(std::move(services)), m_configurationVersion(std::move(configurationVersion)),
-      m_deployer(deployer), m_events(events)
+      m_areChannelsWatched(std::move(areChannelsWatched)), m_deployer(deployer), m_events(events)
 {}
 
 void ChangeNotifier::start()
@@ -26,7 +27,7 @@ void ChangeNotifier::start()
         std::mutex mutex;
         std::condition_variable_any timer;
         while (!token.stop_requested()) {
-            if (poll())
+            if (poll(m_areChannelsWatched() ? Scope::Everything : Scope::Configuration))
                 QMetaObject::invokeMethod(
                     &m_context, [this] { emitPending(); }, Qt::QueuedConnection);
             std::unique_lock lock(mutex);
@@ -42,15 +43,12 @@ void ChangeNotifier::stop()
 
 void ChangeNotifier::flush()
 {
-    poll();
+    poll(Scope::Everything);
     emitPending();
 }
 
-// Queues the changes since the previous poll. Returns whether there were any.
-bool ChangeNotifier::poll()
+ChangeNotifier::Changes ChangeNotifier::pollChannels()
 {
-    const std::lock_guard polling(m_pollMutex);
-    m_deployer.compareSharedCode();
     Changes changes;
     std::map<ChannelId, ChannelSnapshot> current;
     for (const ChannelSnapshot &channel : m_services.channels.snapshots()) {
@@ -70,6 +68,15 @@ bool ChangeNotifier::poll()
     if (current.size() != m_lastChannels.size())
         changes.channelList = true;
     m_lastChannels = std::move(current);
+    return changes;
+}
+
+// Queues the changes since the previous poll. Returns whether there were any.
+bool ChangeNotifier::poll(Scope scope)
+{
+    const std::lock_guard polling(m_pollMutex);
+    m_deployer.compareSharedCode();
+    Changes changes = scope == Scope::Everything ? pollChannels() : Changes();
     const int version = m_configurationVersion();
     changes.configuration = version != std::exchange(m_lastVersion, version);
     if (!changes.configuration && !changes.channelList && changes.channels.empty())

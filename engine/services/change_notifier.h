@@ -22,9 +22,11 @@ class ChangeNotifier
 {
 public:
     /// `configurationVersion` must be thread-safe and return a counter that increases with each
-    /// change of the configuration. The objects referred to must outlive this one.
+    /// change of the configuration. The channels are polled only while `areChannelsWatched`, which
+    /// must be thread-safe too, returns true. The objects referred to must outlive this one.
     ChangeNotifier(EngineServices services, std::function<int()> configurationVersion,
-                   ChannelDeployer &deployer, EventBus &events);
+                   std::function<bool()> areChannelsWatched, ChannelDeployer &deployer,
+                   EventBus &events);
 
     /// Starts polling. The first poll reports all channels as changed.
     void start();
@@ -42,12 +44,16 @@ private:
         QStringList messages;
     };
 
-    bool poll();
+    enum class Scope { Configuration, Everything };
+
+    bool poll(Scope scope);
+    Changes pollChannels();
     std::optional<Changes> takePending();
     void emitPending();
 
     const EngineServices m_services;
     const std::function<int()> m_configurationVersion;
+    const std::function<bool()> m_areChannelsWatched;
     ChannelDeployer &m_deployer;
     EventBus &m_events;
 

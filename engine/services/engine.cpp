@@ -440,12 +440,14 @@ struct Engine::Components
                                   serverService,
                                   options.dataDir,
                                   recoveryKeyOf(store->key())};
-    ChangeNotifier notifier{services,
-                            [this] {
-                                return configurationService.version() + pruner.version()
-                                    + testRepository.version() + folderService.differencesVersion();
-                            },
-                            deployer, events};
+    ChangeNotifier notifier{
+        services,
+        [this] {
+            return configurationService.version() + pruner.version() + testRepository.version()
+                + folderService.differencesVersion();
+        },
+        [this] { return channelService.isWatched() || messageService.isWatched(); }, deployer,
+        events};
 };
 
 Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)

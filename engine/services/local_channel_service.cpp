@@ -17,6 +17,7 @@
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace_files/workspace_files.h"
 #include <QFileInfo>
+#include <QMetaMethod>
 #include <QTemporaryFile>
 
 #include <set>
@@ -273,6 +274,12 @@ QFuture<Result<QByteArray>> LocalChannelService::exportChannelGroup(const QStrin
 {
     return m_runner.runAudited({u"Export channel group"_s, {{u"groupId"_s, id}}},
                                [this, id] { return m_files.exportGroup(id); });
+}
+
+bool LocalChannelService::isWatched() const
+{
+    return isSignalConnected(QMetaMethod::fromSignal(&ChannelService::channelsChanged))
+        || isSignalConnected(QMetaMethod::fromSignal(&ChannelService::channelListChanged));
 }
 
 } // namespace millrace

@@ -28,6 +28,9 @@ public:
                         const ConnectorRegistry &connectors, const PruneScheduler &pruner,
                         const LocalFolderService &folder, int lowestSuggestedPort);
 
+    /// Returns whether anything is connected to a signal. Thread-safe.
+    bool isWatched() const;
+
     std::vector<ChannelSnapshot> snapshots() const override;
     Result<ChannelConfig> channelConfig(const ChannelId &id) const override;
     ChannelId channelIdByName(const QString &name) const override;

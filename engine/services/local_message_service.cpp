@@ -16,6 +16,7 @@
 #include "engine/services/request_runner.h"
 #include "engine/workspace/channel_repository.h"
 
+#include <QMetaMethod>
 #include <QScopeGuard>
 
 namespace millrace {
@@ -367,6 +368,11 @@ QFuture<Result<std::vector<PruneReport>>> LocalMessageService::prune()
 void LocalMessageService::haltPruner()
 {
     m_pruner.halt();
+}
+
+bool LocalMessageService::isWatched() const
+{
+    return isSignalConnected(QMetaMethod::fromSignal(&MessageService::messagesChanged));
 }
 
 } // namespace millrace

@@ -28,6 +28,9 @@ public:
                         MessageJobs &jobs, ReprocessJobs &reprocessing, MessageFiles &files,
                         PruneScheduler &pruner, MessageStore &store);
 
+    /// Returns whether anything is connected to a signal. Thread-safe.
+    bool isWatched() const;
+
     QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) override;
     QFuture<Result<MessagePage>> findMessages(const MessageQuery &query) override;
     QFuture<Result<QStringList>> unmatchedValues(
