@@ -163,7 +163,38 @@ QString failedMessages(LocalChannelId local)
         + pathEntryMessages(local, isFailedEntry() + u" AND resolved_by IS NULL"_s);
 }
 
-Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection)
+Result<qint64> WarningCounter::count(SqlConnection &connection, LocalChannelId local)
+{
+    constexpr qint64 perCall = 10'000;
+    const QString rows = u"FROM d_mc%1 WHERE content_type = %2"_s.arg(local).arg(
+        int(ContentType::Warnings));
+    const auto number = [&](const QString &sql) -> Result<qint64> {
+        ASSIGN_OR_RETURN(QSqlQuery row, connection.query(sql.arg(rows)));
+        return row.next() ? row.value(0).toLongLong() : 0;
+    };
+
+    ASSIGN_OR_RETURN(const MessageId first, number(u"SELECT min(message_id) %1"_s));
+    Older &older = m_older[local];
+    if (first != older.first || older.usesLeft-- == 0)
+        older = {};
+    if (first == 0)
+        return 0;
+
+    ASSIGN_OR_RETURN(const qint64 newer,
+                     number(u"SELECT count(DISTINCT message_id) %1 AND message_id > "_s
+                            + QString::number(older.last)));
+    if (older.count > 0 || newer < 2 * perCall)
+        return older.count + newer;
+
+    ASSIGN_OR_RETURN(const MessageId last,
+                     number(u"SELECT DISTINCT message_id %1 ORDER BY 1 DESC LIMIT 1 OFFSET "_s
+                            + QString::number(perCall)));
+    older = {first, last, newer - perCall, newer / perCall - 1};
+    return newer;
+}
+
+Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection,
+                                                     WarningCounter &warnings)
 {
     SqlTransaction snapshot(connection);
     RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
@@ -191,17 +222,16 @@ Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection)
             connection.query(
                 u"SELECT (SELECT count(DISTINCT message_id) FROM (%2) f),"
                 " (SELECT count(*) FROM d_m%1 WHERE id IN (%3) AND id NOT IN (%2)),"
-                " (SELECT count(*) FROM d_m%1 WHERE id IN (%4) AND id NOT IN (%2)),"
-                " (SELECT count(DISTINCT message_id) FROM d_mc%1 WHERE content_type = %5)"_s.arg(
+                " (SELECT count(*) FROM d_m%1 WHERE id IN (%4) AND id NOT IN (%2))"_s.arg(
                     QString::number(local), failedConnectorMessages(local),
                     pathEntryMessages(local, isOpenEntry),
-                    pathEntryMessages(local, isOpenEntry + u" AND reference IS NOT NULL"_s),
-                    QString::number(int(ContentType::Warnings)))));
+                    pathEntryMessages(local, isOpenEntry + u" AND reference IS NOT NULL"_s))));
         row.next();
+        ASSIGN_OR_RETURN(const qint64 warned, warnings.count(connection, local));
         const ChannelAttention channel{id,
                                        row.value(0).toLongLong() + row.value(1).toLongLong(),
                                        row.value(2).toLongLong(),
-                                       row.value(3).toLongLong(),
+                                       warned,
                                        later[id].waitingLater,
                                        later[id].failedLater};
         if (channel.failed + channel.warned > 0 || !channel.waitingLater.empty())

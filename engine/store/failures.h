@@ -36,7 +36,28 @@ QString pathEntryMessages(LocalChannelId local, const QString &condition);
 /// Returns a query for the IDs of the messages at which a failure is counted.
 QString failedMessages(LocalChannelId local);
 
+/// Counts a channel's messages that have a warning, again and again, at a cost that does not grow
+/// with them. The newest 10,000 are counted each time. The number of the older ones is reused
+/// once for each 10,000 of them, unless the oldest has gone, as after pruning.
+class WarningCounter
+{
+public:
+    Result<qint64> count(SqlConnection &connection, LocalChannelId local);
+
+private:
+    struct Older
+    {
+        MessageId first = 0;
+        MessageId last = 0;
+        qint64 count = 0;
+        qint64 usesLeft = 0;
+    };
+
+    std::map<LocalChannelId, Older> m_older;
+};
+
 /// Returns the channels that have failed messages or warnings. Reads only indexes.
-Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection);
+Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection,
+                                                     WarningCounter &warnings);
 
 } // namespace millrace

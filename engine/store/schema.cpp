@@ -80,9 +80,8 @@ CREATE INDEX IF NOT EXISTS d_m@_origin ON d_m@ (origin_message_id, origin_channe
 )sql";
 
 // Added in version 7.
-constexpr const char *outcomeIndexes = R"sql(
+constexpr const char *originalIndex = R"sql(
 CREATE INDEX IF NOT EXISTS d_m@_original ON d_m@ (original_id) WHERE original_id IS NOT NULL;
-CREATE INDEX IF NOT EXISTS d_mc@_warned ON d_mc@ (message_id) WHERE content_type = 17;
 )sql";
 
 // Added in version 9. It leads from a reprocessed message to the failures that it has taken over.
@@ -105,6 +104,14 @@ CREATE INDEX IF NOT EXISTS d_m@_imported ON d_m@ (import_id) WHERE import_id IS 
 // Added in version 12.
 constexpr const char *queuePlaceIndex = R"sql(
 CREATE INDEX IF NOT EXISTS d_mm@_placed ON d_mm@ (id, status, queue_place) WHERE queue_place IS NOT NULL;
+)sql";
+
+// Added in version 14. They find the few messages with errors, warnings or earlier attempts. SQLite
+// would not see that `content_type = 17` implies an IN list.
+constexpr const char *troubleIndexes = R"sql(
+CREATE INDEX IF NOT EXISTS d_mc@_trouble ON d_mc@ (content_type, message_id)
+    WHERE content_type = 12 OR content_type = 13 OR content_type = 14 OR content_type = 17 OR content_type = 19;
+CREATE INDEX IF NOT EXISTS d_mm@_error ON d_mm@ (message_id, id, error_code) WHERE error_code <> 0;
 )sql";
 
 constexpr const char *workspaceTables = R"sql(
@@ -492,7 +499,7 @@ Result<void> alterToVersion7(SqlConnection &connection)
     for (const auto &[id, local] : channels) {
         RETURN_IF_ERROR(
             connection.execute(QByteArray("ALTER TABLE d_mm@ ADD COLUMN resolved_by BIGINT;")
-                                   .append(outcomeIndexes)
+                                   .append(originalIndex)
                                    .replace('@', QByteArray::number(local))));
         RETURN_IF_ERROR(resolveEarlierRepairs(connection, local));
         RETURN_IF_ERROR(rebuildSearchIndex(connection, local)); // It gains the short words.
@@ -551,6 +558,13 @@ Result<void> alterToVersion14(SqlConnection &connection)
 {
     QByteArray sql = connection.isSqlite() ? sqliteChanges14 : postgresChanges14;
     sql += onlyOnPostgres(appendedTotals, connection);
+
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
+    for (const auto &[id, local] : channels) {
+        sql += QByteArray("DROP INDEX IF EXISTS d_mc@_warned;")
+                   .append(troubleIndexes)
+                   .replace('@', QByteArray::number(local));
+    }
     return connection.execute(sql + "UPDATE schema_version SET version = 14;");
 }
 
@@ -640,8 +654,8 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
         if (tables == 1)
             return local;
     }
-    QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes
-        + repairIndex + failureIndex + importIndex + queuePlaceIndex
+    QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + originalIndex
+        + repairIndex + failureIndex + importIndex + queuePlaceIndex + troubleIndexes
         + onlyOnPostgres(channelIdentities, connection);
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing.has_value() && !disableCompression.isEmpty()) {

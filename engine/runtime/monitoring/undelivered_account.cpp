@@ -102,7 +102,7 @@ private:
         }
         if (version && version == m_countedVersion)
             return {};
-        ASSIGN_OR_RETURN(m_attention, countAttention(*m_connection));
+        ASSIGN_OR_RETURN(m_attention, countAttention(*m_connection, m_warnings));
         ASSIGN_OR_RETURN(m_trouble, readTrouble());
         m_countedVersion = version;
         return {};
@@ -263,6 +263,7 @@ private:
     std::unique_ptr<MessageReader> m_reader;
     std::map<QString, Items> m_lastKnown;
     std::vector<ChannelAttention> m_attention;
+    WarningCounter m_warnings;
     StoredTrouble m_trouble;
     std::optional<qint64> m_countedVersion; // Of the SQLite database, when m_attention was read.
 };

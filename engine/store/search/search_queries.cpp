@@ -18,6 +18,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <set>
 
 namespace millrace::SearchQueries {
 
@@ -480,6 +481,61 @@ Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matc
                                                    : Result<void>();
 }
 
+// Returns tables with conditions that a small index covers. Each match of `query` has a row in one
+// of them. The result is empty if there are none.
+QStringList troubleRowsOf(LocalChannelId local, const MessageQuery &query)
+{
+    using enum ContentType;
+    const auto contentRows = [local](const std::vector<ContentType> &types) {
+        QStringList rows;
+        for (const ContentType type : types)
+            rows += u"d_mc%1 WHERE content_type = %2"_s.arg(local).arg(int(type));
+        return rows;
+    };
+    const auto isIndexed = [](ContentType type) {
+        return (type >= ProcessingError && type <= ResponseError) || type == Warnings
+            || type == EarlierAttempts;
+    };
+
+    if (query.hasRepair == true)
+        return contentRows({EarlierAttempts});
+    if (query.hasError == true || (!query.causes.isEmpty() && !query.coversEarlierErrors()))
+        return {u"d_mm%1 WHERE error_code <> 0"_s.arg(local)};
+    for (const ContentCondition &condition : query.contents) {
+        if (condition.wanted == Wanted::Present && !condition.types.empty()
+            && std::ranges::all_of(condition.types, isIndexed))
+            return contentRows(condition.types);
+    }
+    return query.hasWarning == true ? contentRows({Warnings}) : QStringList();
+}
+
+// Returns the highest `count` of the ascending `ids` that are in the range of `query`.
+std::vector<MessageId> newestInRange(const std::vector<MessageId> &ids, const MessageQuery &query,
+                                     size_t count)
+{
+    const auto first = std::ranges::lower_bound(ids, query.since.value_or(0));
+    const auto end = query.before ? std::lower_bound(first, ids.end(), *query.before) : ids.end();
+    return {end - std::min(end - first, std::ptrdiff_t(count)), end};
+}
+
+// The same for the messages of the result of troubleRowsOf().
+Result<std::vector<MessageId>> newestWithRows(const ChannelRows &channel, const QStringList &rows,
+                                              const MessageQuery &query, size_t count)
+{
+    std::set<MessageId> all;
+    for (const QString &each : rows) {
+        ASSIGN_OR_RETURN(
+            const std::vector<MessageId> ids,
+            channel.idList(
+                u"SELECT DISTINCT message_id FROM %1 AND message_id >= ? AND message_id < ?"
+                " ORDER BY message_id DESC LIMIT ?"_s.arg(each),
+                {query.since.value_or(0),
+                 query.before.value_or(std::numeric_limits<MessageId>::max()), qint64(count)}));
+        all.insert(ids.begin(), ids.end());
+    }
+    return newestInRange({all.begin(), all.end()}, query, count);
+}
+
 // The state of one search.
 struct Matches
 {
@@ -499,23 +555,28 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
     const bool readsCauses = !query.causes.isEmpty() || !query.withoutCauses.isEmpty();
     const bool filters = matcher.readsContents() || matcher.readsColumns() || readsCauses
         || !query.outcomes.empty();
-    const size_t slice = filters ? size_t(searchSlice) : found.limit;
+    const QStringList troubleRows = query.ids.empty() ? troubleRowsOf(channel.local, query)
+                                                      : QStringList();
+    const bool isPreselected = found.possible || !troubleRows.isEmpty();
+    const size_t slice = filters || isPreselected ? size_t(searchSlice) : found.limit;
+
     while (!found.isAtEnd()) {
         if (found.possible) {
-            const std::vector<MessageId> &all = *found.possible;
-            const auto first = std::ranges::lower_bound(all, query.since.value_or(0));
-            const auto end = query.before ? std::lower_bound(first, all.end(), *query.before)
-                                          : all.end();
-            if (first == end)
-                break;
-            query.ids.assign(end - std::min(end - first, std::ptrdiff_t(slice)), end);
+            query.ids = newestInRange(*found.possible, query, slice);
+        } else if (isPreselected) {
+            ASSIGN_OR_RETURN(query.ids, newestWithRows(channel, troubleRows, query, slice));
         }
+        if (isPreselected && query.ids.empty())
+            break;
+
         ASSIGN_OR_RETURN(std::vector<MessageId> ids,
                          candidates(channel, query, matcher, int(slice)));
-        const bool isLast = !found.possible && ids.size() < slice;
-        query.before = found.possible ? query.ids.front()
-            : isLast                  ? query.since.value_or(0)
-                                      : ids.back();
+        const bool isLast = !isPreselected && ids.size() < slice;
+        if (isPreselected)
+            query.before = query.ids.front();
+        else
+            query.before = isLast ? query.since.value_or(0) : ids.back();
+
         if (!query.outcomes.empty() && !ids.empty())
             RETURN_IF_ERROR(keepMatchingOutcomes(channel, query, ids));
         RETURN_IF_ERROR(keepMatching(channel, matcher, ids));

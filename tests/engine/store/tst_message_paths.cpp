@@ -300,7 +300,8 @@ private:
         (void)m_store->applyJournal();
         const auto connection = SqlConnection::open(m_databases.current(),
                                                     DatabaseAccess::ReadOnly);
-        const auto channels = countAttention(**connection);
+        WarningCounter warnings;
+        const auto channels = countAttention(**connection, warnings);
         std::map<ChannelId, qint64> counts;
         for (const ChannelAttention &channel : *channels)
             counts[channel.channelId] = channel.failed;
