@@ -5,48 +5,83 @@
 
 namespace millrace {
 
-Result<NewerDeliveries> NewerDeliveries::read(MessageReader &reader, const ChannelId &channelId,
-                                              const QString &column, MessageId since,
-                                              const std::stop_token &stop)
+NewerDeliveries::NewerDeliveries(MessageReader &reader, ChannelId channelId, QString column,
+                                 MessageId since, std::stop_token stop)
+    : m_reader(reader), m_channelId(std::move(channelId)), m_column(std::move(column)),
+      m_since(since), m_stop(std::move(stop))
+{}
+
+Result<void> NewerDeliveries::prepareFor(const std::vector<MessageId> &ids)
 {
-    NewerDeliveries deliveries;
-    deliveries.m_column = column;
-    // The messages come newest first, so the deliveries of a copy wait here for its original.
+    std::set<QString> keys{QString()};
+    std::vector<Value> values;
+    for (std::set rest(ids.begin(), ids.end()); !rest.empty() && !m_stop.stop_requested();) {
+        ASSIGN_OR_RETURN(const auto messages, takeNewest(rest));
+        for (const MessageSummary &message : messages) {
+            if (keys.insert(keyOf(message.metaData)).second)
+                values.push_back(message.metaData.value(m_column));
+        }
+    }
+    return read(values);
+}
+
+Result<bool> NewerDeliveries::exist(const ValueMap &metaData, MetaDataId destination,
+                                    MessageId original)
+{
+    const QString key = keyOf(metaData);
+    if (!key.isEmpty() && !m_readKeys.contains(key))
+        RETURN_IF_ERROR(read({metaData.value(m_column)}));
+
+    const auto newest = m_newest.find({key, destination});
+    return newest != m_newest.end() && newest->second > original;
+}
+
+Result<void> NewerDeliveries::read(const std::vector<Value> &values)
+{
+    ASSIGN_OR_RETURN(std::set<MessageId> rest,
+                     m_reader.idsWithValues(m_channelId, m_column, values, m_since));
+    // The deliveries of a copy wait here for its original, which may have another value.
     std::map<MessageId, std::vector<std::pair<QString, MetaDataId>>> ofCopies;
-    MessageQuery query;
-    query.channelId = channelId;
-    query.since = since;
-    query.limit = 1000;
-    while (!stop.stop_requested()) {
-        ASSIGN_OR_RETURN(const MessagePage page, reader.find(query));
-        for (const MessageSummary &message : page.messages) {
+    while (!rest.empty() && !m_stop.stop_requested()) {
+        ASSIGN_OR_RETURN(const auto messages, takeNewest(rest));
+        for (const MessageSummary &message : messages) {
             std::vector<std::pair<QString, MetaDataId>> sent;
             if (const auto inherited = ofCopies.extract(message.messageId))
                 sent = inherited.mapped();
-            const QString key = deliveries.keyOf(message.metaData);
+            const QString key = keyOf(message.metaData);
             for (const ConnectorSummary &connector : message.connectors) {
                 if (connector.status == MessageStatus::Sent && !key.isEmpty())
                     sent.emplace_back(key, connector.metaDataId);
             }
+
+            const std::optional<MessageId> &original = message.originalId;
             for (const auto &delivery : sent) {
-                if (message.originalId)
-                    ofCopies[*message.originalId].push_back(delivery);
-                else
-                    deliveries.m_newest.try_emplace(delivery, message.messageId);
+                if (!original) {
+                    MessageId &newest = m_newest[delivery];
+                    newest = std::max(newest, message.messageId);
+                } else if (*original >= m_since && *original < message.messageId) {
+                    ofCopies[*original].push_back(delivery);
+                    rest.insert(*original);
+                }
             }
         }
-        if (!page.more || page.messages.empty())
-            break;
-        query.before = page.messages.back().messageId;
     }
-    return deliveries;
+
+    for (const Value &value : values)
+        m_readKeys.insert(value.toText());
+    return {};
 }
 
-bool NewerDeliveries::exist(const ValueMap &metaData, MetaDataId destination,
-                            MessageId original) const
+// Removes the highest of `ids`, and returns their messages, newest first.
+Result<std::vector<MessageSummary>> NewerDeliveries::takeNewest(std::set<MessageId> &ids) const
 {
-    const auto newest = m_newest.find({keyOf(metaData), destination});
-    return newest != m_newest.end() && newest->second > original;
+    MessageQuery query;
+    query.channelId = m_channelId;
+    query.limit = 1000;
+    while (!ids.empty() && std::ssize(query.ids) < query.limit)
+        query.ids.push_back(ids.extract(std::prev(ids.end())).value());
+    ASSIGN_OR_RETURN(MessagePage page, m_reader.find(query));
+    return std::move(page.messages);
 }
 
 QString NewerDeliveries::keyOf(const ValueMap &metaData) const

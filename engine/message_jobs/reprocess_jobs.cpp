@@ -326,10 +326,13 @@ private:
             ASSIGN_OR_RETURN(
                 ReprocessPlanner planner,
                 m_owner.plannerFor(*m_reader, request, ReprocessRequest::Version::Deployed));
-            const auto first = std::ranges::find(m_items, m_planners.size(),
-                                                 &ReprocessItem::request);
-            if (first != m_items.end() && request.outdated == ReprocessRequest::Outdated::LeaveOut)
-                RETURN_IF_ERROR(planner.findOutdated(first->messageId, m_control.stop));
+            std::vector<MessageId> ids;
+            for (const ReprocessItem &item : m_items) {
+                if (item.request == m_planners.size())
+                    ids.push_back(item.messageId);
+            }
+            if (!ids.empty() && request.outdated == ReprocessRequest::Outdated::LeaveOut)
+                RETURN_IF_ERROR(planner.findOutdated(ids, m_control.stop));
             m_planners.push_back(std::move(planner));
         }
         return checkDestinations();

@@ -380,7 +380,8 @@ Result<bool> ReprocessPlanner::mayScriptActDifferently(MessageId id, MetaDataId 
     return row && row->sendAttempts > 0 && runOf(*row).sharedInputs != m_inputs.shared;
 }
 
-Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop_token &stop)
+Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids,
+                                               const std::stop_token &stop)
 {
     const std::optional<QString> &wanted = m_request.keyColumn;
     if (!m_request.isRepair() || (wanted && wanted->isEmpty()))
@@ -399,11 +400,12 @@ Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop
             u"Channel \"%1\" has no custom metadata column %2"_s.arg(m_channel.name, *wanted)};
     }
 
+    const MessageId oldest = ids.front();
     const Result<Subject> first = loadSubject(oldest); // plan() reports a failure.
-    ASSIGN_OR_RETURN(m_newer,
-                     NewerDeliveries::read(m_reader, m_channel.id, column->name,
-                                           first ? std::min(first->original, oldest) : oldest,
-                                           stop));
+    m_newer = std::make_unique<NewerDeliveries>(m_reader, m_channel.id, column->name,
+                                                first ? std::min(first->original, oldest) : oldest,
+                                                stop);
+    RETURN_IF_ERROR(m_newer->prepareFor(ids));
     return column->name;
 }
 
@@ -458,8 +460,10 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
         return facts;
 
     facts.restart = restartReasonAt(message, destination, m_channel, m_inputs);
-    if (const ConnectorMessage *source = connectorAt(message, sourceMetaDataId))
-        facts.hasNewer = m_newer.exist(source->metaData, id, subject.original);
+    if (const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+        source && m_newer) {
+        ASSIGN_OR_RETURN(facts.hasNewer, m_newer->exist(source->metaData, id, subject.original));
+    }
 
     const ConnectorMessage *row = connectorAt(message, id);
     if (row && row->status == MessageStatus::Error

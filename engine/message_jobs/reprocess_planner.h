@@ -67,10 +67,10 @@ public:
     /// message of each original remains. The result is incomplete if `stop` is requested.
     Result<std::vector<MessageId>> order(const std::vector<MessageId> &ids,
                                          const std::stop_token &stop) const;
-    /// Lets plan() tell which messages are outdated, from `oldest` on. Returns the key column,
+    /// Lets plan() tell which of `ids`, oldest first, are outdated. Returns the key column,
     /// which is empty if there is none or the request is no repair. Fails with Invalid if the
     /// channel does not have the requested one.
-    Result<QString> findOutdated(MessageId oldest, const std::stop_token &stop);
+    Result<QString> findOutdated(const std::vector<MessageId> &ids, const std::stop_token &stop);
     /// Returns, for each requested destination, the message or copy whose output there is the one
     /// that counts: the last that was delivered, or else the last attempt. Lacks the destinations
     /// whose failures a user has closed.
@@ -106,7 +106,7 @@ private:
     ChannelConfig m_channel;
     InputDigests m_inputs;
     ReprocessRequest m_request;
-    NewerDeliveries m_newer;
+    std::unique_ptr<NewerDeliveries> m_newer; // Null without a key column.
     mutable PossibleReplacements m_replacements; ///< A cache.
 };
 

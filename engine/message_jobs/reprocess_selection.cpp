@@ -354,7 +354,7 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(own, control.stop));
     plan.copies = std::ssize(own) - std::ssize(ids);
     if (!ids.empty()) {
-        ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids.front(), control.stop));
+        ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids, control.stop));
     }
     DestinationsByMessage changed;
     if (compares && !ids.empty()) {

@@ -176,6 +176,12 @@ public:
         return notInPreview();
     }
     Ids pendingIds(const ChannelId &, MessageId, MessageId, int) override { return notInPreview(); }
+    Result<std::set<MessageId>> idsWithValues(const ChannelId &channelId, const QString &,
+                                              std::span<const Value>, MessageId since) override
+    {
+        ASSIGN_OR_RETURN(const auto all, ids(channelId, since, std::numeric_limits<int>::max()));
+        return std::set(all.begin(), all.end());
+    }
     Result<std::optional<BatchPosition>> batchPosition(const ChannelId &, const QString &) override
     {
         return notInPreview();

@@ -15,6 +15,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -199,6 +200,12 @@ public:
     /// Like unfinishedIds(), for messages that have a PENDING destination.
     virtual Result<std::vector<MessageId>> pendingIds(const ChannelId &channelId, MessageId after,
                                                       MessageId upTo, int limit) = 0;
+    /// Returns the IDs from `since` on whose source may have one of `values` in a custom metadata
+    /// column. These include all whose metadata is encrypted.
+    virtual Result<std::set<MessageId>> idsWithValues(const ChannelId &channelId,
+                                                      const QString &column,
+                                                      std::span<const Value> values,
+                                                      MessageId since) = 0;
     /// Returns what WriteBatch::storeBatchPosition() last recorded for an input, if anything.
     virtual Result<std::optional<BatchPosition>> batchPosition(const ChannelId &channelId,
                                                                const QString &inputId) = 0;

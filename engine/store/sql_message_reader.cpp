@@ -165,6 +165,15 @@ Result<std::vector<MessageId>> SqlMessageReader::ids(const ChannelId &channelId,
         {since, std::max(0, limit)});
 }
 
+Result<std::set<MessageId>> SqlMessageReader::idsWithValues(const ChannelId &channelId,
+                                                            const QString &column,
+                                                            std::span<const Value> values,
+                                                            MessageId since)
+{
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId, Recent::Optional));
+    return SearchQueries::idsWithValues(channel, column, values, since);
+}
+
 Result<std::optional<BatchPosition>> SqlMessageReader::batchPosition(const ChannelId &channelId,
                                                                      const QString &inputId)
 {

@@ -62,6 +62,9 @@ public:
                                                  MessageId upTo, int limit) override;
     Result<std::vector<MessageId>> pendingIds(const ChannelId &channelId, MessageId after,
                                               MessageId upTo, int limit) override;
+    Result<std::set<MessageId>> idsWithValues(const ChannelId &channelId, const QString &column,
+                                              std::span<const Value> values,
+                                              MessageId since) override;
     Result<std::optional<BatchPosition>> batchPosition(const ChannelId &channelId,
                                                        const QString &inputId) override;
     Result<std::vector<AttachmentInfo>> attachments(const ChannelId &channelId,

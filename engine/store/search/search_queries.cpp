@@ -846,4 +846,33 @@ Result<std::vector<MessageId>> removableIds(const ChannelRows &channel,
     return channel.idList(sql + u" ORDER BY m.id"_s, values);
 }
 
+Result<std::set<MessageId>> idsWithValues(const ChannelRows &channel, const QString &column,
+                                          std::span<const Value> values, MessageId since)
+{
+    constexpr size_t valuesPerQuery = 5000;
+    std::set<MessageId> found;
+    const QString name = column.toUpper();
+    ASSIGN_OR_RETURN(const auto columns,
+                     Schema::metaDataColumns(channel.connection, channel.local));
+    if (std::ranges::count(columns, name, &MetaDataColumn::name) == 0)
+        return found;
+
+    while (!values.empty()) {
+        const auto some = values.first(std::min(values.size(), valuesPerQuery));
+        values = values.subspan(some.size());
+        QVariantList bound{since};
+        std::ranges::transform(some, std::back_inserter(bound), sqlValue);
+        ASSIGN_OR_RETURN(
+            const std::vector<MessageId> ids,
+            channel.idList(
+                u"SELECT message_id FROM d_mcm%1 WHERE message_id >= ? AND metadata_id = 0"
+                " AND (%2 IN (%3) OR millrace_encrypted IS NOT NULL)"_s.arg(
+                    QString::number(channel.local), QString::fromUtf8(Schema::quoted(name)),
+                    QStringList(std::ssize(some), u"?"_s).join(u',')),
+                bound));
+        found.insert(ids.begin(), ids.end());
+    }
+    return found;
+}
+
 } // namespace millrace::SearchQueries

@@ -26,5 +26,8 @@ Result<std::optional<IdRange>> idsReceived(const ChannelRows &channel,
 Result<std::vector<MessageId>> removableIds(const ChannelRows &channel,
                                             const MessageRemoval &removal, MessageId after,
                                             MessageId upTo);
+/// See MessageReader::idsWithValues().
+Result<std::set<MessageId>> idsWithValues(const ChannelRows &channel, const QString &column,
+                                          std::span<const Value> values, MessageId since);
 
 } // namespace millrace::SearchQueries
