@@ -871,8 +871,11 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
             m_message.sendResult = std::min(m_message.sendResult, SendResult::MayHaveArrived);
         if (isLeftToTarget(response))
             m_message.sendResult = SendResult::Routed;
+
+        const QByteArray columnsBefore = mapToStored(m_message.metaData);
         fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
-        batch.storeMetaData(m_message);
+        if (mapToStored(m_message.metaData) != columnsBefore)
+            batch.storeMetaData(m_message);
         batch.storeMaps(m_message);
     }
 
