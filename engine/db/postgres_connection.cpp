@@ -7,6 +7,7 @@
 #include <QSqlDriver>
 #include <QUuid>
 #include <QVariant>
+#include <QtEndian>
 
 #include <libpq-fe.h>
 
@@ -29,6 +30,24 @@ struct FreeWith
     }
 };
 using ResultPointer = std::unique_ptr<PGresult, FreeWith<PQclear>>;
+
+// A row in the binary format.
+struct PostgresRow final : RawRow
+{
+    qint64 number(int column) const override
+    {
+        const QByteArrayView value = bytes(column);
+        return value.size() == sizeof(qint64) ? qFromBigEndian<qint64>(value.data())
+                                              : qFromBigEndian<qint32>(value.data());
+    }
+    QByteArrayView bytes(int column) const override
+    {
+        return {PQgetvalue(result.get(), index, column), PQgetlength(result.get(), index, column)};
+    }
+
+    ResultPointer result;
+    int index = 0;
+};
 
 // Later lines of a server message may quote patient data.
 QString firstLine(const char *text)
@@ -336,6 +355,22 @@ Result<std::unique_ptr<SqlStatement>> PostgresConnection::prepare(const QByteArr
         return prepared.error();
     return std::unique_ptr<SqlStatement>(
         std::make_unique<PostgresStatement>(*this, name, parameters));
+}
+
+Result<void> PostgresConnection::scanRaw(const QByteArray &sql, int rowsPerFetch,
+                                         const std::function<void(const RawRow &)> &visit)
+{
+    RETURN_IF_ERROR(execute("DECLARE raw_scan BINARY NO SCROLL CURSOR FOR " + sql));
+    const QByteArray fetch = "FETCH " + QByteArray::number(rowsPerFetch) + " FROM raw_scan";
+    PostgresRow row;
+    do {
+        row.result.reset(PQexec(m_handle, fetch.constData()));
+        if (PQresultStatus(row.result.get()) != PGRES_TUPLES_OK)
+            return failure(row.result.get());
+        for (row.index = 0; row.index < PQntuples(row.result.get()); ++row.index)
+            visit(row);
+    } while (row.index == rowsPerFetch);
+    return execute("CLOSE raw_scan");
 }
 
 Result<void> PostgresConnection::execute(const QByteArray &sql)

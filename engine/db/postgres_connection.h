@@ -31,6 +31,8 @@ public:
 
     bool isLost() const override;
     Result<std::unique_ptr<SqlStatement>> prepare(const QByteArray &sql) override;
+    Result<void> scanRaw(const QByteArray &sql, int rowsPerFetch,
+                         const std::function<void(const RawRow &)> &visit) override;
     Result<void> execute(const QByteArray &sql) override;
     Result<int> change(const QByteArray &sql) override;
     Result<void> flush() override;

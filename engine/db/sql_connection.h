@@ -51,6 +51,19 @@ public:
     virtual Result<void> post(const MissingRowError &ifMissing = {}) = 0;
 };
 
+/// The current row of SqlConnection::scanRaw(). Columns are numbered from 0.
+class RawRow
+{
+public:
+    /// Returns an INT or BIGINT that is not NULL.
+    virtual qint64 number(int column) const = 0;
+    /// Returns bytes or UTF-8 text, which are valid until the next row. NULL is empty.
+    virtual QByteArrayView bytes(int column) const = 0;
+
+protected:
+    ~RawRow() = default;
+};
+
 /// A connection to a SQLite or PostgreSQL database.
 ///
 /// query() uses Qt SQL and `?` parameters. prepare() uses the database's C API, which binds much
@@ -100,6 +113,9 @@ public:
     /// Visits a result that may not fit in memory, holding at most `rowsPerFetch` rows. Requires a
     /// transaction, and the same thread as query().
     Result<void> scan(const QString &sql, int rowsPerFetch, const RowVisitor &visit);
+    /// Like scan(), but through the C API, which neither copies nor converts the values.
+    virtual Result<void> scanRaw(const QByteArray &sql, int rowsPerFetch,
+                                 const std::function<void(const RawRow &)> &visit) = 0;
     virtual Result<std::unique_ptr<SqlStatement>> prepare(const QByteArray &sql) = 0;
     /// Executes one or more statements and discards their results.
     virtual Result<void> execute(const QByteArray &sql) = 0;

@@ -6,6 +6,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QScopeGuard>
 #include <QSqlDriver>
 #include <QUrl>
 #include <QUuid>
@@ -55,6 +56,18 @@ int pagesPerCheckpoint(const QString &path)
         ? 1000
         : int(std::clamp<std::uintmax_t>(disk.capacity / 32 / 4096, 16, 1000));
 }
+
+struct SqliteRow final : RawRow
+{
+    qint64 number(int column) const override { return sqlite3_column_int64(statement, column); }
+    QByteArrayView bytes(int column) const override
+    {
+        const auto *data = static_cast<const char *>(sqlite3_column_blob(statement, column));
+        return {data, data ? sqlite3_column_bytes(statement, column) : 0};
+    }
+
+    sqlite3_stmt *statement = nullptr;
+};
 
 class SqliteStatement final : public SqlStatement
 {
@@ -228,6 +241,21 @@ Result<std::unique_ptr<SqlStatement>> SqliteConnection::prepare(const QByteArray
     if (code != SQLITE_OK)
         return sqliteError(m_handle, code);
     return std::unique_ptr<SqlStatement>(std::make_unique<SqliteStatement>(statement));
+}
+
+Result<void> SqliteConnection::scanRaw(const QByteArray &sql, int,
+                                       const std::function<void(const RawRow &)> &visit)
+{
+    SqliteRow row;
+    int code = sqlite3_prepare_v2(m_handle, sql.constData(), int(sql.size()), &row.statement,
+                                  nullptr);
+    if (code != SQLITE_OK)
+        return sqliteError(m_handle, code);
+
+    const auto finalize = qScopeGuard([&row] { sqlite3_finalize(row.statement); });
+    while ((code = sqlite3_step(row.statement)) == SQLITE_ROW)
+        visit(row);
+    return code == SQLITE_DONE ? Result<void>() : sqliteError(m_handle, code);
 }
 
 Result<void> SqliteConnection::execute(const QByteArray &sql)

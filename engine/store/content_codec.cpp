@@ -167,9 +167,13 @@ Result<QByteArray> ContentCodec::decode(const QByteArray &stored, const RowIdent
         return Error{ErrorCode::Corrupt, u"the checksum does not match"_s};
     const char flags = stored.front();
     const QByteArrayView payload = QByteArrayView(stored).first(end).sliced(headerBytes);
-    const Result<QByteArray> plain = (flags & encryptedFlag)
-        ? m_key.decrypt(payload, QByteArray(row.bytes() + stored.first(headerBytes)))
-        : Result<QByteArray>(payload.toByteArray());
+    if (!(flags & encryptedFlag)) {
+        return (flags & compressedFlag)
+            ? decompressContent(QByteArray::fromRawData(payload.data(), payload.size()))
+            : payload.toByteArray();
+    }
+    const Result<QByteArray> plain = m_key.decrypt(
+        payload, QByteArray(row.bytes() + stored.first(headerBytes)));
     return plain && (flags & compressedFlag) ? decompressContent(*plain) : plain;
 }
 

@@ -10,12 +10,17 @@ namespace millrace {
 
 namespace {
 
-Result<QByteArray> storedValueOf(const ChannelRows &channel, const QSqlQuery &row)
+ContentRow contentRowOf(const QSqlQuery &row)
+{
+    return {row.value(0).toLongLong(), row.value(1).toInt(), ContentType(row.value(2).toInt()),
+            row.value(3).toString(), row.value(4).toByteArray()};
+}
+
+Result<QByteArray> storedValueOf(const ChannelRows &channel, const ContentRow &row)
 {
     return channel.codec.decode(
-        row.value(4).toByteArray(),
-        RowIdentity::content(channel.id, row.value(0).toLongLong(), row.value(1).toInt(),
-                             ContentType(row.value(2).toInt()), row.value(3).toString()));
+        row.stored,
+        RowIdentity::content(channel.id, row.messageId, row.connector, row.type, row.dataType));
 }
 
 Result<QByteArray> readBaseContent(const ChannelRows &channel, MessageId message, ContentType type)
@@ -28,7 +33,7 @@ Result<QByteArray> readBaseContent(const ChannelRows &channel, MessageId message
             {message, int(type)}));
     if (!row.next())
         return Error{ErrorCode::Corrupt, u"the content that it is based on is missing"_s};
-    return storedValueOf(channel, row);
+    return storedValueOf(channel, contentRowOf(row));
 }
 
 } // namespace
@@ -84,18 +89,21 @@ std::vector<SourceLocation> rulesFromStored(const QByteArray &stored)
 
 Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row)
 {
-    const MetaDataId connector = row.value(1).toInt();
-    const int type = row.value(2).toInt();
+    return contentOf(channel, contentRowOf(row));
+}
+
+Result<QByteArray> contentOf(const ChannelRows &channel, const ContentRow &row)
+{
     Result<QByteArray> content = storedValueOf(channel, row);
-    if (content && ContentCodec::formOf(row.value(4).toByteArray()) == ValueForm::Delta) {
+    if (content && ContentCodec::formOf(row.stored) == ValueForm::Delta) {
         content = ContentSharing::expand(
-            *content,
-            std::bind_front(readBaseContent, std::cref(channel), row.value(0).toLongLong()));
+            *content, std::bind_front(readBaseContent, std::cref(channel), row.messageId));
     }
     if (!content)
         return Error{content.error().code,
-                     u"connector %1, content type %2: %3"_s.arg(connector).arg(type).arg(
-                         content.error().message)};
+                     u"connector %1, content type %2: %3"_s.arg(row.connector)
+                         .arg(int(row.type))
+                         .arg(content.error().message)};
     return content;
 }
 

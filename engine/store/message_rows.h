@@ -68,9 +68,19 @@ std::vector<SourceLocation> rulesFromStored(const QByteArray &stored);
 /// The select list for contentOf() and readContent(). The d_mc table must have the alias `x`.
 inline const QString contentColumns =
     u"x.message_id, x.metadata_id, x.content_type, x.data_type, x.content"_s;
+/// The values of contentColumns.
+struct ContentRow
+{
+    MessageId messageId = 0;
+    MetaDataId connector = 0;
+    ContentType type = ContentType::Raw;
+    QString dataType;
+    QByteArray stored;
+};
 /// Verifies and decodes a row of contentColumns. Fails with Corrupt, or with Io or Busy while
 /// reading the base of a delta.
 Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row);
+Result<QByteArray> contentOf(const ChannelRows &channel, const ContentRow &row);
 /// Puts the decoded content of a row into `owner`. Fails with Corrupt.
 Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content,
                            const QString &dataType);

@@ -9,6 +9,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <array>
 #include <compare>
 #include <cstring>
 
@@ -25,15 +26,20 @@ bool isAscii(const QString &text)
 // occurrence of the rarest letter to the next, because memchr() is far faster than any loop.
 bool containsIgnoringCase(const QByteArray &content, const QByteArray &lower)
 {
-    static constexpr QByteArrayView byRarity("qzjxkwyfgbuvlhdcmpnsrtoiae");
-    const auto rarest = std::ranges::find_if(byRarity,
-                                             [&lower](char c) { return lower.contains(c); });
-    if (rarest == byRarity.end())
+    // The rank of each letter from a to z, beginning with the rarest.
+    static constexpr std::array rankOf{24, 9,  15, 14, 25, 7,  8,  13, 23, 2, 4, 12, 16,
+                                       18, 22, 17, 0,  20, 19, 21, 10, 11, 5, 3, 6,  1};
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    const auto rarest = std::ranges::min_element(lower, {}, [&](char c) {
+        return isLetter(c) ? rankOf[size_t(c - 'a')] : int(rankOf.size());
+    });
+    if (rarest == lower.end() || !isLetter(*rarest))
         return memmem(content.constData(), size_t(content.size()), lower.constData(),
                       size_t(lower.size()));
     if (content.size() < lower.size())
         return false;
-    const qsizetype offset = lower.indexOf(*rarest);
+
+    const qsizetype offset = rarest - lower.begin();
     const char *const end = content.constData() + content.size() - lower.size() + offset + 1;
     const auto isSame = [](char wanted, char c) {
         return wanted == (c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
@@ -236,6 +242,12 @@ QString MessageMatcher::contentClause() const
                       .arg(int(ContentType::EarlierAttempts));
     }
     return clause;
+}
+
+bool MessageMatcher::mayMatch(const QByteArray &content) const
+{
+    return std::ranges::any_of(m_contents,
+                               [&content](const Text &text) { return text.mayBeIn(content); });
 }
 
 Result<bool> MessageMatcher::columnsMatch(

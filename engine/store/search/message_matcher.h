@@ -32,6 +32,9 @@ public:
     /// Returns SQL that selects the content rows to scan, such as `" AND content_type IN (1, 4) AND
     /// metadata_id IN (0)"`.
     QString contentClause() const;
+    /// Returns false if an uncompressed row of any type is sure to meet no condition, so that a
+    /// ContentScan need not see it. This parses nothing.
+    bool mayMatch(const QByteArray &content) const;
     /// Tests one message, given its custom metadata per connector. Fails with Invalid if a regular
     /// expression exceeds the matching limits.
     Result<bool> columnsMatch(

@@ -15,6 +15,7 @@
 #include "engine/store/search/skipped_messages.h"
 
 #include <QDeadlineTimer>
+#include <QVarLengthArray>
 
 #include <algorithm>
 #include <limits>
@@ -343,42 +344,52 @@ class MessageScan
 {
 public:
     MessageScan(const ChannelRows &channel, const MessageMatcher &matcher)
-        : m_channel(channel), m_scan(matcher)
+        : m_channel(channel), m_matcher(matcher), m_scan(matcher)
     {}
 
-    void take(const QSqlQuery &row)
+    void take(MessageId id, const RawRow &row)
     {
         if (!m_state || m_scan.isDecided())
             return;
-        const Result<QByteArray> content = decode(row);
-        m_state = content ? m_scan.take(ContentType(row.value(2).toInt()), *content)
-                          : content.error();
+
+        // Most rows lack the literals, and many of them occur at several stages and connectors.
+        const QByteArrayView stored = row.bytes(4);
+        const QByteArrayView value = stored.chopped(
+            std::min<qsizetype>(stored.size(), ContentCodec::checksumBytes));
+        if (isKnownToDiffer(value))
+            return;
+
+        const ContentRow parts{id, MetaDataId(row.number(1)), ContentType(row.number(2)),
+                               QString::fromUtf8(row.bytes(3)),
+                               QByteArray::fromRawData(stored.data(), stored.size())};
+        const Result<QByteArray> content = contentOf(m_channel, parts);
+        if (!content) {
+            m_state = content.error();
+            return;
+        }
+
+        const QByteArray searchable = searchableContent(*content, parts.dataType);
+        if (m_matcher.mayMatch(searchable))
+            m_state = m_scan.take(parts.type, searchable);
+        else if (m_differing.size() < maxRemembered && parts.type != ContentType::Sent)
+            m_differing.append(value.toByteArray());
     }
     Result<bool> matches() const { return m_state ? Result(m_scan.matches()) : m_state.error(); }
 
 private:
-    // Stages are often identical, and decoding them is most of the work of a search.
-    Result<QByteArray> decode(const QSqlQuery &row)
+    static constexpr qsizetype maxRemembered = 16;
+
+    bool isKnownToDiffer(QByteArrayView value) const
     {
-        constexpr size_t maxKnown = 4;
-        const QByteArray stored = row.value(4).toByteArray();
-        for (const auto &[known, content] : m_known) {
-            if (known.size() == stored.size()
-                && std::equal(known.begin(), known.end() - ContentCodec::checksumBytes,
-                              stored.begin()))
-                return content;
-        }
-        ASSIGN_OR_RETURN(const QByteArray content, contentOf(m_channel, row));
-        const QByteArray searchable = searchableContent(content, row.value(3).toString());
-        if (m_known.size() < maxKnown && content.size() > stored.size())
-            m_known.emplace_back(stored, searchable);
-        return searchable;
+        return std::ranges::any_of(m_differing,
+                                   [value](QByteArrayView each) { return each == value; });
     }
 
     const ChannelRows &m_channel;
+    const MessageMatcher &m_matcher;
     MessageMatcher::ContentScan m_scan;
     Result<void> m_state;
-    std::vector<std::pair<QByteArray, QByteArray>> m_known; // Compressed and decoded.
+    QVarLengthArray<QByteArray, maxRemembered> m_differing; // As stored, without their checksums.
 };
 
 // Scans the content of all `ids` with one query, and keeps those that match.
@@ -393,24 +404,23 @@ Result<void> keepMatchingContents(const ChannelRows &channel, const MessageMatch
         if (scan)
             verdicts.emplace(current, scan->matches());
     };
-    const auto take = [&](const QSqlQuery &row) {
-        if (const MessageId id = row.value(0).toLongLong(); id != current) {
+    const auto take = [&](const RawRow &row) {
+        if (const MessageId id = row.number(0); id != current) {
             endMessage();
             current = id;
             scan.emplace(channel, matcher);
         }
-        scan->take(row);
-        return Result<void>();
+        scan->take(current, row);
     };
     Result<void> scanned;
     {
         SqlTransaction snapshot(channel.connection);
         RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
-        scanned = channel.connection.scan(
-            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3)"_s.arg(
-                contentColumns, QString::number(channel.local), sqlList(ids))
-                + matcher.contentClause() + u" ORDER BY message_id"_s,
-            rowsPerFetch, take);
+        const QString sql =
+            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3)%4 ORDER BY message_id"_s.arg(
+                contentColumns, QString::number(channel.local), sqlList(ids),
+                matcher.contentClause());
+        scanned = channel.connection.scanRaw(sql.toUtf8(), rowsPerFetch, take);
     }
     endMessage();
     return filterIds(channel, ids, [&](MessageId id) -> Result<bool> {

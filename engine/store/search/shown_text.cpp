@@ -139,7 +139,8 @@ bool isWrappedContent(ContentType type)
 
 bool hasBinaryResponse(const QByteArray &stored)
 {
-    return stored.startsWith('{') && stored.contains("\"messageBase64\"");
+    // A search asks this of each map, and looking for one letter is much faster.
+    return stored.startsWith('{') && stored.contains('B') && stored.contains("\"messageBase64\"");
 }
 
 QByteArray shownMessage(ContentType type, const QByteArray &stored)
