@@ -77,6 +77,10 @@ Outline x12FieldOutline(const QByteArray &content, size_t maxParts)
                 content.sliced(range.start, at - range.start).trimmed());
             path.occurrence = ++occurrences[path.segment];
         } else {
+            // The elements of ISA are padded to fixed widths.
+            while (path.segment == "ISA"_L1 && range.end > range.start
+                   && content[range.end - 1] == ' ')
+                --range.end;
             outline.fields.push_back(range);
             outline.isTruncated = outline.fields.size() >= maxParts;
         }
