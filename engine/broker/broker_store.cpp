@@ -30,6 +30,17 @@ qint64 segmentCountOf(qsizetype size)
     return std::max<qint64>(1, (size + segmentBytes - 1) / segmentBytes);
 }
 
+// Most messages are deleted at once. Compressing a small one takes longer than writing it.
+CompressedValue prepareSegment(const QByteArray &segment)
+{
+    constexpr qsizetype largestUncompressed = 1900; // Two still fit on a page of SQLite.
+    if (segment.size() > largestUncompressed)
+        return CompressedValue(segment);
+    CompressedValue plain;
+    plain.original = segment;
+    return plain;
+}
+
 // A selector can name a patient.
 RowIdentity selectorIdentity(SubscriptionId id)
 {
@@ -184,7 +195,7 @@ struct BrokerWrite final : StatementWrite
         for (qint64 segment = 0; segment < segmentCountOf(encoded.size()); ++segment) {
             ASSIGN_OR_RETURN(
                 QByteArray stored,
-                codec.encode(encoded.mid(segment * segmentBytes, segmentBytes),
+                codec.encode(prepareSegment(encoded.mid(segment * segmentBytes, segmentBytes)),
                              RowIdentity::brokerMessage(content.sequence, segment, encoded.size()),
                              Protection::Encryption));
             bytes += stored.size();
