@@ -120,6 +120,8 @@ Result<Attachment> SqlMessageReader::attachment(const ChannelId &channelId, Mess
 Result<std::vector<ConnectorMessage>> SqlMessageReader::connectorMessages(
     const ConnectorMessageQuery &query)
 {
+    if (m_isUnused(query.channelId))
+        return std::vector<ConnectorMessage>();
     ASSIGN_OR_RETURN(const Rows channel, rowsOf(query.channelId));
     return QueueQueries::connectorMessages(channel, query);
 }
