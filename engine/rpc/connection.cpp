@@ -46,9 +46,10 @@ Connection::~Connection()
 }
 
 void Connection::start(Dialer dialer, Events events, std::chrono::milliseconds retryInterval,
-                       Subscription subscription)
+                       Subscription subscription, const QStringList &channelNames)
 {
     m_subscription = subscription;
+    m_channelNames = channelNames;
     m_dialer = std::move(dialer);
     m_events = std::move(events);
     m_thread = std::jthread(
@@ -138,7 +139,7 @@ Error Connection::runSession(int socket, const std::stop_token &stop)
                                 m_subscription == Subscription::Status
                                     ? u"session.subscribeStatus"_s
                                     : u"session.subscribe"_s,
-                                QJsonArray())};
+                                QJsonArray::fromStringList(m_channelNames))};
     }
     LineBuffer input;
     QByteArray buffer(256 << 10, Qt::Uninitialized);

@@ -54,7 +54,7 @@ public:
     /// Starts connecting. `retryInterval` passes before each further attempt, and grows to eight
     /// times that while attempts fail.
     void start(Dialer dialer, Events events, std::chrono::milliseconds retryInterval,
-               Subscription subscription);
+               Subscription subscription, const QStringList &channelNames);
     /// Makes the attempt that Retry::OnRequest waits for.
     void retry();
     /// Ends the session and joins the thread. Unanswered and later calls fail.
@@ -79,6 +79,7 @@ private:
     Dialer m_dialer;
     Events m_events;
     Subscription m_subscription = Subscription::Everything;
+    QStringList m_channelNames;
     const int m_wakeUp; ///< An eventfd that interrupts the thread's wait.
 
     std::mutex m_mutex; ///< Guards the members below. Only the thread writes m_isOpen.

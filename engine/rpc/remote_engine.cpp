@@ -91,7 +91,7 @@ struct RemoteEngine::Parts
 };
 
 RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterval,
-                           Subscription subscription)
+                           Subscription subscription, const QStringList &channelNames)
     : d(std::make_unique<Parts>())
 {
     d->references.intern = [this](const QByteArray &text) {
@@ -141,7 +141,8 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
         post([this] { emitAnnouncements(); });
         return applied;
     };
-    d->connection->start(std::move(dialer), std::move(events), retryInterval, subscription);
+    d->connection->start(std::move(dialer), std::move(events), retryInterval, subscription,
+                         channelNames);
 }
 
 RemoteEngine::~RemoteEngine()

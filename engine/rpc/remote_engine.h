@@ -22,9 +22,11 @@ class RemoteEngine : public QObject
 
 public:
     /// Starts connecting.
+    /// If `channelNames` is not empty, the getters may lack all other channels.
     explicit RemoteEngine(Dialer dialer,
                           std::chrono::milliseconds retryInterval = std::chrono::milliseconds(500),
-                          Subscription subscription = Subscription::Everything);
+                          Subscription subscription = Subscription::Everything,
+                          const QStringList &channelNames = {});
     ~RemoteEngine() override;
 
     /// Returns the outcome of the first attempt to connect.

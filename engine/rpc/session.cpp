@@ -141,6 +141,7 @@ bool Session::runBuiltIn(const QString &name, const QJsonValue &params, const Ca
     Conversion conversion{m_references};
     qint64 number = 0;
     QString handle;
+    QStringList names;
     if (name == u"session.open") {
         if (decodeAll(params, conversion, number)) {
             m_isOpen = number == protocolVersion;
@@ -153,11 +154,11 @@ bool Session::runBuiltIn(const QString &name, const QJsonValue &params, const Ca
                                .arg(number)});
         }
     } else if (name == u"session.subscribe") {
-        if (decodeAll(params, conversion))
-            subscribe(Subscription::Everything, call);
+        if (Codec<QStringList>::decode(params, names, conversion))
+            subscribe(Subscription::Everything, names, call);
     } else if (name == u"session.subscribeStatus") {
-        if (decodeAll(params, conversion))
-            subscribe(Subscription::Status, call);
+        if (Codec<QStringList>::decode(params, names, conversion))
+            subscribe(Subscription::Status, names, call);
     } else if (name == u"state.refresh") {
         if (decodeAll(params, conversion)) {
             sendUpdate(Scope::Status);
@@ -187,11 +188,12 @@ bool Session::runBuiltIn(const QString &name, const QJsonValue &params, const Ca
     return true;
 }
 
-void Session::subscribe(Subscription subscription, const Call &call)
+void Session::subscribe(Subscription subscription, const QStringList &channelNames,
+                        const Call &call)
 {
     if (m_state)
         return call.fail({ErrorCode::Invalid, u"The session has already subscribed"_s});
-    m_state.emplace(m_services, subscription);
+    m_state.emplace(m_services, subscription, channelNames);
     connect(&m_services.configuration, &ConfigurationService::workspaceChanged, this, [this] {
         m_state->announcements().workspace = true;
         announce(Scope::Everything);

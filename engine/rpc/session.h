@@ -77,7 +77,7 @@ private:
 
     void dispatch(const QString &name, const QJsonValue &params, Call call);
     bool runBuiltIn(const QString &name, const QJsonValue &params, const Call &call);
-    void subscribe(Subscription subscription, const Call &call);
+    void subscribe(Subscription subscription, const QStringList &channelNames, const Call &call);
     void readBlob(const QString &handle, qint64 offset, const Call &call);
     void announce(StateTracker::Scope scope);
     void sendUpdate(StateTracker::Scope scope);

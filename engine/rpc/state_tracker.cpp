@@ -5,6 +5,16 @@
 
 namespace millrace::rpc {
 
+StateTracker::StateTracker(const EngineServices &services, Subscription subscription,
+                           const QStringList &channelNames)
+    : m_services(services), m_subscription(subscription)
+{
+    for (const QString &name : channelNames)
+        m_trackedIds += services.channels.channelIdByName(name);
+    if (m_trackedIds.contains(ChannelId()))
+        m_trackedIds.clear();
+}
+
 std::optional<StateUpdate> StateTracker::update(Scope scope)
 {
     StateUpdate update;
@@ -26,6 +36,9 @@ void StateTracker::compareChannels(Scope scope, StateUpdate &update)
     std::vector<ChannelId> ids;
     std::map<ChannelId, ChannelSnapshot> snapshots;
     for (const ChannelSnapshot &snapshot : m_services.channels.snapshots()) {
+        if (!m_trackedIds.isEmpty() && !m_trackedIds.contains(snapshot.id))
+            continue;
+
         const auto found = m_snapshots.find(snapshot.id);
         const ChannelSnapshot *known = found == m_snapshots.end() ? nullptr : &found->second;
         const bool isSaved = !known || known->revision != snapshot.revision

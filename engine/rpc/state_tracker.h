@@ -15,9 +15,10 @@ public:
     /// What to compare. Status is cheap: it skips whatever only a save can change.
     enum class Scope { Nothing, Status, Everything };
 
-    StateTracker(const EngineServices &services, Subscription subscription)
-        : m_services(services), m_subscription(subscription)
-    {}
+    /// It tracks only the channels in `channelNames`. If that is empty or has an unknown name, for
+    /// which the client will suggest another, it tracks all.
+    StateTracker(const EngineServices &services, Subscription subscription,
+                 const QStringList &channelNames);
 
     /// The signals to pass on with the next update.
     Announcements &announcements() { return m_announcements; }
@@ -30,6 +31,7 @@ private:
 
     const EngineServices m_services;
     const Subscription m_subscription;
+    QStringList m_trackedIds; // Empty for all.
     Announcements m_announcements;
     qint64 m_number = 0;
     std::vector<ChannelId> m_ids;

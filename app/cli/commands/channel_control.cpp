@@ -189,9 +189,16 @@ Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction actio
     return reportOutcomes(engine, action, ids, failures);
 }
 
+// A large site takes seconds to send all of its channels to a command.
+Result<EngineServices> attachToSelection(const CommandLine &line, EngineAccess &engine, rpc::Subscription subscription)
+{
+const bool namesAll = !line.has(u"--group"_s) && !line.has(u"--tag"_s);
+return engine.open(Need::RunningEngine, subscription, namesAll ? line.values(u"--channel"_s) : QStringList());
+}
+
 Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
 {
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
+    ASSIGN_OR_RETURN(const EngineServices services, attachToSelection(line, engine, rpc::Subscription::Everything));
     RETURN_IF_ERROR(checkLinkedFolder(line, services));
     ASSIGN_OR_RETURN(const auto ids, selectedChannels(line, services, DisabledMembers::Skipped));
     ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, ids));
@@ -247,7 +254,7 @@ Result<ExitCode> applyAction(const CommandLine &line, EngineAccess &engine)
     using enum rpc::Subscription;
     ASSIGN_OR_RETURN(
         const EngineServices services,
-        engine.open(Need::RunningEngine, mayDeploy || hasSeveral ? Everything : Status));
+        attachToSelection(line, engine, mayDeploy || hasSeveral ? Everything : Status));
     ASSIGN_OR_RETURN(
         std::vector<ChannelId> ids,
         selectedChannels(line, services,

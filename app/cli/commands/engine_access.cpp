@@ -22,24 +22,24 @@ rpc::Dialer dialerFor(const CommandLine &line)
 }
 
 Result<std::unique_ptr<rpc::RemoteEngine>> attachOnce(const CommandLine &line,
-                                                      rpc::Subscription subscription)
+                                                      rpc::Subscription subscription, const QStringList &channelNames = {})
 {
     // A command ends with its connection, instead of going on with a restarted engine.
     constexpr std::chrono::hours retryInterval{24};
-    auto remote = std::make_unique<rpc::RemoteEngine>(dialerFor(line), retryInterval, subscription);
+    auto remote = std::make_unique<rpc::RemoteEngine>(dialerFor(line), retryInterval, subscription, channelNames);
     RETURN_IF_ERROR(awaitResult(remote->attached()));
     return remote;
 }
 
 } // namespace
 
-Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscription)
+Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscription, const QStringList &channelNames)
 {
     m_remote.reset();
     m_local.reset();
     const bool usesSsh = m_line.has(u"--ssh"_s);
     if (usesSsh || need != Need::Read) {
-        auto attached = attachOnce(m_line, subscription);
+        auto attached = attachOnce(m_line, subscription, channelNames);
         if (attached) {
             m_remote = std::move(*attached);
             return m_remote->services();

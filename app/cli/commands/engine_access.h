@@ -34,9 +34,10 @@ public:
 
     /// Returns services that are valid until the next call. Fails like Engine::open(), with
     /// NotFound if there is no workspace, or if a required engine cannot be reached. An empty
-    /// folder counts as a workspace for a command that writes.
+    /// folder counts as a workspace for a command that writes. If `channelNames` is not empty, the
+    /// getters may lack all other channels.
     Result<EngineServices> open(Need need,
-                                rpc::Subscription subscription = rpc::Subscription::Everything);
+                                rpc::Subscription subscription = rpc::Subscription::Everything, const QStringList &channelNames = {});
     /// Like open(), for an empty workspace that is deleted afterwards.
     Result<EngineServices> openTemporary();
 
