@@ -163,6 +163,16 @@ QString failedMessages(LocalChannelId local)
         + pathEntryMessages(local, isFailedEntry() + u" AND resolved_by IS NULL"_s);
 }
 
+// An entry can outlast its message. Unlike a join, the subquery always reads that by its key.
+QString failedOnlyLaterCount(LocalChannelId local, const QString &condition)
+{
+    const QString entries = pathEntryMessages(
+        local, u"%1 AND resolved_by IS NULL AND %2"_s.arg(isFailedEntry(), condition));
+    return u"SELECT count(DISTINCT (SELECT id FROM d_m%1 WHERE id = e.message_id)) FROM (%2) e"
+           " WHERE e.message_id NOT IN (%3)"_s.arg(QString::number(local), entries,
+                                                   failedConnectorMessages(local));
+}
+
 Result<qint64> WarningCounter::count(SqlConnection &connection, LocalChannelId local)
 {
     constexpr qint64 perCall = 10'000;
@@ -203,8 +213,9 @@ Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection,
     ASSIGN_OR_RETURN(
         QSqlQuery entries,
         connection.query(
-            u"SELECT channel_id, coalesce(metadata_id, -1), outcome, count(*) FROM path_entry"
-            " WHERE outcome = %1 OR (%2 AND resolved_by IS NULL) GROUP BY 1, 2, 3"_s.arg(
+            u"SELECT channel_id, coalesce(metadata_id, -1), outcome, count(*) FROM"
+            " (SELECT * FROM path_entry WHERE outcome = %1 UNION ALL"
+            " SELECT * FROM path_entry WHERE %2 AND resolved_by IS NULL) t GROUP BY 2, 1, 3"_s.arg(
                 QString::number(storedOutcome(MessageOutcome::Waiting)), isFailedEntry())));
     while (entries.next()) {
         ChannelAttention &channel = later[entries.value(0).toString()];
@@ -215,17 +226,14 @@ Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection,
     }
     std::vector<ChannelAttention> counts;
     for (const auto &[id, local] : channels) {
-        // An entry can outlast its message. If it has a reference, another store counts it too.
-        const QString isOpenEntry = isFailedEntry() + u" AND resolved_by IS NULL"_s;
+        // If an entry has a reference, another store counts it too.
         ASSIGN_OR_RETURN(
             QSqlQuery row,
             connection.query(
-                u"SELECT (SELECT count(DISTINCT message_id) FROM (%2) f),"
-                " (SELECT count(*) FROM d_m%1 WHERE id IN (%3) AND id NOT IN (%2)),"
-                " (SELECT count(*) FROM d_m%1 WHERE id IN (%4) AND id NOT IN (%2))"_s.arg(
-                    QString::number(local), failedConnectorMessages(local),
-                    pathEntryMessages(local, isOpenEntry),
-                    pathEntryMessages(local, isOpenEntry + u" AND reference IS NOT NULL"_s))));
+                u"SELECT (SELECT count(DISTINCT message_id) FROM (%1) f),"
+                " (%2), (%3)"_s.arg(failedConnectorMessages(local),
+                                    failedOnlyLaterCount(local, u"TRUE"_s),
+                                    failedOnlyLaterCount(local, u"reference IS NOT NULL"_s))));
         row.next();
         ASSIGN_OR_RETURN(const qint64 warned, warnings.count(connection, local));
         const ChannelAttention channel{id,

@@ -35,6 +35,9 @@ QString failedConnectorMessages(LocalChannelId local);
 QString pathEntryMessages(LocalChannelId local, const QString &condition);
 /// Returns a query for the IDs of the messages at which a failure is counted.
 QString failedMessages(LocalChannelId local);
+/// Returns a query for the number of those that have failed at none of their connectors, but at a
+/// path entry with `condition`.
+QString failedOnlyLaterCount(LocalChannelId local, const QString &condition);
 
 /// Counts a channel's messages that have a warning, again and again, at a cost that does not grow
 /// with them. The newest 10,000 are counted each time. The number of the older ones is reused

@@ -271,10 +271,10 @@ Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, Message
 {
     return channel.idList(u"SELECT m.id FROM d_m%1 m CROSS JOIN d_mm%1 c"
                           " WHERE c.message_id = m.id AND c.id = 0 AND m.processed = FALSE "
-                          "AND m.id > ? AND m.id <= ?"
+                          "AND m.id > ? AND m.id <= ? AND c.message_id > ?"
                           " AND c.server_id = ? AND c.status <> 'R'"
                           " ORDER BY m.id LIMIT ?"_s.arg(channel.local),
-                          {after, upTo, channel.serverId, limit});
+                          {after, upTo, after, channel.serverId, limit});
 }
 
 Result<std::vector<MessageId>> pendingIds(const ChannelRows &channel, MessageId after,

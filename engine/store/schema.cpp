@@ -287,6 +287,12 @@ CREATE INDEX IF NOT EXISTS totals_change_channel ON totals_change (local_channel
 CREATE INDEX IF NOT EXISTS journal_position_order ON journal_position (position);
 )sql";
 
+// Added in version 14, for the periodic counts.
+constexpr const char *openWorkIndexes = R"sql(
+CREATE INDEX IF NOT EXISTS path_entry_outcome ON path_entry (outcome, resolved_by, channel_id, message_id);
+CREATE INDEX IF NOT EXISTS publish_audit_kept ON publish_audit (status, connection_name) WHERE content IS NOT NULL;
+)sql";
+
 // Version 14 has added sequence_id to the key.
 constexpr const char *postgresChanges14 = R"sql(
 ALTER TABLE batch_position DROP CONSTRAINT batch_position_pkey, ADD PRIMARY KEY (channel_id, input_id, sequence_id);
@@ -443,7 +449,7 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
         + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
         + withTypes(version6Tables, dialect) + withTypes(pathTables, dialect)
         + withTypes(volumeTables, dialect) + onlyOnPostgres(workspaceIdentities, connection)
-        + onlyOnPostgres(appendedTotals, connection)));
+        + onlyOnPostgres(appendedTotals, connection) + openWorkIndexes));
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
                                            {currentVersion, keyId});
     return inserted ? Result<void>() : inserted.error();
@@ -558,6 +564,7 @@ Result<void> alterToVersion14(SqlConnection &connection)
 {
     QByteArray sql = connection.isSqlite() ? sqliteChanges14 : postgresChanges14;
     sql += onlyOnPostgres(appendedTotals, connection);
+    sql += openWorkIndexes;
 
     ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
     for (const auto &[id, local] : channels) {

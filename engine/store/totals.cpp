@@ -81,7 +81,8 @@ Result<MergedBelow> mergeFrom(SqlConnection &connection, const MergedBelow &merg
     RETURN_IF_ERROR(connection.setLockTimeout(LockTimeout::brief));
     ASSIGN_OR_RETURN(QSqlQuery row,
                      connection.query(u"SELECT txid_snapshot_xmin(txid_current_snapshot()),"
-                                      " (SELECT max(position) FROM journal_position)"_s));
+                                      " (SELECT max(position) FROM journal_position"
+                                      " WHERE position >= %1)"_s.arg(merged.position)));
     row.next();
     const MergedBelow next{row.value(0).toLongLong(), row.value(1).toLongLong()};
 
@@ -177,7 +178,8 @@ Result<ChannelStatistics> Totals::statistics(SqlConnection &connection, LocalCha
 
 Result<MessageId> Totals::nextId(SqlConnection &connection, LocalChannelId local)
 {
-    QString parts = u"SELECT id FROM d_msq%1 UNION ALL SELECT max(id) + 1 FROM d_m%1"_s;
+    QString parts =
+        u"SELECT id FROM d_msq%1 UNION ALL SELECT max(id) + 1 FROM d_m%1 WHERE id > 0"_s;
     if (!connection.isSqlite())
         parts += u" UNION ALL SELECT max(next_id) FROM totals_change WHERE local_channel_id = %1"_s;
     ASSIGN_OR_RETURN(QSqlQuery row,

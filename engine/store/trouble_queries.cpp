@@ -100,14 +100,10 @@ Result<void> addFailureGroups(SqlConnection &connection, const ChannelId &id, Lo
     // with a failed transfer or document are listed with its store.
     const QString isOpen = u"outcome = %1 AND resolved_by IS NULL"_s.arg(
         storedOutcome(MessageOutcome::Failed));
-    ASSIGN_OR_RETURN(
-        const auto later,
-        firstRowNumbers<1>(
-            connection,
-            u"SELECT count(*) FROM d_m%1 WHERE id IN (%2) AND id NOT IN (%3) AND id NOT IN (%4)"_s
-                .arg(QString::number(local), pathEntryMessages(local, isOpen),
-                     pathEntryMessages(local, isOpen + u" AND reference IS NOT NULL"_s),
-                     failedConnectorMessages(local))));
+    const QString isInNoStore = u"message_id NOT IN (%1)"_s.arg(
+        pathEntryMessages(local, isOpen + u" AND reference IS NOT NULL"_s));
+    ASSIGN_OR_RETURN(const auto later,
+                     firstRowNumbers<1>(connection, failedOnlyLaterCount(local, isInNoStore)));
     if (later[0] > 0)
         trouble.failures.push_back({id, wholeChannel, later[0]});
     return {};
@@ -120,7 +116,7 @@ Result<void> addPostprocessorFailures(SqlConnection &connection, const ChannelId
     // A message that the source has filtered or failed does not show that the postprocessor works.
     const QString finished =
         u"FROM d_m%1 m CROSS JOIN d_mm%1 c WHERE c.message_id = m.id AND c.id = 0 AND m.id > %2"
-        " AND m.processed AND m.import_id IS NULL"_s.arg(local)
+        " AND c.message_id > %2 AND m.processed AND m.import_id IS NULL"_s.arg(local)
             .arg(highest - successSearchLength);
     const QString hasFailed = u"(c.error_code & %1) <> 0"_s.arg(int(ErrorKind::Postprocessor));
     ASSIGN_OR_RETURN(const auto lastSuccess,

@@ -75,8 +75,8 @@ Result<VolumeBuckets> countVolume(SqlConnection &connection, LocalChannelId loca
     const QString bucket = u"m.received_date / %1"_s.arg(volumeBucketMillis);
     const auto rows = [&](MessageId after, MessageId upTo) {
         return u"FROM d_mm%1 c CROSS JOIN d_m%1 m WHERE m.id = c.message_id AND c.message_id > %2"
-               " AND c.message_id <= %3 AND m.received_date + 0 >= %4 AND m.import_id IS NULL"_s
-                   .arg(local)
+               " AND c.message_id <= %3 AND m.id > %2 AND m.id <= %3"
+               " AND m.received_date + 0 >= %4 AND m.import_id IS NULL"_s.arg(local)
                    .arg(after)
                    .arg(upTo)
                    .arg(earliest);

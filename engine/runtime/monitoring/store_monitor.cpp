@@ -52,6 +52,15 @@ Result<void> runTrialTask(WriterPool &writers)
     });
 }
 
+// Millrace never runs ANALYZE on SQLite, but database tools do. Nothing would update its results,
+// so a table that was nearly empty then would be scanned for each query from then on.
+Result<void> discardPlannerStatistics(SqlConnection &connection)
+{
+    if (!connection.execute("SELECT 1 FROM sqlite_stat1 LIMIT 1"))
+        return {};
+    return connection.execute("DROP TABLE sqlite_stat1; PRAGMA writable_schema = RESET");
+}
+
 } // namespace
 
 void StoreMonitor::start(std::optional<DiskReserve> disk)
@@ -93,6 +102,8 @@ bool StoreMonitor::probe()
         m_writeDue.setRemainingTime(trialWriteInterval);
     Result<void> written = writes ? commitTrialWrite(m_store.writers())
                                   : commitEmptyUpdate(m_store.writers());
+    if (written && writes && m_disk)
+        (void)m_store.writers().write(discardPlannerStatistics); // It affects only the speed.
     if (written && isRecovering)
         written = runTrialTask(m_store.writers());
     if (written)
