@@ -295,6 +295,7 @@ CREATE INDEX IF NOT EXISTS publish_audit_kept ON publish_audit (status, connecti
 
 // Version 14 has added sequence_id to the key.
 constexpr const char *postgresChanges14 = R"sql(
+DROP INDEX IF EXISTS batch_position_former;
 ALTER TABLE batch_position DROP CONSTRAINT batch_position_pkey, ADD PRIMARY KEY (channel_id, input_id, sequence_id);
 )sql";
 constexpr const char *sqliteChanges14 = R"sql(
@@ -690,10 +691,13 @@ Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &cha
         return {};
     RETURN_IF_ERROR(SearchIndex::disable(connection, *local));
     const QByteArray number = QByteArray::number(*local);
-    return connection.execute(QByteArray("INSERT INTO removed_channels VALUES (@);"
-                                         "DELETE FROM journal_rejected WHERE local_channel_id = @;"
-                                         "DELETE FROM d_channels WHERE local_channel_id = @;")
-                                  .replace('@', number));
+    return connection.execute(
+        QByteArray("INSERT INTO removed_channels VALUES (@);"
+                   "DELETE FROM journal_rejected WHERE local_channel_id = @;"
+                   "DELETE FROM d_channels WHERE local_channel_id = @;")
+            .append(
+                onlyOnPostgres("DELETE FROM totals_change WHERE local_channel_id = @;", connection))
+            .replace('@', number));
 }
 
 Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId,

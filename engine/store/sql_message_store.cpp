@@ -381,6 +381,7 @@ SqlMessageStore::~SqlMessageStore()
     m_readers.reset(); // Only a writer can remove the write-ahead log, and only if it closes last.
     m_indexer.reset();
     m_journal.reset();
+    m_totalsMerger.reset();
     // A failure only causes a needless warning from reportLostLog() at the next start.
     if (!SqlConnection::isAddress(m_options.database))
         (void)m_writers->write(clearEngineRun);

@@ -77,7 +77,7 @@ struct MergedBelow
 
 Result<MergedBelow> mergeFrom(SqlConnection &connection, const MergedBelow &merged)
 {
-    RETURN_IF_ERROR(connection.setDurability(Durability::Relaxed));
+    RETURN_IF_ERROR(connection.execute("SET synchronous_commit = off"));
     RETURN_IF_ERROR(connection.setLockTimeout(LockTimeout::brief));
     ASSIGN_OR_RETURN(QSqlQuery row,
                      connection.query(u"SELECT txid_snapshot_xmin(txid_current_snapshot()),"
@@ -86,15 +86,29 @@ Result<MergedBelow> mergeFrom(SqlConnection &connection, const MergedBelow &merg
     row.next();
     const MergedBelow next{row.value(0).toLongLong(), row.value(1).toLongLong()};
 
-    SqlTransaction transaction(connection);
-    RETURN_IF_ERROR(transaction.begin());
-    RETURN_IF_ERROR(moveChanges(connection, u"transaction_id >= %1"_s.arg(merged.transaction)));
     RETURN_IF_ERROR(
         connection.query(u"DELETE FROM journal_position WHERE position >= %1 AND position < %2"_s
                              .arg(merged.position)
                              .arg(next.position)));
-    RETURN_IF_ERROR(transaction.commit());
-    return next;
+
+    const QString isNew = u"transaction_id >= %1"_s.arg(merged.transaction);
+    const auto commitMove = [&connection](const QString &condition) -> Result<void> {
+        SqlTransaction transaction(connection);
+        RETURN_IF_ERROR(transaction.begin());
+        RETURN_IF_ERROR(moveChanges(connection, condition));
+        return transaction.commit();
+    };
+    const Result<void> moved = commitMove(isNew);
+    if (moved)
+        return next;
+
+    // A channel whose tables are locked or broken must not hold up the others.
+    ASSIGN_OR_RETURN(
+        QSqlQuery channels,
+        connection.query(u"SELECT DISTINCT local_channel_id FROM totals_change WHERE "_s + isNew));
+    while (channels.next())
+        (void)commitMove(isNew + u" AND local_channel_id = "_s + channels.value(0).toString());
+    return moved.error();
 }
 
 void mergeUntilStopped(const std::stop_token &stop, const QString &database)
@@ -120,8 +134,10 @@ void mergeUntilStopped(const std::stop_token &stop, const QString &database)
                          {Log::reason(result.error())});
         }
     }
-    if (!isFailing)
-        (void)mergeOnce(); // Otherwise the next engine does it.
+
+    const bool wasConnected = connection && !connection->isLost();
+    if (!mergeOnce() && wasConnected && connection->isLost())
+        (void)mergeOnce(); // After another failure, the next engine does it.
 }
 
 } // namespace

@@ -93,6 +93,10 @@ private:
         }
         if (state && version < 10)
             state = Schema::convertEarlierPaths(m_target);
+        if (state && version < 14) { // The release of that version needs its key in the copy.
+            state = m_target.execute("CREATE UNIQUE INDEX batch_position_former ON batch_position "
+                                     "(channel_id, input_id)");
+        }
         if (state && version >= 14)
             state = Totals::mergeIntoCopy(m_source, m_target);
         if (state)
