@@ -193,6 +193,7 @@ Result<qint64> WarningCounter::count(SqlConnection &connection, LocalChannelId l
     ASSIGN_OR_RETURN(const qint64 newer,
                      number(u"SELECT count(DISTINCT message_id) %1 AND message_id > "_s
                             + QString::number(older.last)));
+    m_hasReused |= older.count > 0;
     if (older.count > 0 || newer < 2 * perCall)
         return older.count + newer;
 

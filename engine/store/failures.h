@@ -46,6 +46,8 @@ class WarningCounter
 {
 public:
     Result<qint64> count(SqlConnection &connection, LocalChannelId local);
+    /// Returns whether a number has been reused since the last call, and so may be outdated.
+    bool takeHasReused() { return std::exchange(m_hasReused, false); }
 
 private:
     struct Older
@@ -57,6 +59,7 @@ private:
     };
 
     std::map<LocalChannelId, Older> m_older;
+    bool m_hasReused = false;
 };
 
 /// Returns the channels that have failed messages or warnings. Reads only indexes.

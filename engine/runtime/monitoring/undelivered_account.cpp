@@ -104,7 +104,7 @@ private:
             return {};
         ASSIGN_OR_RETURN(m_attention, countAttention(*m_connection, m_warnings));
         ASSIGN_OR_RETURN(m_trouble, readTrouble());
-        m_countedVersion = version;
+        m_countedVersion = m_warnings.takeHasReused() ? std::nullopt : version;
         return {};
     }
 
