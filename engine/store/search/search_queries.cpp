@@ -356,7 +356,8 @@ public:
         const QByteArrayView stored = row.bytes(4);
         const QByteArrayView value = stored.chopped(
             std::min<qsizetype>(stored.size(), ContentCodec::checksumBytes));
-        if (isKnownToDiffer(value))
+        const bool isDecodedByType = row.bytes(3) == QByteArrayView("DICOM");
+        if (!isDecodedByType && isKnownToDiffer(value))
             return;
 
         const ContentRow parts{id, MetaDataId(row.number(1)), ContentType(row.number(2)),
