@@ -7,13 +7,8 @@ namespace millrace::rpc {
 
 StateTracker::StateTracker(const EngineServices &services, Subscription subscription,
                            const QStringList &channelNames)
-    : m_services(services), m_subscription(subscription)
-{
-    for (const QString &name : channelNames)
-        m_trackedIds += services.channels.channelIdByName(name);
-    if (m_trackedIds.contains(ChannelId()))
-        m_trackedIds.clear();
-}
+    : m_services(services), m_subscription(subscription), m_channelNames(channelNames)
+{}
 
 std::optional<StateUpdate> StateTracker::update(Scope scope)
 {
@@ -33,10 +28,15 @@ std::optional<StateUpdate> StateTracker::update(Scope scope)
 
 void StateTracker::compareChannels(Scope scope, StateUpdate &update)
 {
+    QStringList tracked;
+    for (const QString &name : m_channelNames)
+        tracked += m_services.channels.channelIdByName(name);
+    const bool tracksAll = tracked.isEmpty() || tracked.contains(ChannelId());
+
     std::vector<ChannelId> ids;
     std::map<ChannelId, ChannelSnapshot> snapshots;
     for (const ChannelSnapshot &snapshot : m_services.channels.snapshots()) {
-        if (!m_trackedIds.isEmpty() && !m_trackedIds.contains(snapshot.id))
+        if (!tracksAll && !tracked.contains(snapshot.id))
             continue;
 
         const auto found = m_snapshots.find(snapshot.id);

@@ -31,7 +31,7 @@ private:
 
     const EngineServices m_services;
     const Subscription m_subscription;
-    QStringList m_trackedIds; // Empty for all.
+    const QStringList m_channelNames;
     Announcements m_announcements;
     qint64 m_number = 0;
     std::vector<ChannelId> m_ids;
