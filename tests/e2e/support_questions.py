@@ -162,6 +162,13 @@ def any_field_can_be_a_column(box):
 
 
 @check
+def the_padding_of_isa_is_no_part_of_a_value(box):
+    box.serve(box.channel("c"))
+    box.send("c", b"ISA" + b"*LAB      " * 15 + b"*:~")
+    expect(ids(box, "ISA-6=LAB"), [1])
+
+
+@check
 def no_cell_is_a_formula(box):
     values = [
         "=1+1",

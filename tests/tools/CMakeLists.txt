@@ -21,3 +21,8 @@ target_link_options(later_shim PRIVATE -fno-sanitize=all)
 add_library(kill_shim MODULE kill_shim.c)
 target_compile_options(kill_shim PRIVATE -fno-sanitize=all -fvisibility=default)
 target_link_options(kill_shim PRIVATE -fno-sanitize=all)
+
+add_library(sql_log_shim MODULE sql_log_shim.c)
+target_compile_options(sql_log_shim PRIVATE -fno-sanitize=all)
+target_link_options(sql_log_shim PRIVATE -fno-sanitize=all)
+target_link_libraries(sql_log_shim PRIVATE PkgConfig::sqlite3)

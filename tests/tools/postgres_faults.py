@@ -180,7 +180,11 @@ def verify_statistics(box, local_id):
         ("sent", f"d_mm{local_id} WHERE status = 'S'"),
         ("error", f"d_mm{local_id} WHERE status = 'E'"),
     ):
-        counted = box.number(f"SELECT {counter} FROM d_ms{local_id} WHERE metadata_id IS NULL")
+        counted = box.number(
+            f"SELECT sum({counter}) FROM (SELECT metadata_id, {counter} FROM d_ms{local_id}"
+            f" UNION ALL SELECT metadata_id, {counter} FROM totals_change"
+            f" WHERE local_channel_id = {local_id}) parts WHERE metadata_id IS NULL"
+        )
         stored = box.number(f"SELECT count(*) FROM {rows}")
         assert counted == stored, f"{counter} is {counted}, but there are {stored} in {rows}"
 
@@ -293,7 +297,7 @@ ADMIN_FAULTS = {
     "vacuum_full": (vacuum_full, "bc", 5),
     "reindex": (lambda box: in_transaction(box, "REINDEX TABLE d_mm@"), "bc", 5),
     "table_lock": (lambda box: in_transaction(box, "LOCK TABLE d_m@"), "bc", 5),
-    "row_lock": (lambda box: in_transaction(box, "SELECT 1 FROM d_ms@ FOR UPDATE"), "abc", 5),
+    "row_lock": (lambda box: in_transaction(box, "SELECT 1 FROM d_ms@ FOR UPDATE"), "bc", 5),
     "terminated": (terminated, "abc", 5),
     "connection_limit": (connection_limit, "ab", 5),
     "dead_host": (dead_host, "abc", 40),

@@ -2,6 +2,7 @@
 // Tests that the outcome of a message covers its whole path, also after parts of it are removed.
 #include "engine/store/failures.h"
 #include "tests/engine/store/test_database.h"
+#include "tests/support/need.h"
 #include "tests/support/test_main.h"
 
 namespace tst_message_paths {
@@ -82,6 +83,32 @@ private Q_SLOTS:
         addRepair(channelC, 3, 2, sent);
         QCOMPARE(find(channelA, Resolved), Ids{1});
         QVERIFY(failureCounts().empty());
+    }
+
+    void countsManyWarningsInParts()
+    {
+        const auto connection = need(
+            SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite));
+        WarningCounter counter;
+        const auto countAfter = [&](const QByteArray &sql) {
+            need(connection->execute(sql));
+            return need(counter.count(*connection, 1));
+        };
+        const QByteArray insert = "INSERT INTO d_mc1 (message_id, metadata_id, content_type) ";
+
+        QCOMPARE(
+            countAfter(
+                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 30010) "
+                + insert + "SELECT i, 0, 17 FROM n"),
+            30'010);
+        QCOMPARE(countAfter(insert + "VALUES (40000, 0, 17), (40000, 1, 17)"), 30'011);
+        QVERIFY(counter.takeHasReused());
+        QCOMPARE(countAfter("DELETE FROM d_mc1 WHERE message_id = 1"), 30'010);
+
+        qint64 count = countAfter("DELETE FROM d_mc1 WHERE message_id = 5");
+        for (int call = 0; call < 2 && counter.takeHasReused(); ++call)
+            count = need(counter.count(*connection, 1));
+        QCOMPARE(count, 30'009);
     }
 
     void aRepairThatIsFilteredHasDeliveredNothing()

@@ -3,8 +3,11 @@
 // conflicts. Skipped if no server is installed. See tst_message_store for common behavior.
 
 #include "engine/base/literals.h"
+#include "engine/store/backup/backup.h"
 #include "engine/store/schema.h"
+#include "engine/store/totals.h"
 #include "tests/engine/store/store_samples.h"
+#include "tests/support/need.h"
 #include "tests/support/postgres_server.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -30,6 +33,7 @@ private Q_SLOTS:
     void cleanupTestCase() { m_server.reset(); }
 
     void parallelWritersAgreeOnCounters();
+    void totalsAreExactBeforeTheyAreMerged();
     void batchesOfOneSeriesKeepTheirOrder();
     void batchesOfAFailedSeriesFailOnEveryThread();
     void conflictsAreTriedAgain();
@@ -145,6 +149,42 @@ void TestPostgres::parallelWritersAgreeOnCounters()
     }
     QCOMPARE(number(u"SELECT count(*) FROM d_ms1"_s),
              2); // one row each, whoever made it first
+}
+
+void TestPostgres::totalsAreExactBeforeTheyAreMerged()
+{
+    const auto receive = [this](MessageId id) {
+        QVERIFY_OK(m_store->commit(received(id, "raw", channelB), Durability::Durable));
+    };
+    // The current and the lifetime count, and the next ID.
+    using Figures = std::array<qint64, 3>;
+    const auto storedIn = [](const QString &database) {
+        const auto connection = need(SqlConnection::open(database, DatabaseAccess::ReadOnly));
+        const LocalChannelId local = *need(Schema::localChannelId(*connection, channelB));
+        const ConnectorStatistics totals = need(Totals::statistics(*connection, local)).channel;
+        return Figures{totals.current.received, totals.lifetime.received,
+                       need(Totals::nextId(*connection, local))};
+    };
+
+    receive(1);
+    QVERIFY_OK(m_store->clearStatistics({channelB}));
+    receive(2);
+    QVERIFY_OK(m_server->run(m_address, u"DELETE FROM d_m2 WHERE id = 2"_s));
+    QCOMPARE(storedIn(m_address), (Figures{1, 2, 3}));
+
+    const QTemporaryDir backup;
+    QVERIFY_OK(
+        writeBackup(m_keyFolder.path(), m_address, backup.path(), [] { return Result<void>(); }));
+    QCOMPARE(storedIn(backup.filePath(u"millrace-backup.db"_s)), (Figures{1, 2, 3}));
+
+    receive(3);
+    QVERIFY_OK(m_store->removeAllMessages(channelB));
+    QCOMPARE(storedIn(m_address), (Figures{2, 3, 4}));
+
+    // The next channel may get the number of this one.
+    receive(4);
+    QVERIFY_OK(m_store->removeChannel(channelB));
+    QCOMPARE(number(u"SELECT count(*) FROM totals_change"_s), 0);
 }
 
 void TestPostgres::batchesOfOneSeriesKeepTheirOrder()

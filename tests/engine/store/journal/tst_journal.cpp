@@ -9,6 +9,8 @@
 #include "engine/store/journal/journal_record.h"
 #include "engine/store/journal/log_damage.h"
 #include "engine/store/keys/key_rotation.h"
+#include "engine/store/message_rows.h"
+#include "engine/store/totals.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/support/need.h"
 #include "tests/support/postgres_server.h"
@@ -193,9 +195,17 @@ QByteArray contentOf(const QString &path)
 QStringList rowsOf(const Workspace &workspace)
 {
     const auto connection = need(SqlConnection::open(workspace.database, DatabaseAccess::ReadOnly));
-    QStringList rows;
-    for (const QString &table : {u"d_m1"_s, u"d_mm1"_s, u"d_mc1"_s, u"d_mcm1"_s, u"d_ms1"_s,
-                                 u"d_msq1"_s, u"d_ma1"_s, u"batch_position"_s}) {
+    QStringList rows{QString::number(need(Totals::nextId(*connection, 1)))};
+    ChannelStatistics statistics = need(Totals::statistics(*connection, 1));
+    statistics.connectors[-1] = statistics.channel;
+    for (const auto &[connector, row] : statistics.connectors) {
+        for (const Counters &each : {row.current, row.lifetime})
+            rows << sqlList(std::array<qint64, 5>{connector, each.received, each.filtered,
+                                                  each.sent, each.error});
+    }
+
+    for (const QString &table :
+         {u"d_m1"_s, u"d_mm1"_s, u"d_mc1"_s, u"d_mcm1"_s, u"d_ma1"_s, u"batch_position"_s}) {
         QSqlQuery row = need(connection->query(u"SELECT * FROM "_s + table));
         while (row.next()) {
             QString text = table;
@@ -1075,7 +1085,8 @@ private Q_SLOTS:
         QCOMPARE(run(u"SELECT count(*) FROM journal_rejected"_s), 0);
         QCOMPARE(run(u"SELECT sum(received) FROM (SELECT metadata_id, received FROM d_ms1"
                      " UNION ALL SELECT metadata_id, received FROM totals_change) parts"
-                     " WHERE metadata_id IS NULL"_s), count);
+                     " WHERE metadata_id IS NULL"_s),
+                 count);
         QVERIFY_OK(workspace.commit(batchesOf(++count)));
         QCOMPARE(workspace.totals().received, count);
         workspace.open();
