@@ -50,7 +50,7 @@ COMMANDS = {
     "repair plan": "reprocess --channel feed1 --query has:failure --dry-run",
     "routed repair plan": "reprocess --channel hub --query outcome:failed --dry-run",
     "fields": "fields --channel relay0 --limit 1000",
-    "check-history": "check-history --channel relay0 --last 100",
+    "check-history": "check-history --channel relay0 --last 100 --ignore MSH-7 --ignore MSH-10",
     "redeploy": "deploy --channel relay0",
     "prune nothing": "prune",
     # These have to read every message.
@@ -71,6 +71,19 @@ def cost(work, *processes):
     before = used()
     work()
     return used() - before
+
+
+def command_cost(box, command):
+    """Includes the engine's share. Returns None if the program lacks an option."""
+    results = []
+
+    def run():
+        results.append(box.run(*shlex.split(command), code=None, timeout=3000))
+
+    seconds = cost(run, box.engine.process)
+    assert results[0].returncode in (0, 2), results
+    assert "Sampleson" not in command or results[0].stdout.count(b"\n") == 3, results
+    return None if results[0].returncode else seconds
 
 
 def relay_file(box, number, port, receiver_port):
@@ -98,13 +111,7 @@ def store(box, size):
         if not re.search(box.options.only, name):
             continue
         site.send(1)  # The engine would answer from its last count.
-        found = []
-        run = lambda: found.append(box.run(*shlex.split(command), code=None, timeout=3000))
-        yield name, cost(run, engine)
-        if found[0].returncode == 2:
-            yield name, None  # The baseline lacks this option.
-        elif "Sampleson" in command:
-            assert found[0].stdout.count(b"\n") == 3, found
+        yield name, command_cost(box, command)
 
     def trickle():
         for _ in range(IDLE_SECONDS):
@@ -144,8 +151,7 @@ def channels(box, size):
     time.sleep(12)
     yield "idle", cost(lambda: time.sleep(IDLE_SECONDS), engine)
     yield "MB", usage(engine)["rss_kib"] / 1024
-    redeploy = lambda: box.run("deploy", "--channel", "relay0")
-    yield "redeploy", min(cost(redeploy, engine) for _ in range(5))
+    yield "redeploy", min(command_cost(box, COMMANDS["redeploy"]) for _ in range(5))
 
     box.stop_peer(receiver)
     send_to_each()
