@@ -289,9 +289,11 @@ CREATE INDEX IF NOT EXISTS journal_position_order ON journal_position (position)
 
 // Added in version 14, for the periodic counts.
 constexpr const char *openWorkIndexes = R"sql(
-CREATE INDEX IF NOT EXISTS path_entry_outcome ON path_entry (outcome, resolved_by, channel_id, message_id);
+CREATE INDEX IF NOT EXISTS path_entry_waiting ON path_entry (outcome, channel_id, message_id) WHERE outcome = 3;
+CREATE INDEX IF NOT EXISTS path_entry_failed ON path_entry (outcome, channel_id, message_id) WHERE outcome = 4 AND resolved_by IS NULL;
 CREATE INDEX IF NOT EXISTS publish_audit_kept ON publish_audit (status, connection_name) WHERE content IS NOT NULL;
 )sql";
+static_assert(storedOutcome(MessageOutcome::Waiting) == 3);
 
 // Version 14 has added sequence_id to the key.
 constexpr const char *postgresChanges14 = R"sql(

@@ -8,6 +8,7 @@
 namespace tst_message_paths {
 
 using namespace millrace;
+using test::need;
 using enum MessageOutcome;
 using Ids = std::vector<MessageId>;
 
