@@ -58,7 +58,12 @@ bool containsIgnoringCase(const QByteArray &content, const QByteArray &lower)
 QByteArray longestLiteral(const QString &text)
 {
     static const QRegularExpression other(u"[^A-Za-z0-9]+"_s);
-    return std::ranges::max(text.split(other), {}, &QString::size).toLatin1().toLower();
+    // A text beyond ASCII is compared by Unicode's rules, in which the Kelvin sign is a k, and ſ an
+    // s.
+    static const QRegularExpression otherOrFolded(u"[^A-Za-z0-9]|[KSks]"_s);
+    return std::ranges::max(text.split(isAscii(text) ? other : otherOrFolded), {}, &QString::size)
+        .toLatin1()
+        .toLower();
 }
 
 QByteArrayList literalsOf(const ContentCondition &condition)
