@@ -142,7 +142,7 @@ mapping::Path narrowerField(mapping::Path field, const mapping::Assignment &assi
     }
     if (table.inbound.kind != mapping::Format::Kind::Hl7
         || assignment.copy == mapping::Assignment::Copy::Whole
-        || field.back().name.count(u'.') + roomForParts(assignment, table) >= 3)
+        || field.back().name.count(u'.') + keptPartLevels(assignment, table) >= 3)
         return {};
     field.push_back({field.back().name + u".1"_s});
     return field;

@@ -310,7 +310,7 @@ Mapping.candidates = function(node, path) {
 //   name     The source, for warnings.
 //   type     'text', 'value' for any other type of HL7, 'OBX-2' if that decides, or 'unknown'.
 //   repeats  Whether the target keeps repetitions apart.
-//   room     How many levels of parts it keeps apart.
+//   levels   2 if it keeps components and subcomponents apart, and 1 if only the latter.
 //   take     The user's choice: 'first', 'all', 'match' or 'match or none'.
 //   up, key, is   For a match: `up` names above the source, the path `key` has the text `is`.
 Mapping.choose = function(node, path, rule) {
@@ -386,7 +386,7 @@ Mapping.choose = function(node, path, rule) {
 
     var joinsParts = !filled.every(isText) && taken.some(function(value) {
         return format.hasParts ? hasText(value) && format.hasParts(value.node)
-            : (rule.room !== 2 && value.text.indexOf('\ufdd1') >= 0) || (!rule.room && value.text.indexOf('\ufdd2') >= 0);
+            : (rule.levels !== 2 && value.text.indexOf('\ufdd1') >= 0) || (!rule.levels && value.text.indexOf('\ufdd2') >= 0);
     });
     if (joinsParts)
         Mapping.warn(name + ' has several parts, which became one value.');

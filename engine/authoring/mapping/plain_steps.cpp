@@ -134,7 +134,7 @@ std::optional<Assignment> guessPlainAssignment(const QString &script)
     Source source = match.hasCaptured(6) ? Source{Source::Kind::Field, plainPath(match, 6)}
                                          : Source{Source::Kind::Constant, {}, match.captured(5)};
     // A plain step copies all repetitions, which only version 1.2 did into any field.
-    if (!source.field.empty() && !hasRoomForRepetitions(plainPath(match, 1), Format::Kind::Hl7))
+    if (!source.field.empty() && !keepsRepetitionsApart(plainPath(match, 1), Format::Kind::Hl7))
         source.pick = Source::Pick::Joined;
     return Assignment{.target = plainPath(match, 1),
                       .sources = {source},

@@ -203,7 +203,7 @@ Result<QString> pickRule(const Source &source, const Assignment &assignment, con
         members << qualifier;
     }
 
-    const bool repeats = hasRoomForRepetitions(assignment.target, scope.format(Side::Target).kind);
+    const bool repeats = keepsRepetitionsApart(assignment.target, scope.format(Side::Target).kind);
     ValueType type = valueTypeOf(source.field, scope.table.inbound.kind);
     // A whole copy cannot turn repetitions into lines.
     if (assignment.copy == Assignment::Copy::Whole && !repeats && type != ValueType::Value
@@ -213,8 +213,8 @@ Result<QString> pickRule(const Source &source, const Assignment &assignment, con
                                              types[int(type)]);
     if (repeats)
         members << u"repeats: true"_s;
-    if (const int room = roomForParts(assignment, scope.table); room > 0)
-        members << u"room: %1"_s.arg(room);
+    if (const int levels = keptPartLevels(assignment, scope.table); levels > 0)
+        members << u"levels: %1"_s.arg(levels);
     return u"{%1}"_s.arg(members.join(u", "_s));
 }
 

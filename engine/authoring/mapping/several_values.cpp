@@ -100,7 +100,7 @@ bool mayHaveSeveralValues(const Path &field, const Assignment &assignment, const
     if (type == ValueType::Text)
         return false;
 
-    const bool keepsRepetitions = hasRoomForRepetitions(assignment.target,
+    const bool keepsRepetitions = keepsRepetitionsApart(assignment.target,
                                                         table.targetFormat().kind);
     const auto mayRepeat = [&](const PathPart &part) {
         if (part.index != PathPart::single)
@@ -113,8 +113,8 @@ bool mayHaveSeveralValues(const Path &field, const Assignment &assignment, const
     const bool mayHaveParts = (depth == 1 && type != ValueType::Value)
         || (depth > 0 && isCompositeField(field.back()));
     return std::any_of(field.begin() + qsizetype(boundLength(field)), field.end(), mayRepeat)
-        || (hasRoomForRepetitions(field, kind) && !keepsRepetitions)
-        || (mayHaveParts && depth + roomForParts(assignment, table) < 3);
+        || (keepsRepetitionsApart(field, kind) && !keepsRepetitions)
+        || (mayHaveParts && depth + keptPartLevels(assignment, table) < 3);
 }
 
 } // namespace
@@ -134,7 +134,7 @@ ValueType valueTypeOf(const Path &path, Format::Kind kind)
     return letter == u'v' ? ValueType::Value : ValueType::Unknown;
 }
 
-bool hasRoomForRepetitions(const Path &path, Format::Kind kind)
+bool keepsRepetitionsApart(const Path &path, Format::Kind kind)
 {
     const PathPart *field = hl7FieldIn(path, kind);
     return field && field->index == PathPart::single && letterOf(*field).isUpper();
@@ -150,7 +150,7 @@ bool takesPick(const Source &source, const Assignment &assignment, const Table &
             && source.field.back().index == PathPart::single);
 }
 
-int roomForParts(const Assignment &assignment, const Table &table)
+int keptPartLevels(const Assignment &assignment, const Table &table)
 {
     using enum Conversion::Kind;
     for (const Conversion &conversion : assignment.conversions) {

@@ -21,14 +21,14 @@ enum class ValueType {
 ValueType valueTypeOf(const Path &path, Format::Kind kind);
 
 /// Returns whether `path` leads into an HL7 field without an index that may repeat or is unknown.
-bool hasRoomForRepetitions(const Path &path, Format::Kind kind);
+bool keepsRepetitionsApart(const Path &path, Format::Kind kind);
 
 /// Returns whether Source::pick applies to `source`, which is one of those of `assignment`.
 bool takesPick(const Source &source, const Assignment &assignment, const Table &table);
 
 /// Returns how many levels of an HL7 value's parts do not silently become one text in `assignment`:
 /// 2 for components and subcomponents, 1 for only the latter, or 0.
-int roomForParts(const Assignment &assignment, const Table &table);
+int keptPartLevels(const Assignment &assignment, const Table &table);
 
 /// Returns whether `assignment` is from version 1.2, and would join values that are not text in a
 /// message that its format allows.

@@ -54,7 +54,7 @@
           <sequenceNumber>0</sequenceNumber>
           <enabled>true</enabled>
           <script>// Do not edit this step. Millrace writes it for the steps below, which are the rows of a table.
-// Functions for the steps of the mapping table. Checksum: ce55eefa
+// Functions for the steps of the mapping table. Checksum: 028d3105
 var Mapping = {};
 
 // The row that is running, which errors and warnings name.
@@ -262,7 +262,7 @@ Mapping.candidates = function(node, path) {
 //   name     The source, for warnings.
 //   type     'text', 'value' for any other type of HL7, 'OBX-2' if that decides, or 'unknown'.
 //   repeats  Whether the target keeps repetitions apart.
-//   room     How many levels of parts it keeps apart.
+//   levels   2 if it keeps components and subcomponents apart, and 1 if only the latter.
 //   take     The user's choice: 'first', 'all', 'match' or 'match or none'.
 //   up, key, is   For a match: `up` names above the source, the path `key` has the text `is`.
 Mapping.choose = function(node, path, rule) {
@@ -325,7 +325,7 @@ Mapping.choose = function(node, path, rule) {
 
     var joinsParts = !filled.every(isText) &amp;&amp; taken.some(function(value) {
         return format.hasParts ? hasText(value) &amp;&amp; format.hasParts(value.node)
-            : (rule.room !== 2 &amp;&amp; value.text.indexOf('\ufdd1') &gt;= 0) || (!rule.room &amp;&amp; value.text.indexOf('\ufdd2') &gt;= 0);
+            : (rule.levels !== 2 &amp;&amp; value.text.indexOf('\ufdd1') &gt;= 0) || (!rule.levels &amp;&amp; value.text.indexOf('\ufdd2') &gt;= 0);
     });
     if (joinsParts)
         Mapping.warn(name + ' has several parts, which became one value.');
@@ -1070,7 +1070,7 @@ Mapping.outbound.write(outItem2, ['resource', 'code', 'text'], mappedValue);</sc
                       <sequenceNumber>1-1-3</sequenceNumber>
                       <enabled>true</enabled>
                       <script>Mapping.row = 'resource.status';
-var mappedValue = Mapping.pick(inItem2, ['OBX.11'], {name: 'OBX-11', type: 'value', room: 2});
+var mappedValue = Mapping.pick(inItem2, ['OBX.11'], {name: 'OBX-11', type: 'value', levels: 2});
 mappedValue = Mapping.code(mappedValue, [
     ['F', 'final'],
     ['P', 'preliminary'],
@@ -1093,7 +1093,7 @@ Mapping.outbound.write(outItem2, ['resource', 'valueString'], mappedValue);</scr
                       <sequenceNumber>1-1-5</sequenceNumber>
                       <enabled>true</enabled>
                       <script>Mapping.row = 'resource.effectiveDateTime';
-var mappedValue = Mapping.pick(inItem2, ['OBX.14'], {name: 'OBX-14', type: 'value', room: 2});
+var mappedValue = Mapping.pick(inItem2, ['OBX.14'], {name: 'OBX-14', type: 'value', levels: 2});
 mappedValue = Mapping.date(mappedValue, 'HL7', 'ISO');
 Mapping.outbound.write(outItem2, ['resource', 'effectiveDateTime'], mappedValue);</script>
                     </com.mirth.connect.plugins.javascriptstep.JavaScriptStep>
