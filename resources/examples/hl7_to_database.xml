@@ -49,39 +49,51 @@
     </properties>
     <transformer version="4.5.2">
       <elements>
-        <com.mirth.connect.plugins.mapper.MapperStep version="4.5.2">
-          <name>patientId</name>
+        <com.mirth.connect.plugins.javascriptstep.JavaScriptStep version="4.5.2">
+          <name>Define decoded()</name>
           <sequenceNumber>0</sequenceNumber>
           <enabled>true</enabled>
+          <script>// Returns the first subcomponent, with the characters that HL7's escape sequences stand for.
+function decoded(component) {
+    var characters = {F: '|', S: '^', R: '~', E: '\\', T: '&amp;'};
+    return XMLList(component.children()[0]).toString().replace(/\\([FSRET])\\/g, function (all, code) {
+        return characters[code];
+    });
+}</script>
+        </com.mirth.connect.plugins.javascriptstep.JavaScriptStep>
+        <com.mirth.connect.plugins.mapper.MapperStep version="4.5.2">
+          <name>patientId</name>
+          <sequenceNumber>1</sequenceNumber>
+          <enabled>true</enabled>
           <variable>patientId</variable>
-          <mapping>msg['PID']['PID.3'][0]['PID.3.1'].toString()</mapping>
+          <mapping>decoded(msg['PID']['PID.3'][0]['PID.3.1'])</mapping>
           <defaultValue></defaultValue>
           <replacements></replacements>
           <scope>CHANNEL</scope>
         </com.mirth.connect.plugins.mapper.MapperStep>
         <com.mirth.connect.plugins.mapper.MapperStep version="4.5.2">
           <name>family</name>
-          <sequenceNumber>1</sequenceNumber>
+          <sequenceNumber>2</sequenceNumber>
           <enabled>true</enabled>
           <variable>family</variable>
-          <mapping>msg['PID']['PID.5'][0]['PID.5.1'].toString()</mapping>
+          <mapping>decoded(msg['PID']['PID.5'][0]['PID.5.1'])</mapping>
           <defaultValue></defaultValue>
           <replacements></replacements>
           <scope>CHANNEL</scope>
         </com.mirth.connect.plugins.mapper.MapperStep>
         <com.mirth.connect.plugins.mapper.MapperStep version="4.5.2">
           <name>given</name>
-          <sequenceNumber>2</sequenceNumber>
+          <sequenceNumber>3</sequenceNumber>
           <enabled>true</enabled>
           <variable>given</variable>
-          <mapping>msg['PID']['PID.5'][0]['PID.5.2'].toString()</mapping>
+          <mapping>decoded(msg['PID']['PID.5'][0]['PID.5.2'])</mapping>
           <defaultValue></defaultValue>
           <replacements></replacements>
           <scope>CHANNEL</scope>
         </com.mirth.connect.plugins.mapper.MapperStep>
         <com.mirth.connect.plugins.mapper.MapperStep version="4.5.2">
           <name>born</name>
-          <sequenceNumber>3</sequenceNumber>
+          <sequenceNumber>4</sequenceNumber>
           <enabled>true</enabled>
           <variable>born</variable>
           <mapping>msg['PID']['PID.7']['PID.7.1'].toString()</mapping>

@@ -53,8 +53,16 @@
 if (pid === undefined)
     throw new Error('The message has no PID segment.');
 
+// Returns the first subcomponent, with the characters that HL7's escape sequences stand for.
+function decoded(component) {
+    var characters = {F: '|', S: '^', R: '~', E: '\\', T: '&amp;'};
+    return XMLList(component.children()[0]).toString().replace(/\\([FSRET])\\/g, function (all, code) {
+        return characters[code];
+    });
+}
+
 // FHIR allows no empty values, and JSON omits undefined ones.
-function text(node) { return node.toString() || undefined; }
+function text(node) { return decoded(node) || undefined; }
 function list(items) { return items.length &gt; 0 ? items : undefined; }
 
 var identifiers = [];
