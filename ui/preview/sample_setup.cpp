@@ -4,6 +4,7 @@
 #include "engine/authoring/content/outline.h"
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/mapping/csv_rows.h"
+#include "engine/authoring/mapping/table_problems.h"
 #include "ui/core/message_text.h"
 #include "ui/document/data_type_edits.h"
 #include "ui/document/table_edits.h"
@@ -84,7 +85,13 @@ std::optional<authoring::SampleFormat> formatToOffer(const PreviewRun &run,
     const QByteArray start = sample.content.left(16 << 10);
     std::optional<authoring::SampleFormat> format = authoring::guessSampleFormat(start);
     const DataTypeConfig &current = run.channel.source.transformer.inbound;
-    if (!format || current.name == u"RAW" || current.name == u"NCPDP" || current.name == u"DICOM")
+    if (!format || current.name == u"NCPDP" || current.name == u"DICOM")
+        return std::nullopt;
+
+    // Steps that were written for Raw expect a string.
+    const bool isNew = !hasStepsOrRules(run.channel.source)
+        && std::ranges::none_of(run.channel.destinations, hasStepsOrRules);
+    if (current.name == u"RAW" && !isNew)
         return std::nullopt;
 
     // A preprocessor may convert the sample, so that the data type rightly differs.
@@ -102,8 +109,6 @@ std::optional<authoring::SampleFormat> formatToOffer(const PreviewRun &run,
     if (current.name != u"DELIMITED")
         return std::nullopt;
 
-    const bool isNew = !hasStepsOrRules(run.channel.source)
-        && std::ranges::none_of(run.channel.destinations, hasStepsOrRules);
     format->hasHeader &= isNew && !formatsOf(run.channel.document, {}).inbound.hasHeader
         && current.properties.number("batchProperties/batchSkipRecords", 0) == 0;
     DataTypeConfig proposed = current;
@@ -167,6 +172,15 @@ Result<void> splitCsvRows(PropertyTree &document, const StepList &list, CsvHeade
         return Error{ErrorCode::Invalid,
                      SampleSetup::tr("Choose a sample that begins with the header row first.")};
     return mapping::splitIntoRows(document, titles);
+}
+
+Result<void> recordCsvHeader(PropertyTree &document, const QByteArray &sample)
+{
+    PropertyTree &transformer = *transformerElement(document, {});
+    const PropertyTree *properties = transformer.child("inboundProperties");
+    return mapping::recordTitles(
+        transformer,
+        firstCsvRow({u"DELIMITED"_s, properties ? *properties : PropertyTree()}, sample));
 }
 
 } // namespace millrace::ui

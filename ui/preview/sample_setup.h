@@ -32,5 +32,7 @@ Result<void> chooseCsvHeader(PropertyTree &document, const StepList &list, Templ
 /// Makes the source take one message for each row. Fails if `sample` lacks the header.
 Result<void> splitCsvRows(PropertyTree &document, const StepList &list, CsvHeader header,
                           const QByteArray &sample);
+/// Makes the source expect the first row of `sample` as the header of each batch.
+Result<void> recordCsvHeader(PropertyTree &document, const QByteArray &sample);
 
 } // namespace millrace::ui

@@ -13,6 +13,8 @@ ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
     const ProblemLocation &location = problem.location;
     if (location.field == authoring::mapping::outdatedTableField)
         return {Kind::UpdateTable, tr("Update the table")};
+    if (location.field == authoring::mapping::uncheckedHeaderField)
+        return {Kind::RecordHeader, tr("Record the header…")};
     // In a script, a message template or SQL, which have lines, a variable is more likely
     // misspelled than a missing key. An empty key would then only hide the mistake.
     const bool isInSetting = location.part == ProblemPart::Properties && location.line == 0;

@@ -13,7 +13,15 @@ struct ProblemRemedy
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::ProblemRemedy)
 
 public:
-    enum class Kind { OpenLocation, MapPaths, AddKey, ChooseLibraries, OpenTemplate, UpdateTable };
+    enum class Kind {
+        OpenLocation,
+        MapPaths,
+        AddKey,
+        ChooseLibraries,
+        OpenTemplate,
+        UpdateTable,
+        RecordHeader
+    };
 
     Kind kind = Kind::OpenLocation;
     QString label; ///< Translated.

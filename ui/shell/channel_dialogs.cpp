@@ -14,6 +14,7 @@
 #include "ui/document/channel_edits.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/send/send_dialog.h"
+#include "ui/preview/sample_setup.h"
 #include "ui/problems/problem_remedy.h"
 #include "ui/review/file_differences.h"
 #include "ui/review/import_review_dialog.h"
@@ -24,6 +25,7 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QInputDialog>
 
 #include <algorithm>
 
@@ -383,6 +385,9 @@ void ChannelDialogs::applyRemedy(const ChannelId &id, const ChannelProblem &prob
                             (updated ? done : updated).error().message);
         }
         return;
+    case ProblemRemedy::Kind::RecordHeader:
+        Q_EMIT navigationRequested(target);
+        return askCsvHeader(id);
     case ProblemRemedy::Kind::AddKey:
         target = {PageId::ConfigurationMap, {}, ItemPlace{remedy.name}};
         break;
@@ -405,6 +410,25 @@ MessageBar::Link ChannelDialogs::deployLink(const std::vector<ChannelId> &ids)
                 m_notice->dismiss();
                 m_commands.runForAll(ChannelCommands::Command::Deploy, ids);
             }};
+}
+
+// The Column names need not be the titles, and the stored messages no longer have their header.
+void ChannelDialogs::askCsvHeader(const ChannelId &id)
+{
+    const QString row = QInputDialog::getMultiLineText(
+        m_window, tr("Record the header"),
+        tr("Paste the header row of a file that the channel reads correctly:"));
+    const std::shared_ptr<ChannelDocument> document = m_documents.open(id);
+    if (row.isEmpty() || !document)
+        return;
+
+    Result<void> recorded;
+    const Result<void> done = document->edit(tr("Record the header"), [&](PropertyTree &tree) {
+        recorded = recordCsvHeader(tree, row.section(u'\n', 0, 0).toUtf8());
+    });
+    if (!recorded || !done)
+        showFailure(tr("The header was not recorded."),
+                    (recorded ? done : recorded).error().message);
 }
 
 void ChannelDialogs::mapPaths(const authoring::PathProposal &proposal,

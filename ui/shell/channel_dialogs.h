@@ -67,6 +67,7 @@ private:
     void limitNotice(const ChannelId &id,
                      const std::function<bool(const ChannelSnapshot &)> &isOver);
     void dismissOutdatedNotice();
+    void askCsvHeader(const ChannelId &id);
     void mapPaths(const authoring::PathProposal &proposal,
                   const std::vector<ChannelId> &deployable);
     MessageBar::Link deployLink(const std::vector<ChannelId> &ids);

@@ -127,16 +127,15 @@ bool fitsColumnNames(const QStringList &titles, const QStringList &names)
     return !titles.isEmpty() && HeaderComparison(names, titles).moved.isEmpty();
 }
 
-// Returns the Column names if a batch drops the header of `table` unread, or compares it with
-// another order of them. Otherwise returns none.
-QStringList uncheckedHeader(const PropertyTree &transformer, const Table &table)
+// Returns whether a batch drops the header of `table` unread, or compares it with another order of
+// the Column names.
+bool hasUncheckedHeader(const PropertyTree &transformer, const Table &table)
 {
     const PropertyTree *properties = transformer.child("inboundProperties");
-    const bool isUnchecked = properties && table.arrival == Arrival::Split
+    return properties && !table.inbound.columnNames.isEmpty()
         && properties->number("batchProperties/batchSkipRecords", 0) == 1
         && properties->trimmed("batchProperties/splitType") != u"JavaScript"
         && !fitsColumnNames(recordedHeader(*properties), table.inbound.columnNames);
-    return isUnchecked ? table.inbound.columnNames : QStringList();
 }
 
 class TableChecker
@@ -225,7 +224,7 @@ private:
     void checkHeader(const PropertyTree &transformer)
     {
         if (arrivalAt(m_connector) != Arrival::Split
-            || uncheckedHeader(transformer, readFormats(transformer, Arrival::Split)).isEmpty())
+            || !hasUncheckedHeader(transformer, readFormats(transformer, Arrival::Split)))
             return;
 
         const auto hasTable = [](const PropertyTree &connector) {
@@ -235,9 +234,8 @@ private:
         if (hasTable(m_connector)
             || (destinations && std::ranges::any_of(destinations->children, hasTable))) {
             report(
-                ProblemSeverity::Warning, outdatedTableField,
-                u"the header of a batch is not compared with the present Column names, so moved columns go unnoticed. If those are its titles, update the table. If not: %1"_s
-                    .arg(splitAdvice()));
+                ProblemSeverity::Warning, uncheckedHeaderField,
+                u"the header of a batch is not compared with the one that the Column names were made for, so moved columns go unnoticed. Record the header in the editor."_s);
         }
     }
 
@@ -319,10 +317,22 @@ Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connecto
         std::ranges::copy(sourceFieldsOf(row), std::back_inserter(read));
     });
     updateRows(table.rows, table, read);
-    RETURN_IF_ERROR(writeTable(transformer, table));
+    return writeTable(transformer, table);
+}
 
-    if (const QStringList titles = uncheckedHeader(transformer, table); !titles.isEmpty())
-        recordHeader(*transformer.child("inboundProperties"), titles);
+Result<void> recordTitles(PropertyTree &transformer, const QStringList &titles)
+{
+    const QStringList names = readFormats(transformer, Arrival::Split).inbound.columnNames;
+    const HeaderComparison comparison(names, titles);
+    const bool isRecord = comparison.hasNumber && comparison.isData();
+    if (names.isEmpty() || titles.size() < names.size() || !comparison.moved.isEmpty()
+        || isRecord) {
+        return Error{
+            ErrorCode::Invalid,
+            u"The row must have a title for each of the Column names, in their order: %1"_s.arg(
+                names.join(u", "_s))};
+    }
+    recordHeader(*transformer.child("inboundProperties"), titles);
     return {};
 }
 

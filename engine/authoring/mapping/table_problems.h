@@ -12,6 +12,8 @@ namespace millrace::authoring::mapping {
 
 /// The ProblemLocation::field of a problem that updateTable() solves.
 inline constexpr char outdatedTableField[] = "outdated table";
+/// Likewise for recordTitles().
+inline constexpr char uncheckedHeaderField[] = "unchecked header";
 
 /// Returns the problems of the tables in the document of a channel.
 std::vector<ChannelProblem> checkTables(const PropertyTree &channel);
@@ -20,5 +22,10 @@ std::vector<ChannelProblem> checkTables(const PropertyTree &channel);
 /// index of its first item without asking, so a source loses that index, unless the table shows
 /// that it was meant. `connector` contains `transformer`. Fails like writeTable().
 Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connector);
+
+/// Makes the source's `transformer` compare the header of each batch with `titles`, which may
+/// differ from its Column names. Fails if they are too few, look like data, or have those in
+/// another order.
+Result<void> recordTitles(PropertyTree &transformer, const QStringList &titles);
 
 } // namespace millrace::authoring::mapping

@@ -326,7 +326,15 @@ private Q_SLOTS:
         source.set("transformer/inboundProperties/batchProperties/batchScript", "");
         QCOMPARE(split("1,a,b\n2,a,b\n"), "2");
         QVERIFY(checkTables(channel).at(0).text.contains(u"is not compared"));
-        need(updateTable(*source.child("transformer"), source));
+        PropertyTree &older = *source.child("transformer");
+        need(updateTable(older, source));
+        QCOMPARE(split("id,surname,height\n1\n"), "1");
+        for (const QString &wrong : {u"id"_s, u"1,a,b"_s, u"last name,mrn,größe"_s})
+            QVERIFY(!recordTitles(older, wrong.split(u',')));
+        need(recordTitles(older, {u"id"_s, u"surname"_s, u"height"_s}));
+        QCOMPARE(split("id,surname,height\n1\n"), "1");
+        QCOMPARE(split("id,height,surname\n1\n"), "1?");
+        need(recordTitles(older, {u"mrn"_s, u"last name"_s, u"größe"_s}));
         QVERIFY(checkTables(channel).empty());
         QCOMPARE(split("mrn,last name,größe\n1\n"), "1");
         QCOMPARE(split("mrn,größe,last name\n1\n"), "1?");
