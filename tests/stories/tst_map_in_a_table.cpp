@@ -327,6 +327,18 @@ private Q_SLOTS:
             QCOMPARE(applyFieldEdits(tree, edits), QStringList());
         }));
         QVERIFY(output(admission).endsWith("|/7\r") && !accepts(admitHeader + "PID|1||1\r"));
+
+        QVERIFY(document()->edit({}, [](PropertyTree &tree) {
+            PropertyTree &rule = *stepElement(tree, {0, StepPart::Filter}, {0});
+            rule.set("condition", "EQUALS");
+            rule.set("values/string", "'7^^^H'");
+        }));
+        QVERIFY(waitForIdle());
+        user->keepScreen("table-12-rule-warning");
+        QVERIFY(
+            std::ranges::any_of(user->window()->findChildren<QLabel *>(), [](const QLabel *label) {
+                return label->isVisible() && label->text().contains(u"PID-4.1 is one component");
+            }));
     }
 
     void textResultsKeepAllTheirParts()

@@ -45,4 +45,14 @@ QString hl7RuleNotation(const QString &expression)
                                                                   : QString();
 }
 
+bool comparesComponentWithField(const PropertyTree &step)
+{
+    static const QRegularExpression severalParts(uR"(^\s*(['"])[^'"]*[~^][^'"]*\1\s*$)"_s);
+    const PropertyTree *values = step.child("values");
+    return values && hl7RuleNotation(step.string("field")).contains(u'.')
+        && std::ranges::any_of(values->children, [](const PropertyTree &value) {
+               return QString::fromUtf8(value.text).contains(severalParts);
+           });
+}
+
 } // namespace millrace::ui

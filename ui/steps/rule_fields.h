@@ -16,4 +16,8 @@ std::optional<FieldDrag> hl7RuleField(const QString &notation);
 /// string.
 QString hl7RuleNotation(const QString &expression);
 
+/// Returns whether the condition of `step` compares one HL7 component with a text such as
+/// 'ADT^A01'.
+bool comparesComponentWithField(const PropertyTree &step);
+
 } // namespace millrace::ui

@@ -339,6 +339,16 @@ std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 
 void StepForm::showWarning(Row &row, const PropertyTree &step)
 {
+    const StepField &field = row.input->field();
+    if (field.path == "values" && isShown(field, step) && comparesComponentWithField(step)) {
+        row.help->hide();
+        row.problem->setKind(ErrorLine::Kind::Warning);
+        row.problem->setText(
+            tr("%1 is one component, so it never contains ^ or ~. Test each component by itself.")
+                .arg(hl7RuleNotation(step.string("field"))));
+        return row.problem->show();
+    }
+
     const std::set<int> entries = isShown(row.input->field(), step)
         ? entriesWithUndefinedNames(row.input->field())
         : std::set<int>();
