@@ -11,6 +11,7 @@
 #include "ui/messages/send/send_dialog.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/sample_setup.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
@@ -220,6 +221,29 @@ private Q_SLOTS:
         QVERIFY(!authoring::newFailure({atSource}, {atSecond}));
         QVERIFY(authoring::newFailure({blocked}, {blocked, atSecond}));
         QVERIFY(!authoring::newFailure({}, {blocked, atSecond}));
+        QVERIFY(authoring::newFailure({blocked, atSecond}, {atSecond}));
+
+        const QByteArray caught = "try { FileUtil.read('/no/such/file'); } catch (error) {}";
+        start(channelWith({scriptStep("Visit", caught)}));
+        QVERIFY(paste(admission("Fine")));
+        setScript(caught + " misspelled();");
+        VERIFY_CONTAINS(deploy(), u"misspelled"_s);
+        QVERIFY(m_user->clickLink(u"Cancel"_s));
+        setScript("FileUtil.read('/no/such/file');");
+        QCOMPARE(deploy(), QString());
+    }
+
+    void aNewRawChannelIsOfferedCsv()
+    {
+        start(channelWith({}));
+        QVERIFY(document().edit(
+            u"Edit"_s, [](PropertyTree &tree) { QVERIFY(useSampleFormat(tree, {u"RAW"_s}, {})); }));
+        const QByteArray csv = "id;name\n1;Doe, Jo\n";
+        session().samples().addFiles({m_workspace->file(u"results.csv"_s, csv)});
+        QVERIFY(m_user->clickLink(u"Read it so"_s) && waitForIdle());
+        QVERIFY(formatsOf(document().tree(), {}).inbound.hasHeader);
+        QCOMPARE(session().lastRun()->messages().front().connectorMessages.back().encoded->data,
+                 csv);
     }
 
     void theFirstSampleSetsTheChannelUp()

@@ -75,7 +75,10 @@ QString shownProblemText(const authoring::SampleProblem &problem, const PatientM
 
 SampleResult uncheckedSample(const Error &error)
 {
-    return {{{authoring::SampleProblem::Kind::Blocked, {}, error.message}}};
+    return {{{authoring::SampleProblem::Kind::Blocked,
+              {},
+              error.message,
+              SampleResult::unansweredCause}}};
 }
 
 SampleResult judgedSample(const PreviewRequest &request, const PreviewResult &result)

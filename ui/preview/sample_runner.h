@@ -29,6 +29,10 @@ struct SampleResult
     {
         return !verdict.empty() && verdict.front().kind == authoring::SampleProblem::Kind::Blocked;
     }
+    /// Returns whether the engine gave no result at all, for example because it is unreachable.
+    bool isUnanswered() const { return isUnchecked() && verdict.front().cause == unansweredCause; }
+
+    static constexpr QLatin1StringView unansweredCause{"unanswered"};
 };
 
 /// One of the samples of a channel. UI thread only.

@@ -136,6 +136,8 @@ private:
             return checkNextChannel();
         const auto sample = m_samples[at] ? std::optional(m_samples[at]->sample) : std::nullopt;
         m_runner.run(m_saved, sample, [=, this](const SampleResult &after) {
+            if (after.isUnanswered())
+                return giveUp(after.verdict.front().text);
             if (std::ranges::none_of(after.verdict, &authoring::SampleProblem::isFailure))
                 return checkSample(at + 1);
             m_runner.run(m_deployed, sample, [=, this](const SampleResult &before) {

@@ -51,6 +51,16 @@ bool endsBeforeCall(const ChannelConfig &channel, const SampleProblem &problem,
     return turnOf(problem.position) < turnOf(call.position);
 }
 
+// A script may catch the exception of a blocked call, and then fail for another reason.
+bool isErrorOfCall(const SampleProblem &error, const BlockedCall &call)
+{
+    constexpr qsizetype quotedLength = 30; // The reason of an error is shortened.
+    if (call.position.connector != error.position.connector || isInDeployScript(call.position))
+        return false;
+    return error.position.location.line == 0 || error.text.contains(u"SecurityException")
+        || error.text.contains(call.target.left(quotedLength));
+}
+
 bool hasStepCalled(const PropertyTree &element, const QByteArray &name)
 {
     return element.value("name") == name
@@ -179,13 +189,11 @@ SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &r
     SampleVerdict certain;
     SampleVerdict uncertain{{Kind::Blocked, call->position, call->sentence()}};
     for (const SampleProblem &problem : verdict) {
-        const bool hasOwnCall = std::ranges::any_of(result.blocked, [&](const BlockedCall &other) {
-            return other.position.connector == problem.position.connector
-                && !isInDeployScript(other.position);
-        });
+        const bool isOfCall = std::ranges::any_of(result.blocked,
+                                                  std::bind_front(isErrorOfCall, problem));
         if (endsBeforeCall(channel, problem, *call) && problem.kind != Kind::Filtered)
             certain.push_back(problem);
-        else if (problem.kind == Kind::Error && !hasOwnCall)
+        else if (problem.kind == Kind::Error && !isOfCall)
             uncertain.push_back(problem);
     }
     certain.insert(certain.end(), uncertain.begin(), uncertain.end());
@@ -195,6 +203,8 @@ SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &r
 std::optional<SampleProblem> newFailure(const SampleVerdict &before, const SampleVerdict &after)
 {
     using Kind = SampleProblem::Kind;
+    // An old error behind a blocked call may occur only in previews, so it excuses no certain one.
+    auto comparedEnd = std::ranges::find(before, Kind::Blocked, &SampleProblem::kind);
     for (const SampleProblem &problem : after) {
         // The errors behind a blocked call count only if that call is not new.
         const auto isSameCall = [&problem](const SampleProblem &old) {
@@ -203,6 +213,8 @@ std::optional<SampleProblem> newFailure(const SampleVerdict &before, const Sampl
         };
         if (problem.kind == Kind::Blocked && std::ranges::none_of(before, isSameCall))
             break;
+        if (problem.kind == Kind::Blocked)
+            comparedEnd = before.end();
 
         // An error of the source has kept the message from the destinations.
         const auto covers = [&problem](const SampleProblem &old) {
@@ -214,7 +226,7 @@ std::optional<SampleProblem> newFailure(const SampleVerdict &before, const Sampl
                 || (old.kind <= problem.kind
                     && (isOfSource || old.position.connector == problem.position.connector));
         };
-        if (problem.isFailure() && std::ranges::none_of(before, covers))
+        if (problem.isFailure() && std::none_of(before.begin(), comparedEnd, covers))
             return problem;
     }
     return std::nullopt;
@@ -251,8 +263,11 @@ SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict)
 
 VariationTally::VariationTally(const SampleVerdict &original)
 {
-    for (const SampleProblem &problem : original)
+    for (const SampleProblem &problem : original) {
         m_original.insert(causeKey(problem));
+        m_skipsDestination |= problem.kind == SampleProblem::Kind::Filtered
+            && problem.position.connector != sourceMetaDataId;
+    }
 }
 
 SampleVerdict VariationTally::add(const Hl7Variation &variation, const SampleVerdict &verdict)
@@ -263,7 +278,9 @@ SampleVerdict VariationTally::add(const Hl7Variation &variation, const SampleVer
     bool hasEndedEarly = false;
     for (SampleProblem problem : verdict) {
         const QString key = causeKey(problem);
-        hasEndedEarly |= problem.kind == Kind::Blocked || problem.kind == Kind::Error;
+        const bool isRejected = problem.kind == Kind::Filtered
+            && problem.position.connector == sourceMetaDataId;
+        hasEndedEarly |= problem.kind == Kind::Blocked || problem.kind == Kind::Error || isRejected;
         if (problem.kind == Kind::Blocked)
             break;
         if (m_original.contains(key))
@@ -292,13 +309,16 @@ SampleVerdict VariationTally::add(const Hl7Variation &variation, const SampleVer
 
 QString VariationTally::summary() const
 {
-    const QString text =
-        SampleVerdicts::tr("%1 of %2 ran without a new problem").arg(m_fine).arg(m_count);
-    if (m_unchecked == 0)
-        return text;
-    return SampleVerdicts::tr("%1; %2 ended at a blocked call or at the sample's own error")
-        .arg(text)
-        .arg(m_unchecked);
+    QStringList parts{
+        SampleVerdicts::tr("%1 of %2 ran without a new problem").arg(m_fine).arg(m_count)};
+    if (m_unchecked > 0)
+        parts << SampleVerdicts::tr(
+                     "%1 ended at the source's filter, a blocked call or the sample's own error")
+                     .arg(m_unchecked);
+    if (m_skipsDestination)
+        parts << SampleVerdicts::tr(
+            "a destination filters the sample, so try its steps with another");
+    return parts.join(u"; "_s);
 }
 
 } // namespace millrace::authoring

@@ -34,7 +34,7 @@ struct SampleProblem
 using SampleVerdict = std::vector<SampleProblem>;
 
 /// Judges the preview of `channel` on one sample, or on none. Of what may follow from a blocked
-/// call, only the errors of other connectors are listed, behind that call. Thread-safe.
+/// call, only errors other than its own exception are listed, behind that call. Thread-safe.
 SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &result);
 
 /// Returns the first failure of a sample `after` an edit at a connector where it did not fail
@@ -67,6 +67,7 @@ private:
     int m_count = 0;
     int m_fine = 0;
     int m_unchecked = 0;
+    bool m_skipsDestination = false;
 };
 
 } // namespace millrace::authoring
