@@ -17,6 +17,33 @@ constexpr std::array<std::pair<SideEffect, const char *>, 5> namesOfSideEffects{
     {SideEffect::Jvm, "jvm"},
 }};
 
+QString scriptLabelOf(const SourceLocation &location)
+{
+    using enum CodeContext;
+    switch (location.context) {
+    case None: return {};
+    case GlobalDeploy: return u"global deploy script"_s;
+    case GlobalUndeploy: return u"global undeploy script"_s;
+    case GlobalPreprocessor: return u"global preprocessor"_s;
+    case GlobalPostprocessor: return u"global postprocessor"_s;
+    case Deploy: return u"deploy script"_s;
+    case Undeploy: return u"undeploy script"_s;
+    case Preprocessor: return u"preprocessor"_s;
+    case Postprocessor: return u"postprocessor"_s;
+    case Attachment: return u"attachment script"_s;
+    case Batch: return u"batch script"_s;
+    case SourceReceiver:
+    case DestinationDispatcher: return u"script"_s;
+    case ResponseTransformer: return u"response transformer"_s;
+    case SourceFilterTransformer:
+    case DestinationFilterTransformer: break;
+    }
+    if (location.kind == SourceLocation::Kind::Rule)
+        return u"filter"_s;
+    return location.kind == SourceLocation::Kind::Step ? u"transformer"_s
+                                                       : u"filter or transformer"_s;
+}
+
 } // namespace
 
 QStringList sideEffectNames(SideEffects effects)
@@ -42,8 +69,7 @@ QString ScriptPosition::toString(const ChannelConfig &channel) const
 {
     const ConnectorConfig *owner = channel.connector(connector);
     QStringList parts{owner && !owner->isSource() ? owner->name : u"Source"_s,
-                      QString::fromLatin1(codeContextName(location.context)).toLower(),
-                      location.toString()};
+                      scriptLabelOf(location), location.toString()};
     parts.removeAll(QString());
     return parts.join(u", "_s);
 }

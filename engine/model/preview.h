@@ -114,7 +114,7 @@ struct ScriptPosition
     MetaDataId connector = sourceMetaDataId;
     SourceLocation location = {};
 
-    /// Returns English text such as "Lab, destination_response_transformer, step 2 'edit', line 3".
+    /// Returns English text such as "Lab, response transformer, step 2 'edit', line 3".
     QString toString(const ChannelConfig &channel) const;
     bool operator==(const ScriptPosition &) const = default;
 };

@@ -108,6 +108,40 @@ def malformed_values_of_the_sample_itself_are_named(w):
 
 
 @check
+def a_plain_preview_names_the_file_of_each_problem(w):
+    step = f"if (name == 'Roe') throw 'Unknown'; {OUT} = '' + {{}}.missing;"
+    *_, channel, doubtful = vary(w, step)
+    failing = w.folder / "failing.hl7"
+    failing.write_text(RESULT.replace("Doe", "Roe"))
+    said = w.run("preview", "--channel-file", channel, doubtful, failing).stderr.decode()
+    assert f"{doubtful}: warning: Source: The output has “undefined”" in said, said
+    assert f"{failing}: error: Source, transformer, step 1, line 2: " in said, said
+    expect(said.count("Unknown"), 1)
+
+
+@check
+def a_filtered_sample_does_not_count_as_tried(w):
+    arguments = vary(w, "")
+    channel = ET.parse(arguments[-2])
+    rule = ET.SubElement(
+        channel.find(SOURCE + "filter/elements"),
+        "com.mirth.connect.plugins.javascriptrule.JavaScriptRule",
+    )
+    ET.SubElement(rule, "script").text = "return false;"
+    channel.write(arguments[-2])
+    assert b": 0 of " in w.run(*arguments).stderr
+
+
+@check
+def the_examples_withstand_variations(w):
+    examples = TESTS.parent / "resources/examples"
+    w.run("import", w.channel("other"))
+    for name in "adt_example", "hl7_to_fhir", "hl7_to_database":
+        options = "--channel-file", examples / f"{name}.xml", examples / "messages/01-a01-admit.hl7"
+        expect((name, w.json("preview", "--variations", *options)), (name, []))
+
+
+@check
 def side_effects_and_other_formats_are_refused(w):
     w.run(*vary(w, ""), "--allow", "files", code=2)
     assert b"no HL7" in w.run(*vary(w, "", message="a,b"), code=1).stderr

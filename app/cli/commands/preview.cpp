@@ -99,8 +99,45 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
         constexpr const char *handlings[] = {"replayed", "recorded", "skipped"};
         print(call.position, QLatin1String(handlings[int(call.handling)]) + u": "_s + call.name);
     }
-    for (const PreviewScriptError &error : result.errors)
-        print(error.position, error.text);
+
+    // The trace does not say which of several files has failed; printFileProblems() does.
+    for (const PreviewScriptError &error : result.errors) {
+        const CodeContext context = error.position.location.context;
+        const bool isOfNoFile = context == CodeContext::Deploy
+            || context == CodeContext::GlobalDeploy;
+        if (isOfNoFile || result.outputs.size() < 2)
+            print(error.position, error.text);
+    }
+}
+
+QString placeOfProblem(const ChannelConfig &channel, const ScriptPosition &position)
+{
+    return (position.location.line == 0 ? ScriptPosition{position.connector} : position)
+        .toString(channel);
+}
+
+// Prints the doubtful output for the file with the index `at`, and its errors if there are several
+// files.
+void printFileProblems(const QStringList &files, size_t at, const ChannelConfig &channel,
+                       const PreviewResult &result)
+{
+    using Kind = authoring::SampleProblem::Kind;
+    PreviewResult own{.outputs = {{result.outputs[at].messages}}};
+    if (files.size() == 1)
+        own.calls = result.calls;
+
+    QStringList lines;
+    for (const authoring::SampleProblem &problem : authoring::sampleVerdict(channel, own)) {
+        const bool isAboutOutput = problem.kind == Kind::DoubtfulOutput
+            || problem.kind == Kind::InvalidFhir;
+        if (isAboutOutput || (problem.kind == Kind::Error && files.size() > 1))
+            lines << u"%1: %2: %3: %4"_s.arg(
+                files[qsizetype(at)], problem.isFailure() ? u"error"_s : u"warning"_s,
+                placeOfProblem(channel, problem.position), problem.text);
+    }
+    lines.removeDuplicates();
+    for (const QString &text : std::as_const(lines))
+        printError(text);
 }
 
 // Prints `content` below `label`, with one line for each of its own, such as each segment.
@@ -139,12 +176,7 @@ void printPreviewText(const QString &title, const Message &message)
 void printVariationProblem(const CommandLine &line, const QString &file, const QString &variation,
                            const ChannelConfig &channel, const authoring::SampleProblem &problem)
 {
-    const ScriptPosition &position = problem.position;
-    QString where = position.toString(channel);
-    if (position.location.line == 0)
-        where = position.connector == sourceMetaDataId
-            ? u"Source"_s
-            : channel.connector(position.connector)->name;
+    const QString where = placeOfProblem(channel, problem.position);
     const QString severity = problem.isFailure() ? u"error"_s : u"warning"_s;
 
     if (printsText(line)) {
@@ -236,6 +268,7 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
                 printPreviewText(u"%1, message %2"_s.arg(file, QString::number(at + 1)),
                                  output.messages[at]);
         }
+        printFileProblems(line.files, i, request->setup.channel, *result);
         if (!output.error.isEmpty())
             printError(u"%1: %2"_s.arg(line.files[qsizetype(i)], output.error));
         isRefused |= !output.error.isEmpty();
