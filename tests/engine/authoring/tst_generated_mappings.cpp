@@ -9,6 +9,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
+#include "engine/authoring/mapping/several_values.h"
 #include "tests/engine/authoring/dragged_mapping.h"
 #include "tests/support/test_main.h"
 
@@ -432,6 +433,30 @@ QString lossOf(int seed)
     return {};
 }
 
+// Gives each row that can take them a choice and an Expression.
+void makeChoices(std::vector<Row> &rows, const Table &table, const QStringList &values,
+                 QRandomGenerator &random)
+{
+    using enum Source::Pick;
+    for (Row &row : rows) {
+        makeChoices(row.rows, table, values, random);
+        auto *assignment = std::get_if<Assignment>(&row.content);
+        if (!assignment)
+            continue;
+        if (assignment->copy == Assignment::Copy::Text && assignment->conversions.empty())
+            assignment->conversions = {{.kind = Conversion::Kind::Expression,
+                                        .expression = u"value && value.slice(1) + value.length"_s}};
+
+        Source &source = assignment->sources.front();
+        if (!takesPick(source, *assignment, table))
+            continue;
+        source.pick = std::array{First, Match, MatchOrNone}[random.bounded(3u)];
+        if (source.pick != First)
+            source.qualifier = qualifierFor(source.field, source.field,
+                                            values.value(random.bounded(values.size() + 1)));
+    }
+}
+
 class TestGeneratedMappings : public QObject
 {
     Q_OBJECT
@@ -463,6 +488,28 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(failures, 0);
+    }
+
+    // The oracle for the output of these is OIE.
+    void choicesArePortable()
+    {
+        const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
+        for (int seed = 0; seed < (asked > 0 ? asked : 8); ++seed) {
+            DraggedMapping mapping(seed);
+            QRandomGenerator random{quint32(seed)};
+            Table table = readTable(mapping.transformer);
+            makeChoices(table.rows, table, mapping.inputs[2].expected, random);
+            need(writeTable(mapping.transformer, table));
+            QCOMPARE(TransformerRunner::portabilityWarnings(mapping.transformer), QStringList());
+
+            QStringList inputs;
+            for (const DraggedMapping::Input &input : mapping.inputs)
+                inputs += input.messages;
+            QStringList outputs;
+            for (const auto &outcome : TransformerRunner().outcomes(mapping.transformer, inputs))
+                outputs << outcome.encoded;
+            writeChannel(u"chosen"_s, seed, mapping.transformer, inputs, outputs);
+        }
     }
 
     void catchesPlantedFaults_data()
