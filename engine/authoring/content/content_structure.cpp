@@ -114,7 +114,7 @@ public:
     int open(ContentPart part)
     {
         part.parent = m_open;
-        part.firstField = int(m_result.fields.size());
+        part.firstField = int(m_fieldCount);
         part.kind = qHashMulti(m_result.part(m_open).kind, part.name, part.number);
         m_result.parts.push_back(std::move(part));
         return m_open = int(m_result.parts.size()) - 1;
@@ -131,7 +131,20 @@ public:
         close();
     }
 
-    void addWithoutPart(ContentField field) { m_result.fields.push_back(std::move(field)); }
+    // Takes over the memory of `fields`, and returns them. They must then be added in order.
+    std::span<ContentField> adopt(ContentFields fields)
+    {
+        return m_result.fields = std::move(fields);
+    }
+
+    void addWithoutPart(ContentField field)
+    {
+        if (m_fieldCount < m_result.fields.size())
+            m_result.fields[m_fieldCount] = std::move(field);
+        else
+            m_result.fields.push_back(std::move(field));
+        ++m_fieldCount;
+    }
 
     void close()
     {
@@ -139,7 +152,7 @@ public:
         ContentPart &parent = m_result.parts[size_t(part.parent)];
         m_open = part.parent;
         part.next = int(m_result.parts.size());
-        part.lastField = int(m_result.fields.size()) - 1;
+        part.lastField = int(m_fieldCount) - 1;
         parent.end = std::max(parent.end, part.end);
 
         const bool countsIfEmpty = (part.isItem() && parent.role != Field) || part.role == Member;
@@ -164,6 +177,7 @@ public:
 
 private:
     ContentStructure m_result;
+    size_t m_fieldCount = 0;
     int m_open = 0;
 };
 
@@ -552,9 +566,10 @@ ContentStructure xmlStructureWithoutPaths(const QByteArray &xml)
 ContentStructure segmentStructure(std::vector<ContentField> fields, const QByteArray &content)
 {
     using enum ContentPart::Role;
-    StructureBuilder builder(fields.size(), 4 * fields.size() + 1);
+    StructureBuilder builder(0, 4 * fields.size() + 1);
+    const std::span<ContentField> all = builder.adopt(std::move(fields));
     FieldPath open;
-    for (auto first = fields.begin(); first != fields.end();) {
+    for (auto first = all.begin(); first != all.end();) {
         const FieldRange range = first->range;
         const FieldPath &path = range.path;
         if (path.field == 0) { // A line without values; see er7Fields().
@@ -582,7 +597,7 @@ ContentStructure segmentStructure(std::vector<ContentField> fields, const QByteA
             open = path;
         }
 
-        const auto end = std::find_if(first + 1, fields.end(), [&](const ContentField &other) {
+        const auto end = std::find_if(first + 1, all.end(), [&](const ContentField &other) {
             return other.range.path.field != path.field || !isInOpenSegment(other.range.path);
         });
         addRepetitions(builder, {first, end});
