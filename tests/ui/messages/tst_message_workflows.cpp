@@ -34,6 +34,7 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTableWidget>
+#include <QTextBrowser>
 #include <QToolButton>
 #include <QTreeWidget>
 
@@ -62,6 +63,7 @@ private Q_SLOTS:
     void searchesByField();
     void opensTheRejectingRule();
     void comparesMessages();
+    void namesAMoveUnderMaskAndInLatin1();
     void sendsWithOptionsAndExplainsFailure();
     void showsBadFrames();
 
@@ -127,7 +129,10 @@ void tst_MessageWorkflows::showsRowsAndStages()
     QFETCH(int, leastRows);
     m_window->resize(size);
     QVERIFY(waitForIdle());
+    Q_EMIT m_browser->panes()->columnRequested(u"PID-5.1"_s);
+    const auto reset = qScopeGuard([this] { Q_EMIT m_browser->table()->columnsReset(); });
     m_browser->showMessage(3);
+    QTRY_COMPARE(model()->index(0, model()->columnCount() - 1).data().toString(), u"Fictum"_s);
     QVERIFY(waitForIdle());
     keepScreen(*m_window, u"browser-%1"_s.arg(size.width()));
     QCOMPARE(m_window->size(), size);
@@ -356,6 +361,20 @@ void tst_MessageWorkflows::comparesMessages()
         notices += pane->notice();
     QVERIFY(notices.contains(u"99 could not be read"_s));
     QCOMPARE(differences->topLevelItemCount(), 0);
+}
+
+void tst_MessageWorkflows::namesAMoveUnderMaskAndInLatin1()
+{
+    const auto sideWith = [](const QByteArray &segments) {
+        ComparedMessage side{{}, {}};
+        side.message.connectorMessages.emplace_back().raw = Content{
+            "MSH|^~\\&|A\rPID|1||7||M\xFCller\r" + segments, u"HL7V2"_s};
+        side.mask = std::make_shared<const PatientMask>(side.message);
+        return side;
+    };
+    const auto stages = compareStages(
+        {sideWith("PV1|1\rAL1|1\rDG1|1\r"), sideWith("AL1|1\rDG1|1\rPV1|1\r")});
+    QCOMPARE(stages.at(0).differences.at(0).after, u"PV1 at position 5"_s);
 }
 
 void tst_MessageWorkflows::sendsWithOptionsAndExplainsFailure()

@@ -18,8 +18,12 @@ QByteArray comparedBytes(const Content &content, ContentType type)
 // A difference lacks the context that tells a harmless value from others.
 void hideValues(authoring::ContentDifference &difference, const PatientMask &mask)
 {
-    difference = {mask.withoutKnown(difference.field), masked(difference.before),
-                  masked(difference.after)};
+    const bool isMove = difference.field.endsWith(u"(order)"); // It has names instead of values.
+    const auto hidden = [&](const QString &text) {
+        return isMove ? mask.withoutKnown(text) : masked(text);
+    };
+    difference = {mask.withoutKnown(difference.field), hidden(difference.before),
+                  hidden(difference.after)};
 }
 
 StageComparison compareStage(const std::array<ComparedMessage, 2> &messages, StageKey stage)
@@ -35,9 +39,16 @@ StageComparison compareStage(const std::array<ComparedMessage, 2> &messages, Sta
         format.dataType = *first.dataType;
     if (stage.type == ContentType::Encoded || stage.type == ContentType::ProcessedResponse)
         format.direction = ContentDirection::Outbound;
-    result.differences = authoring::compareContents(comparedBytes(*first.content, stage.type),
-                                                    comparedBytes(*second.content, stage.type),
-                                                    format);
+
+    // Undecodable text would be compared by lines, which the panes do not name. Reading both sides
+    // as Latin-1 keeps different bytes different.
+    std::array bytes{comparedBytes(*first.content, stage.type),
+                     comparedBytes(*second.content, stage.type)};
+    if (!std::ranges::all_of(bytes, &QByteArray::isValidUtf8)) {
+        for (QByteArray &side : bytes)
+            side = QString::fromLatin1(side).toUtf8();
+    }
+    result.differences = authoring::compareContents(bytes[0], bytes[1], format);
     for (authoring::ContentDifference &difference : result.differences) {
         for (const ComparedMessage &side : messages) {
             if (side.mask)
