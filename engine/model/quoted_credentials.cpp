@@ -11,7 +11,7 @@ namespace millrace {
 namespace {
 
 // Masks the group `value` of each match, unless its group `name` is that of something else.
-QString withMaskedValues(const QString &text, const QRegularExpression &form)
+QString withMaskedValues(const QString &text, const QRegularExpression &form, const QString &mask)
 {
     QString result;
     qsizetype copied = 0;
@@ -21,7 +21,7 @@ QString withMaskedValues(const QString &text, const QRegularExpression &form)
         if (start < copied || (!name.isEmpty() && !isCredentialName(name.toUtf8())))
             continue;
         result += QStringView(text).sliced(copied, start - copied);
-        result += QLatin1String(credentialMask);
+        result += mask;
         copied = match.capturedEnd(u"value");
     }
     return result + text.sliced(copied);
@@ -51,15 +51,20 @@ QString withoutCredentials(QString text)
         QRegularExpression(uR"((?<!\w)MSH\|(?:[^|\r\n]*+\|){6}(?<value>[^|\r\n]++))"_s),
         QRegularExpression(uR"((?i)authorization[:=] *(?<value>\w+ [^\s"<]++))"_s),
         QRegularExpression(uR"(<MSH\.8>(?:\s*<MSH\.8\.1>)?(?<value>[^<]++))"_s),
-        // The authorization and security information of X12.
+    };
+    // The authorization and security information of X12, where asterisks would look like
+    // separators.
+    static const QRegularExpression x12Forms[] = {
         QRegularExpression(uR"(\bISA\W(?!00)\d\d\W(?<value>.{10}))"_s),
-        QRegularExpression(uR"(\bISA\W\d\d\W.{8,10}\W(?!00)\d\d\W(?<value>.{10}))"_s),
+        QRegularExpression(uR"(\bISA\W\d\d\W.{10}\W(?!00)\d\d\W(?<value>.{10}))"_s),
     };
 
     if (!text.isValidUtf16()) // PCRE would match nothing.
         text = QString::fromUtf8(text.toUtf8());
     for (const QRegularExpression &form : forms)
-        text = withMaskedValues(text, form);
+        text = withMaskedValues(text, form, QLatin1String(credentialMask));
+    for (const QRegularExpression &form : x12Forms)
+        text = withMaskedValues(text, form, u"(withheld)"_s);
     return text;
 }
 

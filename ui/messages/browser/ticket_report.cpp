@@ -76,8 +76,8 @@ private:
         }
 
         QString text = withoutCredentials(QString::fromUtf8(*content));
-        if (m_mask)
-            text = QString::fromUtf8(m_mask->hidden(text.toUtf8()));
+        if (m_mask) // In X12, asterisks would look like empty elements.
+            text = QString::fromUtf8(m_mask->hidden(text.toUtf8())).replace(u'*', u'•');
         text.replace(u"\r\n"_s, u"\n"_s).replace(u'\r', u'\n');
 
         constexpr qsizetype maxLength = 100'000; // More fits into no ticket.
