@@ -448,10 +448,15 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
     if (plan.messages == 0 && plan.possiblyReplaced.count == 0) {
         warn(
             plan.filtered,
-            u"%1 messages were filtered, and have no open failure; after a filter is corrected, --only-changed sends them once to the destinations that lack them"_s);
+            plan.filtered == 1
+                ? u"%1 message was filtered, and has no open failure; after a filter is corrected, --only-changed sends it once to the destinations that lack it"_s
+                : u"%1 messages were filtered, and have no open failure; after a filter is corrected, --only-changed sends them once to the destinations that lack them"_s);
+        const qint64 settled = plan.delivered - plan.filtered + plan.resolved;
         warn(
-            plan.delivered - plan.filtered + plan.resolved,
-            u"%1 messages have no open failure; --resend would send them again, even if they are delivered or queued"_s);
+            settled,
+            settled == 1
+                ? u"%1 message has no open failure; --resend would send it again, even if it is delivered or queued"_s
+                : u"%1 messages have no open failure; --resend would send them again, even if they are delivered or queued"_s);
     }
     warn(plan.imported,
          u"%1 imported messages are left out; name them with --id, or pass --resend"_s);
