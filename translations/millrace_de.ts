@@ -763,10 +763,6 @@
         <translation>Einen Vergleich ohne Leerzeichen schreiben, etwa name=a; in Anführungszeichen wird dieser Text gesucht</translation>
     </message>
     <message>
-        <source>Compare the field %1 with =, != or ~</source>
-        <translation>Das Feld %1 mit =, != oder ~ vergleichen</translation>
-    </message>
-    <message>
         <source>Commas list values, as in PID-8=F,M; quote a value that contains one</source>
         <translation>Kommas trennen Werte, wie in PID-8=F,M; einen Wert mit Komma in Anführungszeichen setzen</translation>
     </message>
@@ -849,6 +845,10 @@
     <message>
         <source>has: expects error, failure, waiting, warning, repair or attachment</source>
         <translation>has: erwartet error, failure, waiting, warning, repair oder attachment</translation>
+    </message>
+    <message>
+        <source>Compare the field %1 with =, != or ~; &lt; and &gt; take a date such as 20260302 or 202603020930</source>
+        <translation>Vergleichen Sie das Feld %1 mit =, != oder ~; &lt; und &gt; erwarten ein Datum wie 20260302 oder 202603020930</translation>
     </message>
 </context>
 <context>
@@ -6103,8 +6103,12 @@
         <translation>%1 von %2 liefen ohne neues Problem</translation>
     </message>
     <message>
-        <source>%1; %2 ended at a blocked call or at the sample&apos;s own error</source>
-        <translation>%1; %2 endeten an einem blockierten Aufruf oder am Fehler des Beispiels</translation>
+        <source>%1 ended at the source&apos;s filter, a blocked call or the sample&apos;s own error</source>
+        <translation>%1 endeten am Filter der Quelle, an einem blockierten Aufruf oder am Fehler des Beispiels selbst</translation>
+    </message>
+    <message>
+        <source>a destination filters the sample, so try its steps with another</source>
+        <translation>ein Ziel filtert das Beispiel aus; prüfen Sie seine Schritte mit einem anderen</translation>
     </message>
 </context>
 <context>
@@ -8556,6 +8560,18 @@
     <message>
         <source>%1 was changed elsewhere. Check that change first.</source>
         <translation>%1 wurde anderswo geändert. Prüfen Sie zuerst diese Änderung.</translation>
+    </message>
+    <message>
+        <source>Record the header</source>
+        <translation>Kopfzeile festhalten</translation>
+    </message>
+    <message>
+        <source>Paste the header row of a file that the channel reads correctly:</source>
+        <translation>Fügen Sie die Kopfzeile einer Datei ein, die der Kanal richtig liest:</translation>
+    </message>
+    <message>
+        <source>The header was not recorded.</source>
+        <translation>Die Kopfzeile wurde nicht festgehalten.</translation>
     </message>
 </context>
 <context>
@@ -13499,10 +13515,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Liste wird exportiert: bisher %1…</translation>
     </message>
     <message>
-        <source>Saved a list of %1 to %2</source>
-        <translation>Liste mit %1 Zeilen in %2 gespeichert</translation>
-    </message>
-    <message>
         <source>Patient data is masked. This is not de-identification.</source>
         <translation>Patientendaten sind maskiert. Das ist keine Anonymisierung.</translation>
     </message>
@@ -13513,6 +13525,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>The list was not exported.</source>
         <translation>Die Liste wurde nicht exportiert.</translation>
+    </message>
+    <message>
+        <source>Saved a list of %1 to %2.</source>
+        <translation>Liste mit %1 Zeilen in %2 gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -15080,6 +15096,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>To find each value of a list, put any: or a field such as ORC-2= before it.</source>
         <translation>Um jeden Wert einer Liste zu finden, stellen Sie ihr any: oder ein Feld wie ORC-2= voran.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a path such as PID-5.1, CLM-1 or $.name.family.</source>
+        <translation>„%1“ ist kein Pfad wie PID-5.1, CLM-1 oder $.name.family.</translation>
+    </message>
+    <message>
+        <source>If its column stays empty, choose Show as column in the value&apos;s menu.</source>
+        <translation>Bleibt die Spalte leer, wählen Sie im Menü des Werts „Als Spalte anzeigen“.</translation>
     </message>
 </context>
 <context>
@@ -16857,6 +16881,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Update the table</source>
         <translation>Tabelle aktualisieren</translation>
+    </message>
+    <message>
+        <source>Record the header…</source>
+        <translation>Kopfzeile festhalten…</translation>
     </message>
 </context>
 <context>
@@ -20991,6 +21019,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 contains an undefined name. Literal text needs quotes.</source>
         <translation>%1 enthält einen undefinierten Namen. Text braucht Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>%1 is one component, so it never contains ^ or ~. Test each component by itself.</source>
+        <translation>%1 ist eine einzelne Komponente und enthält daher nie ^ oder ~. Prüfen Sie jede Komponente für sich.</translation>
     </message>
 </context>
 <context>

@@ -69,6 +69,18 @@ QStringList automaticFields(const std::vector<ChannelConfig> &channels,
     return fields;
 }
 
+bool wasRepaired(const MessageSummary &message)
+{
+    const auto hasRecovered = [&message](const ConnectorSummary &earlier) {
+        return std::ranges::any_of(message.connectors, [&earlier](const ConnectorSummary &now) {
+            return now.metaDataId == earlier.metaDataId
+                && (now.status == MessageStatus::Sent || now.status == MessageStatus::Transformed);
+        });
+    };
+    return !message.earlierErrors.empty()
+        && std::ranges::all_of(message.earlierErrors, hasRecovered);
+}
+
 QByteArray csvRecord(const QStringList &cells)
 {
     static const QRegularExpression number(uR"(\A-\d+(\.\d+)?\z)"_s);
@@ -92,8 +104,9 @@ QByteArray MessageCsv::header() const
     for (const MetaDataColumn &column : metaData)
         titles += column.name;
     titles += fields;
-    titles += {u"Outcome"_s, u"Destinations"_s,   u"Last sent"_s,      u"Delay in seconds"_s,
-               u"Errors"_s,  u"Earlier errors"_s, u"Resolution note"_s};
+    titles += {u"Outcome"_s,     u"Destinations"_s,   u"Last sent"_s,       u"Delay in seconds"_s,
+               u"Errors"_s,      u"Earlier errors"_s, u"Resolution note"_s, u"Repaired"_s,
+               u"Filtered by"_s, u"Warnings"_s};
     return csvRecord(titles);
 }
 
@@ -125,6 +138,19 @@ QByteArray MessageCsv::record(const QString &channelName, const MessageSummary &
     }
     cells += {errors.join(separator), reasonsAt(message.earlierErrors).join(separator),
               withoutCredentials(message.resolutionNote)};
+
+    QStringList rules;
+    QStringList warnings;
+    for (const ConnectorSummary &connector : message.connectors) {
+        const QString name = connector.metaDataId == sourceMetaDataId ? u"Source"_s
+                                                                      : connector.connectorName;
+        for (const SourceLocation &rule : connector.filteredBy)
+            rules += name + u": "_s + rule.label();
+        for (const QString &warning : connector.warnings)
+            warnings += name + u": "_s + withoutCredentials(warning);
+    }
+    const bool isRepaired = wasRepaired(message) && message.outcome() < MessageOutcome::Waiting;
+    cells += {isRepaired ? u"yes"_s : QString(), rules.join(separator), warnings.join(separator)};
     return csvRecord(cells);
 }
 

@@ -18,6 +18,9 @@ bool isPatientColumn(const MetaDataColumn &column);
 QStringList automaticFields(const std::vector<ChannelConfig> &channels,
                             const std::vector<MetaDataColumn> &shown, const MessageQuery &query);
 
+/// Returns whether `message` had failed, and has since passed each connector at which it did.
+bool wasRepaired(const MessageSummary &message);
+
 /// Returns one record of RFC 4180, in UTF-8. An apostrophe precedes whatever a spreadsheet could
 /// take for a formula, also if it splits the line at semicolons or tabs.
 QByteArray csvRecord(const QStringList &cells);

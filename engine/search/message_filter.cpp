@@ -392,12 +392,42 @@ private:
         return {};
     }
 
+    // A later date has the same digits up to some position, and a greater one there.
+    QString readFieldDate()
+    {
+        using enum FilterOperator;
+        static const QRegularExpression form(uR"(\A\d{8}(\d\d){0,3}\z)"_s);
+        const QString date = value();
+        if (!date.contains(form) || !QDate::fromString(date.first(8), u"yyyyMMdd").isValid())
+            return MessageFilterTr::tr("Compare the field %1 with =, != or ~; < and > take a date "
+                                       "such as 20260302 or 202603020930")
+                .arg(m_term->key);
+
+        const FilterOperator op = m_term->op;
+        const QString otherDigit = op == Less || op == LessOrEqual ? u"(?!%1)[0-%1]"_s
+                                                                   : u"(?!%1)[%1-9]"_s;
+        QStringList starts;
+        for (qsizetype at = 0; at < date.size(); ++at)
+            starts += date.first(at) + otherDigit.arg(date[at]);
+        if (op == LessOrEqual || op == GreaterOrEqual)
+            starts += date;
+
+        // Only Raw counts, because an acknowledgment has a date of its own in the same field.
+        m_query.contents.push_back(
+            {uR"(\A(?=(?:\d\d){2,7}(?:[.+-]|\z))(?:%1))"_s.arg(starts.join(u'|')),
+             ContentCondition::Kind::Pattern,
+             {ContentType::Raw},
+             wanted(false),
+             m_term->key});
+        return {};
+    }
+
     QString readField()
     {
         using enum FilterOperator;
         const FilterOperator op = m_term->op;
         if (op == Less || op == LessOrEqual || op == Greater || op == GreaterOrEqual)
-            return MessageFilterTr::tr("Compare the field %1 with =, != or ~").arg(m_term->key);
+            return readFieldDate();
         ContentCondition condition{value(), ContentCondition::Kind::Pattern, fieldContentTypes(),
                                    wanted(op == NotEqual || op == MatchesNot), m_term->key};
         if (op == Matches || op == MatchesNot) {

@@ -130,6 +130,7 @@ def a_repaired_or_late_delivery_can_be_found(box):
         expect((query, ids(box, query)), (query, found))
 
     assert "Unknown unit" in search(box, "id:1")[0][0]["Earlier errors"]
+    expect([row["Repaired"] for row in search(box, "")[0]], ["yes", "", ""])
     assert int(search(box, "id:2")[0][0]["Delay in seconds"]) >= 7200
     expect(box.output("errors", "--channel", "c").strip(), "")
     group = json.loads(box.output("errors", "--channel", "c", "--query", "has:repair"))
@@ -159,6 +160,17 @@ def any_field_can_be_a_column(box):
     ):
         expect((field, search(box, f"id:{number}", field)[0][0][field]), (field, value))
     expect(search(box, "orc-2.1=O1")[0][0]["ORC-2.1"], "O1")
+    expect(re.findall('column "(.*)" is empty', search(box, "", "CLM01", "CLM-1")[1]), ["CLM01"])
+
+
+@check
+def dates_in_fields_are_compared(box):
+    peer = Peer(box, Http, reply(200, b"MSH|^~\\&|||||20300101||ACK\r"))
+    box.serve(box.channel("c", destination=http_sender(peer)))
+    dates = "20251231", "20260302092959+0100", "20260302093010", "202603021000", "", "1x"
+    box.send_all("c", [f"MSH|^~\\&|||||{date}||ADT^A01\r" for date in dates])
+    for operator, found in {"<": [1, 2], "<=": [1, 2, 3], ">": [4], ">=": [3, 4]}.items():
+        expect(ids(box, f"MSH-7{operator}202603020930"), found)
 
 
 @check

@@ -10,6 +10,7 @@
 #include "app/cli/monitor_json.h"
 #include "engine/api/message_search.h"
 #include "engine/base/literals.h"
+#include "engine/search/field_search.h"
 #include "engine/search/list_columns.h"
 #include "engine/search/message_filter.h"
 #include "engine/search/value_lists.h"
@@ -121,10 +122,25 @@ Result<void> printMessageCsv(const EngineAccess &engine, const EngineServices &s
         query.fields = csv.fields;
 
     RETURN_IF_ERROR(writeOut(csv.header()));
-    return printNewestFirst(services, queries, [&](const auto &match, const QString &channelName) {
+    QHash<QString, bool> hasValue;
+    const auto print = [&](const auto &match, const QString &channelName) {
+        for (qsizetype at = 0; at < csv.fields.size(); ++at)
+            hasValue[csv.fields[at]] |= !match.message.fields.value(at).isEmpty();
         engine.flushEvents();
         return writeOut(csv.record(channelName, match.message));
-    });
+    };
+    RETURN_IF_ERROR(printNewestFirst(services, queries, print));
+
+    for (const QString &field : chosenFields) {
+        if (hasValue.value(field, true))
+            continue;
+        const QString advice = FieldSelector::parse(field)
+            ? QString()
+            : u"; write a path such as PID-5.1, CLM-1 or $.name.family, or a name such as \"patient/first name\""_s;
+        printError(u"warning: the column \"%1\" is empty in all rows%2"_s.arg(field, advice),
+                   LogLevel::Warning);
+    }
+    return {};
 }
 
 Result<void> warnOfUnmatchedValues(const EngineServices &services,

@@ -29,8 +29,11 @@ MessageSummary maskedForExport(MessageSummary message, const MessageCsv &csv)
     }
 
     for (auto *connectors : {&message.connectors, &message.earlierErrors}) {
-        for (ConnectorSummary &connector : *connectors)
+        for (ConnectorSummary &connector : *connectors) {
             connector.error = maskedError(connector.error);
+            for (QString &warning : connector.warnings)
+                warning = masked(warning);
+        }
     }
     for (Continuation &next : message.continuations)
         next.place.error = maskedError(next.place.error);
@@ -96,7 +99,8 @@ Result<void> ListExport::writeMatches()
     }
 
     RETURN_IF_ERROR(m_file.commit());
-    m_bar.show(MessageBar::Kind::Good, tr("Saved a list of %1 to %2").arg(grouped(m_count), m_path),
+    m_bar.show(MessageBar::Kind::Good,
+               tr("Saved a list of %1 to %2.").arg(grouped(m_count), m_path),
                m_isMasked ? tr("Patient data is masked. This is not de-identification.")
                           : tr("Patient data is not masked."));
     end();

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/run_record.h"
+#include "engine/search/field_search.h"
 #include "engine/search/filter_words.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/error_groups_view.h"
@@ -115,12 +116,12 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     layout->addWidget(m_newBar);
     layout->addWidget(m_failedBar);
     layout->addWidget(m_unmatchedBar);
-    layout->addWidget(m_sharingBar);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
     m_body = new QStackedWidget;
     m_body->addWidget(m_splitter);
     layout->addWidget(m_body, 1);
+    layout->addWidget(m_sharingBar); // Above the list, it would move the rows under the pointer.
     buildReports();
     connect(m_splitter, &QSplitter::splitterMoved, this,
             [this](int position) { m_tableHeight = position; });
@@ -587,8 +588,16 @@ void MessageBrowser::connectFieldColumns()
                 this, tr("Show a field as column"),
                 tr("Field, such as ORC-2, $.subject.reference or //id/@extension:"))
                 .trimmed();
-        if (!field.isEmpty())
-            addColumn(field);
+        if (field.isEmpty())
+            return;
+
+        addColumn(field);
+        if (field != patientField && !FieldSelector::parse(field)) {
+            m_sharingBar->show(
+                MessageBar::Kind::Warning,
+                tr("“%1” is not a path such as PID-5.1, CLM-1 or $.name.family.").arg(field),
+                tr("If its column stays empty, choose Show as column in the value's menu."));
+        }
     });
 }
 

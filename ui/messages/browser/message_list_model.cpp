@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/error_text.h"
+#include "engine/search/list_columns.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"
@@ -41,14 +42,7 @@ QString deliveryNote(const MessageSummary &message)
 {
     constexpr qint64 lateMillis = 60'000;
     const std::optional<qint64> delay = message.delay();
-    const auto hasRecovered = [&message](const ConnectorSummary &earlier) {
-        return std::ranges::any_of(message.connectors, [&earlier](const ConnectorSummary &now) {
-            return now.metaDataId == earlier.metaDataId
-                && (now.status == MessageStatus::Sent || now.status == MessageStatus::Transformed);
-        });
-    };
-    const bool isRepaired = !message.earlierErrors.empty()
-        && std::ranges::all_of(message.earlierErrors, hasRecovered);
+    const bool isRepaired = wasRepaired(message);
 
     if (message.outcome() >= MessageOutcome::Waiting) { // Others still lack it.
         const bool isNoted = delay && (isRepaired || *delay >= lateMillis);

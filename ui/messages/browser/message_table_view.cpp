@@ -422,7 +422,8 @@ int MessageTableView::preferredWidth(int column) const
     case Column::Field:
         if (m_messages->fieldAt(column) == patientField)
             return text(u"Sampleson, Robin · 00012345"_s);
-        return std::clamp(title + scaled(18, this), scaled(110, this), scaled(240, this));
+        return std::max(std::min(title + scaled(18, this), scaled(240, this)),
+                        text(u"00000000000000+0000"_s));
     case Column::Source: break;
     case Column::Destinations: {
         int widest = 0;
@@ -496,7 +497,7 @@ void MessageTableView::applyMetrics()
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
-        {Column::Field, scaled(120, this)},
+        {Column::Field, fontMetrics().horizontalAdvance(u"00000000000000"_s) + scaled(18, this)},
         {Column::Note, leastNoteWidth()},
         {Column::MetaData, scaled(24, this)},
         {Column::Field, scaled(40, this)},
