@@ -61,9 +61,8 @@ channelMap.put('controlId', msg['MSH']['MSH.10']['MSH.10.1'].toString());</scrip
           <name>Family name in capitals</name>
           <sequenceNumber>1</sequenceNumber>
           <enabled>true</enabled>
-          <script>for each (var name in msg['PID']['PID.5']) {
-    if (name['PID.5.1'].text().length() &gt; 0) name['PID.5.1'] = name['PID.5.1'].toString().toUpperCase();
-}</script>
+          <script>for each (var name in msg['PID']['PID.5'])
+    if (name['PID.5.1'].text().length() &gt; 0) name['PID.5.1'] = name['PID.5.1'].toString().toUpperCase();</script>
         </com.mirth.connect.plugins.javascriptstep.JavaScriptStep>
         <com.mirth.connect.plugins.javascriptstep.JavaScriptStep version="4.5.2">
           <name>Count the contacts</name>

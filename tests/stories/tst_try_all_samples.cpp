@@ -235,15 +235,20 @@ private Q_SLOTS:
 
     void aNewRawChannelIsOfferedCsv()
     {
-        start(channelWith({}));
-        QVERIFY(document().edit(
-            u"Edit"_s, [](PropertyTree &tree) { QVERIFY(useSampleFormat(tree, {u"RAW"_s}, {})); }));
+        PropertyTree raw = channelWith({});
+        connectorElement(raw, 1)->find("transformer/elements")->children.clear();
+        QVERIFY(useSampleFormat(raw, {u"RAW"_s}, {}));
+        start(raw);
         const QByteArray csv = "id;name\n1;Doe, Jo\n";
         session().samples().addFiles({m_workspace->file(u"results.csv"_s, csv)});
         QVERIFY(m_user->clickLink(u"Read it so"_s) && waitForIdle());
         QVERIFY(formatsOf(document().tree(), {}).inbound.hasHeader);
         QCOMPARE(session().lastRun()->messages().front().connectorMessages.back().encoded->data,
                  csv);
+
+        PropertyTree split = document().tree();
+        QVERIFY(splitCsvRows(split, {}, CsvHeader::Yes, csv));
+        QVERIFY(recordCsvHeader(split, "MRN;Surname") && !recordCsvHeader(split, "name;id"));
     }
 
     void theFirstSampleSetsTheChannelUp()
