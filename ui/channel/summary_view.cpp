@@ -15,6 +15,7 @@
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/metadata_columns.h"
+#include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -178,6 +179,7 @@ SummaryView::SummaryView(ChannelDocument &document, MessageService &messageServi
     connect(&channels, &ChannelList::listChanged, this, &SummaryView::showVersion);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &SummaryView::showLibraries);
+    setFocusProxy(m_forms.front()->field("name")->editor());
     syncWithDocument();
     showTags();
     showLibraries();

@@ -87,7 +87,6 @@ StageView::StageView(QWidget *parent)
     m_notice->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_notice->setWordWrap(true);
     m_notice->setMargin(scaled(12, this));
-    m_notice->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
