@@ -2,17 +2,21 @@
 #include "ui/shell/edit_commands.h"
 
 #include "engine/base/literals.h"
+#include "ui/channel/connector_pane.h"
 #include "ui/channel/destination_table.h"
+#include "ui/code/code_area.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/command_registry.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_outline.h"
+#include "ui/steps/step_pane.h"
 #include "ui/widgets/filter_edit.h"
 
 #include <QAbstractScrollArea>
 #include <QApplication>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QMenu>
 #include <QMenuBar>
 #include <QScopedValueRollback>
@@ -46,14 +50,14 @@ Widget *firstVisibleIn(const QWidget *page)
     return found == all.end() ? nullptr : *found;
 }
 
-// Returns the script that has the focus, or else the one that the page shows.
-ScriptEditor *scriptNear(QWidget *focused, const QWidget *page)
+template<typename Widget>
+Widget *widgetAround(QWidget *inner)
 {
-    for (QWidget *outer = focused; outer; outer = outer->parentWidget()) {
-        if (auto *editor = qobject_cast<ScriptEditor *>(outer))
-            return editor;
+    for (QWidget *outer = inner; outer; outer = outer->parentWidget()) {
+        if (auto *found = qobject_cast<Widget *>(outer))
+            return found;
     }
-    return firstVisibleIn<ScriptEditor>(page);
+    return nullptr;
 }
 
 } // namespace
@@ -158,11 +162,15 @@ std::function<void()> EditCommands::effectOf(const QKeySequence &key, Subject su
     if (!page)
         return {};
 
-    if (subject == Subject::Script || subject == Subject::Search) {
-        if (const ScriptEditor *script = scriptNear(focused, page))
-            return pressing(key, script->focusProxy());
-        if (subject == Subject::Script)
-            return {};
+    const ScriptEditor *script = widgetAround<ScriptEditor>(focused);
+    if (subject == Subject::Script) {
+        CodeArea *area = script ? script->findChild<CodeArea *>() : nullptr;
+        return area && !area->isReadOnly() ? pressing(key, area) : nullptr;
+    }
+
+    if (subject == Subject::Search) {
+        if (const ScriptEditor *searched = script ? script : firstVisibleIn<ScriptEditor>(page))
+            return pressing(key, searched->focusProxy());
         if (const auto effect = boundEffect(page, key))
             return effect;
         if (FilterEdit *filter = firstVisibleIn<FilterEdit>(page))
@@ -173,7 +181,7 @@ std::function<void()> EditCommands::effectOf(const QKeySequence &key, Subject su
     const bool hasContent = focused && !qobject_cast<PageOutline *>(focused)
         && (qobject_cast<QAbstractScrollArea *>(focused)
             || focused->testAttribute(Qt::WA_InputMethodEnabled)
-            || qobject_cast<QLineEdit *>(focused));
+            || qobject_cast<QLineEdit *>(focused) || qobject_cast<QLabel *>(focused));
     if (hasContent) {
         if (const auto effect = boundEffect(focused, key))
             return effect;
@@ -182,7 +190,14 @@ std::function<void()> EditCommands::effectOf(const QKeySequence &key, Subject su
         return isRefused ? nullptr : pressing(key, focused);
     }
 
-    // On a button or in the outline, the user means the page's steps or destinations.
+    // In the outline or on a link such as Add, the user means the page's steps or destinations. On
+    // a check box of a form, a paste has only missed its field.
+    const bool isInForm = widgetAround<ConnectorPane>(focused) || widgetAround<StepPane>(focused);
+    const bool isElsewhere = focused && !page->isAncestorOf(focused)
+        && !qobject_cast<PageOutline *>(focused);
+    if (isInForm || isElsewhere)
+        return {};
+
     const NavigationTarget location = page->location();
     const auto *place = location.at<ConnectorPlace>();
     const auto *table = page->findChild<DestinationTable *>();

@@ -164,6 +164,10 @@ private Q_SLOTS:
         QVERIFY(window().run(u"edit.undo"_s));
         QCOMPARE(shown().destinations.size(), 2);
 
+        window().find("connectorType")->setFocus();
+        QVERIFY(window().press(Qt::Key_V, Qt::ControlModifier) && !window().run(u"edit.cut"_s));
+        QCOMPARE(shown().destinations.size(), 2);
+
         QApplication::clipboard()->setText(
             u"<connector><mode>SOURCE</mode><properties/></connector>"_s);
         const PropertyTree before = shown().document;
