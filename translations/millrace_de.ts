@@ -10715,6 +10715,10 @@
         <source>D%1 seems to use a response by its number, such as d1. Check that the number is still right.</source>
         <translation>D%1 scheint eine Antwort über ihre Nummer zu verwenden, etwa d1. Prüfen Sie, ob die Nummer noch stimmt.</translation>
     </message>
+    <message>
+        <source>%1 was pasted as %2. Scripts and settings that refer to it were not changed.</source>
+        <translation>%1 wurde als %2 eingefügt. Skripte und Einstellungen, die darauf verweisen, wurden nicht geändert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DestinationTable</name>

@@ -19,6 +19,7 @@ struct DestinationClipboard
 };
 
 const QString destinationsMimeType = u"application/x-millrace-destinations"_s;
+const QString originMimeType = u"application/x-millrace-origin"_s; // The ID of their channel.
 
 std::vector<PropertyTree> clipboardElements(const QMimeData *data)
 {
@@ -58,6 +59,7 @@ std::unique_ptr<QMimeData> destinationsMimeData(PropertyTree document,
 
     auto data = std::make_unique<QMimeData>();
     data->setData(destinationsMimeType, writeProperties(list));
+    data->setData(originMimeType, document.trimmed("id").toUtf8());
     data->setText(names.join(u'\n'));
     return data;
 }
@@ -81,6 +83,18 @@ Result<PastedDestinations> withPastedDestinations(const ChannelConfig &channel,
         ASSIGN_OR_RETURN(pasted.channel, authoring::readChannel(added.document));
         pasted.ids.push_back(added.connector);
         pasted.notes << added.notes;
+
+        // Scripts elsewhere may find a destination by its name, or by its number before a cut.
+        const QString name = pasted.channel.destinations.back().name;
+        const auto formerId = MetaDataId(element.number("metaDataId", 0));
+        const bool wasCut = data->data(originMimeType) == channel.id.toUtf8()
+            && !channel.connector(formerId);
+        const QString changed = DestinationClipboard::tr(
+            "%1 was pasted as %2. Scripts and settings that refer to it were not changed.");
+        if (name != element.trimmed("name"))
+            pasted.notes << changed.arg(element.trimmed("name"), name);
+        if (wasCut)
+            pasted.notes << changed.arg(u"D%1"_s.arg(formerId), u"D%1"_s.arg(added.connector));
         if (namesDestinationByNumber(element)) {
             pasted.notes << DestinationClipboard::tr(
                                 "D%1 seems to use a response by its number, such as d1. Check that "

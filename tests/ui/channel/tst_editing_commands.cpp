@@ -10,6 +10,7 @@
 #include "ui/channel/route_node.h"
 #include "ui/channel/storage_slider.h"
 #include "ui/code/script_editor.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
 #include <QLineEdit>
@@ -172,6 +173,10 @@ private Q_SLOTS:
             u"<connector><mode>SOURCE</mode><properties/></connector>"_s);
         const PropertyTree before = shown().document;
         QVERIFY(locate(u"paste destination"_s) && shown().document == before);
+
+        QVERIFY(go(u"From"_s, ConnectorPlace{1}) && window().run(u"page.cutDestination"_s)
+                && window().run(u"page.pasteDestination"_s));
+        QVERIFY(window().find<MessageBar>("editorBar")->text().contains(u"D1 was pasted as D3"));
     }
 
     void stepsAndRulesNeedNoMouse()
