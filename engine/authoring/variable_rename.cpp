@@ -83,7 +83,7 @@ public:
     // Returns whether the script declares `name` for its neighbors, or expects it from them.
     bool shares(QByteArrayView name) const
     {
-        return std::ranges::any_of(usesOf(name), [this](size_t i) {
+        return !usesOf("eval").empty() || std::ranges::any_of(usesOf(name), [this](size_t i) {
             const e4x::VariableRange *declaration = declarationOf(i);
             return !declaration || declaration->isTopLevel || isConstantOfScript(i);
         });

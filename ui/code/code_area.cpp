@@ -404,6 +404,8 @@ void CodeArea::foldHere(Fold fold)
 
 void CodeArea::characterAdded(int character)
 {
+    if (send(SCI_GETSELECTIONS) > 1)
+        return; // Indenting would drop all carets but one.
     if (character == '\n')
         indentNewLine();
     else if (character == '}')

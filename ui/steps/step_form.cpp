@@ -67,13 +67,16 @@ QString entryText(const StepField &field, const PropertyTree &step, int entry)
 }
 
 // Adds all that may be JavaScript in the steps below `element`, except for the step `own`.
-void collectStepCode(const PropertyTree &element, const PropertyTree *own, QByteArrayList &code)
+void collectStepCode(const PropertyTree &element, const PropertyTree *own,
+                     authoring::ScriptNeighbors &neighbors)
 {
     if (&element == own || element.name == "name" || element.name == "variable")
         return;
-    code << element.text;
+    if (element.name == "scriptPath")
+        neighbors.isLibrary = true; // The file of an External Script may use any name.
+    neighbors.scripts << element.text;
     for (const PropertyTree &child : element.children)
-        collectStepCode(child, own, code);
+        collectStepCode(child, own, neighbors);
 }
 
 // A connector's filter and transformer run together, and its response transformer by itself.
@@ -87,7 +90,7 @@ authoring::ScriptNeighbors neighborsOfStep(const PropertyTree &document, const S
         const bool runsTogether = (part == ResponseTransformer)
             == (list.part == ResponseTransformer);
         if (runsTogether && holder && holder->child("elements"))
-            collectStepCode(*holder->child("elements"), step, neighbors.scripts);
+            collectStepCode(*holder->child("elements"), step, neighbors);
     }
     return neighbors;
 }

@@ -77,7 +77,7 @@ private Q_SLOTS:
 
     void respectsOtherScripts()
     {
-        for (const char *other : {"f(a)", "var a = a || 0;", "var b;", "a +"})
+        for (const char *other : {"f(a)", "var a = a || 0;", "var b;", "a +", "eval('a')"})
             QCOMPARE(renamed("var a;", 4, u"b"_s, {{other}}), "refused");
         QCOMPARE(renamed("var a;", 4, u"b"_s, {{"x.a; function f(a) {}"}}), "var b;");
         QCOMPARE(renamed("var a;", 4, u"b"_s, {.isLibrary = true}), "refused");
