@@ -230,8 +230,7 @@ std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &t
         const bool isOfResponse = spec.key.startsWith("responseValidationProperties/");
         if ((isOfIncoming && !isIncoming) || (isOfResponse && slot.part != Part::ResponseIn))
             continue;
-        if (slot.isInbound() && spec.key.startsWith("deserializationProperties/"))
-            continue; // Inbound content is never written.
+
         specs.push_back(spec);
     }
     return specs;
@@ -258,13 +257,18 @@ void DataTypesDialog::showTypeSlot()
     if (const DataTypeDescription *type = findDataType(m_types, m_shownType)) {
         const QByteArray prefix = m_shown.propertiesPrefix();
         for (FormGroup group : dataTypeGroups(relevant(*type, m_shown))) {
-            // Both directions have settings of the same names. Of outbound content, only the
-            // template is read.
+            // Both directions have settings of the same names. Inbound content is never written,
+            // and of outbound content only the template is read. The other direction is folded and
+            // not hidden, because an invalid value in it must be corrected too.
             const QByteArray key = group.specs.front().key;
-            if (!isIn && key.startsWith("serializationProperties/"))
-                group = {tr("Template serialization"), FormColumn::Right, group.specs, true};
+            group.isFolded = key.startsWith(isIn ? "deserializationProperties/"
+                                                 : "serializationProperties/");
+            if (group.isFolded)
+                group.column = FormColumn::Right;
             else if (!isIn)
                 group.column = FormColumn::Left;
+            if (group.isFolded && !isIn)
+                group.title = tr("Template serialization");
 
             for (PropertySpec &spec : group.specs) {
                 spec.key = prefix + spec.key;
