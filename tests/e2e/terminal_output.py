@@ -92,7 +92,7 @@ def every_command_prints_for_a_reader(w):
     (w.folder / "message").write_text("first\rsecond\x1b[2J")
     (w.folder / "patient.json").write_text('{"resourceType": "Patient"}')
     (w.folder / "jars").mkdir()
-    step = "$c('fileId', addAttachment('text', 'text/plain').getId());"
+    step = "$c('fileId', addAttachment('text', 'text/plain').getId()); $c('mrn', '');"
     writer = (
         "Channel Writer",
         "VmDispatcher",
@@ -136,6 +136,7 @@ def every_command_prints_for_a_reader(w):
 
     message = terminal.printed["messages --channel lab --id 1"]
     assert re.search(r"Raw:\n +first\n +second\\u001b", message) and "fileId: " in message, message
+    assert "mrn: (empty)" in message and "Address: next" in message, message
     assert "\n    next, message 1: " in terminal.printed["trace --channel lab --id 1"]
     for line in "trace --channel lab --id 1", "messages --channel lab --id 1", "pruner-settings":
         expect([json.loads(terminal.run(line + " --json"))], w.json(*line.split()))

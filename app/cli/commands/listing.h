@@ -19,6 +19,7 @@ public:
 
     /// JSON is printed at once. Rows are printed a few hundred at a time, so that they line up.
     void print(const QJsonObject &record);
+    bool printsParagraphs() const { return m_tables.empty() && printsText(m_line); }
 
 private:
     void printRows(TextTable &table);

@@ -88,8 +88,7 @@ Result<ExitCode> prunerSettings(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Write, rpc::Subscription::Status));
     return retryOnConflict([&]() -> Result<ExitCode> {
-        ASSIGN_OR_RETURN(const auto original,
-                         resultWithProgress("Pruning", services.messages.prunerSettings()));
+        ASSIGN_OR_RETURN(const auto original, awaitResult(services.messages.prunerSettings()));
         ASSIGN_OR_RETURN(const PrunerSettings edited, withPrunerOptions(line, original));
         RETURN_IF_ERROR(awaitResult(services.messages.setPrunerSettings(edited, original)));
         printRecord(

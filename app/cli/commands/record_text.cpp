@@ -2,7 +2,6 @@
 #include "app/cli/commands/record_text.h"
 
 #include "app/cli/commands/terminal.h"
-#include "engine/authoring/sent_content.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>
@@ -80,8 +79,7 @@ QJsonValue valueForReader(const QString &key, const QJsonValue &value)
 
     if (const QJsonValue text = value[u"text"];
         text.isString() && !value[u"dataType"].isUndefined())
-        return key == u"sent" ? QString::fromUtf8(authoring::sentPayload(text.toString().toUtf8()))
-                              : text;
+        return text;
 
     if (tallies.contains(key) && value.isObject()) {
         QJsonObject counts = value.toObject();
@@ -118,6 +116,9 @@ QStringList objectLines(const QJsonObject &object, RecordPart part)
 QStringList valueLines(const QJsonValue &value, RecordPart part)
 {
     static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
+    // That a variable is set but empty can be just what the user is looking for.
+    if (part == RecordPart::UserData && (value.isNull() || value == u""_s || value == QJsonArray()))
+        return {value.isNull() ? u"(null)"_s : u"(empty)"_s};
     if (value.isObject())
         return objectLines(value.toObject(), part);
     if (value.isBool() && part == RecordPart::Own)

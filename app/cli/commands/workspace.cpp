@@ -9,6 +9,7 @@
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
 #include "engine/api/message_search.h"
+#include "engine/authoring/sent_request.h"
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
 #include "engine/search/list_columns.h"
@@ -17,12 +18,39 @@
 #include "engine/services/engine.h"
 
 #include <QEventLoop>
+#include <QJsonArray>
 
 #include <limits>
 
 namespace millrace::commands {
 
 namespace {
+
+// Sent content is stored as all settings of the connector. A reader wants the request.
+void describeRequests(const Message &message, QJsonObject &json)
+{
+    QJsonArray rows = json[u"connectorMessages"].toArray();
+    for (qsizetype at = 0; at < rows.size(); ++at) {
+        const ConnectorMessage &connector = message.connectorMessages[size_t(at)];
+        if (!connector.sent)
+            continue;
+
+        const authoring::SentRequest request = authoring::sentRequest(connector);
+        QJsonArray fields;
+        for (const auto &[label, name, value] : request.fields)
+            fields << u"%1: %2"_s.arg(u"%1 %2"_s.arg(label, name).trimmed(), value);
+
+        QJsonObject row = rows[at].toObject();
+        QJsonObject content = row[u"content"].toObject();
+        content[u"sent"] = QJsonObject{{u"address"_s, request.address},
+                                       {u"fields"_s, fields},
+                                       {u"content"_s, QString::fromUtf8(request.content)},
+                                       {u"error"_s, request.error}};
+        row[u"content"] = content;
+        rows[at] = row;
+    }
+    json[u"connectorMessages"] = rows;
+}
 
 Result<void> printMessage(const EngineAccess &engine, const EngineServices &services,
                           const ChannelId &channel, MessageId id, Listing &listing,
@@ -35,6 +63,8 @@ Result<void> printMessage(const EngineAccess &engine, const EngineServices &serv
         json.insert(u"channel"_s, channelName);
         json.insert(u"channelId"_s, channel);
     }
+    if (listing.printsParagraphs())
+        describeRequests(message, json);
     listing.print(json);
     if (const QString damage = message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, u"message %1: %2"_s.arg(id).arg(damage)};
