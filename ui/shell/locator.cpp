@@ -71,7 +71,7 @@ public:
         rest.setLeft(rest.left() + width + scaled(8, option.font));
         painter->setPen(tokens[Token::Text2]);
         painter->setFont(grey);
-        if (rest.width() > scaled(24, option.font))
+        if (rest.width() > scaled(24, option.font) && item->detail != item->text)
             painter->drawText(
                 rest, Qt::AlignLeft | Qt::AlignVCenter,
                 QFontMetrics(grey).elidedText(item->detail, Qt::ElideRight, rest.width()));

@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/locator_index.h"
 
+#include "engine/authoring/connector_forms.h"
+#include "engine/authoring/connector_types.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
+#include "engine/settings/property_values.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/command_registry.h"
+#include "ui/core/message_text.h"
+#include "ui/document/channel_documents.h"
+#include "ui/forms/property_check.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/settings/settings_page.h"
 #include "ui/shell/page_area.h"
@@ -27,6 +33,45 @@ QString unnamedStepLabel(const QByteArray &className)
             name.chop(4);
     }
     return name;
+}
+
+// Returns the settings of the current channel's source, and of the destination that is shown.
+std::vector<LocatorItem> shownConnectorSettings(PageArea &pages)
+{
+    const NavigationTarget here = pages.current() ? pages.current()->location()
+                                                  : NavigationTarget();
+    const auto document = here.page == PageId::Channel
+        ? pages.context().documents.open(here.subject)
+        : nullptr;
+    if (!document)
+        return {};
+
+    std::set<MetaDataId> ids{sourceMetaDataId};
+    if (const auto *place = here.at<ConnectorPlace>(); place && place->connector)
+        ids.insert(*place->connector);
+
+    std::vector<LocatorItem> items;
+    for (const MetaDataId id : ids) {
+        const ConnectorConfig *connector = document->channel().connector(id);
+        const ConnectorTypeInfo *type = connector
+            ? findConnectorType(authoring::connectorTypes(), connector->transportName,
+                                connector->mode)
+            : nullptr;
+        if (!type)
+            continue;
+
+        const QString owner = connectorLabel(id,
+                                             connector->isSource() ? QString() : connector->name);
+        for (const PropertySpec &spec : authoring::formSpecs(*type, connector->properties)) {
+            if (isInUse(spec, *type, connector->properties))
+                items.push_back({specText(spec.label),
+                                 owner,
+                                 type->iconName,
+                                 {},
+                                 {PageId::Channel, here.subject, ConnectorPlace{id, spec.key}}});
+        }
+    }
+    return items;
 }
 
 } // namespace
@@ -96,10 +141,12 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
     };
     const Items commandItems = commands();
     const Items recentItems = recent();
+    const Items fieldItems = shownConnectorSettings(m_pages);
     search(commandItems, 0);
     if (!isCommandSearch) {
         for (const ChannelSnapshot &channel : m_channels.all())
             search(itemsOf(channel), 0);
+        search(fieldItems, 0);
         search(settings(), 0);
         search(recentItems, recentBonus);
     }

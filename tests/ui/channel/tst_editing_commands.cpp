@@ -174,6 +174,9 @@ private Q_SLOTS:
         const PropertyTree before = shown().document;
         QVERIFY(locate(u"paste destination"_s) && shown().document == before);
 
+        QVERIFY(go(u"To"_s, ConnectorPlace{2}) && locate(u"remote port"_s));
+        QVERIFY(QApplication::focusWidget()->objectName().contains(u"remotePort"));
+
         QVERIFY(go(u"From"_s, ConnectorPlace{1}) && window().run(u"page.cutDestination"_s)
                 && window().run(u"page.pasteDestination"_s));
         QVERIFY(window().find<MessageBar>("editorBar")->text().contains(u"D1 was pasted as D3"));
