@@ -2,6 +2,7 @@
 #include "ui/shell/page_outline.h"
 
 #include "engine/base/literals.h"
+#include "ui/channel/destinations_view.h"
 #include "ui/problems/problem_list.h"
 #include "ui/shell/rail_groups.h"
 #include "ui/theme/fonts.h"
@@ -239,6 +240,23 @@ void PageOutline::contextMenuEvent(QContextMenuEvent *event)
     menu.addAction(tr("&Open"), this, [this, target] { Q_EMIT navigationRequested(target); });
     menu.addAction(tr("Open to the &side"), this, [this, target] { Q_EMIT splitRequested(target); })
         ->setEnabled(!target.isSamePage(m_location));
+
+    const auto *place = target.at<ConnectorPlace>();
+    if (m_channel && place && place->connector != sourceMetaDataId) {
+        std::vector<MetaDataId> ids;
+        if (place->connector)
+            ids.push_back(*place->connector);
+
+        menu.addSeparator();
+        for (const DestinationCommand &command : destinationCommands()) {
+            if (!command.isPossible(m_channel->config(), ids))
+                continue;
+            menu.addAction(command.text, this, [this, target, name = command.name] {
+                Q_EMIT navigationRequested(target);
+                Q_EMIT commandRequested(u"page."_s + name);
+            });
+        }
+    }
     menu.exec(event->globalPos());
     markLocation();
 }

@@ -36,6 +36,8 @@ Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);
     /// Asks to open a section beside the current one.
     void splitRequested(const millrace::ui::NavigationTarget &location);
+    /// Asks to run a command of the page that navigationRequested() has just opened.
+    void commandRequested(const QString &id);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;

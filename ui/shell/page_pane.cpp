@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/channel/channel_header.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/page_outline.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -197,6 +198,7 @@ PagePane::PagePane(const PageContext &context, QWidget *parent)
                 Q_EMIT pressed();
                 Q_EMIT navigationRequested(target);
             });
+    connect(m_outline, &PageOutline::commandRequested, &context.registry, &CommandRegistry::run);
     connect(m_outline, &PageOutline::splitRequested, this, &PagePane::splitRequested);
     connect(&context.channels, &ChannelList::listChanged, this, [this] {
         refreshTabs();
