@@ -458,6 +458,7 @@ void StepListPane::makeHeader()
     add->setAccessibleName(tr("Add"));
     m_header->addText();
     m_header->addButton(add);
+    add->setFocusPolicy(Qt::TabFocus); // After a click, the keyboard stays with the steps.
     connect(add, &LinkButton::clicked, this,
             [this, add] { m_addMenu->popup(add->mapToGlobal(QPoint(0, add->height()))); });
 }
