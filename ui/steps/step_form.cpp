@@ -344,7 +344,6 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
 {
     const StepField &field = row.input->field();
     if (field.path == "values" && isShown(field, step) && comparesComponentWithField(step)) {
-        row.help->hide();
         row.problem->setKind(ErrorLine::Kind::Warning);
         row.problem->setText(
             tr("%1 is one component, so it never contains ^ or ~. Test each component by itself.")
