@@ -10,6 +10,7 @@
 #include "ui/core/command_registry.h"
 #include "ui/core/message_text.h"
 #include "ui/document/channel_documents.h"
+#include "ui/document/step_text.h"
 #include "ui/forms/property_check.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/settings/settings_page.h"
@@ -22,18 +23,10 @@ namespace millrace::ui {
 namespace {
 
 constexpr int recentBonus = 20; // The score bonus for visited targets.
+constexpr int currentChannelBonus = 25; // Its parts come before those that were visited.
+constexpr int exactChannelBonus = 100;
 constexpr int disabledPenalty = 50;
 constexpr int textBonus = 40; // For a match without the detail.
-
-QString unnamedStepLabel(const QByteArray &className)
-{
-    QString name = QString::fromLatin1(className.mid(className.lastIndexOf('.') + 1));
-    for (const char *end : {"Step", "Rule"}) {
-        if (name.endsWith(QLatin1String(end)))
-            name.chop(4);
-    }
-    return name;
-}
 
 // Returns the settings of the current channel's source, and of the destination that is shown.
 std::vector<LocatorItem> shownConnectorSettings(PageArea &pages)
@@ -144,8 +137,16 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
     const Items fieldItems = shownConnectorSettings(m_pages);
     search(commandItems, 0);
     if (!isCommandSearch) {
-        for (const ChannelSnapshot &channel : m_channels.all())
-            search(itemsOf(channel), 0);
+        const ChannelId current = m_pages.current() ? m_pages.current()->location().subject
+                                                    : ChannelId();
+        for (const ChannelSnapshot &channel : m_channels.all()) {
+            const Items &items = itemsOf(channel);
+            search(items, channel.id == current ? currentChannelBonus : 0);
+            if (const auto match = channel.name.compare(pattern, Qt::CaseInsensitive) == 0
+                    ? matchOf(items.front())
+                    : std::nullopt)
+                found.emplace(match->score + exactChannelBonus, &items.front());
+        }
         search(fieldItems, 0);
         search(settings(), 0);
         search(recentItems, recentBonus);
@@ -231,12 +232,14 @@ const LocatorIndex::Items &LocatorIndex::itemsOf(const ChannelSnapshot &channel)
     if (!parts.items.empty() && parts.revision == channel.revision)
         return parts.items;
     parts = {channel.revision, partsOf(channel)};
-    const Items own{{channel.name, tr("Channel"), u"channel"_s, {}, {PageId::Channel, channel.id}},
-                    {tr("%1 · Messages").arg(channel.name),
-                     tr("Messages"),
-                     u"search"_s,
-                     {},
-                     {PageId::Messages, channel.id}}};
+    const Items own{
+        {channel.name, tr("Channel"), u"channel"_s, {}, {PageId::Channel, channel.id}},
+        {tr("%1 · Messages").arg(channel.name),
+         tr("Messages"),
+         u"search"_s,
+         {},
+         {PageId::Messages, channel.id}},
+        {tr("Revisions"), channel.name, u"channel"_s, {}, {PageId::History, channel.id}}};
     parts.items.insert(parts.items.begin(), own.begin(), own.end());
     return parts.items;
 }
@@ -254,7 +257,7 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
             if (authoring::mapping::isHelperStep(element.properties))
                 continue;
             items.push_back(
-                {element.name.isEmpty() ? unnamedStepLabel(element.className) : element.name,
+                {element.name.isEmpty() ? stepTitle(element.properties, *config) : element.name,
                  where,
                  u"script"_s,
                  {},
