@@ -13,6 +13,7 @@
 #include <QApplication>
 #include <QGridLayout>
 #include <QPushButton>
+#include <QShortcut>
 #include <QtConcurrentRun>
 
 namespace millrace::ui {
@@ -119,6 +120,8 @@ QLayout *SearchPage::makeFields()
             m_results->model()->index(0, 0, m_results->model()->index(0, 0)));
         m_results->setFocus(Qt::OtherFocusReason);
     });
+    auto *down = new QShortcut(Qt::Key_Down, m_term, nullptr, nullptr, Qt::WidgetShortcut);
+    connect(down, &QShortcut::activated, m_term, &QLineEdit::returnPressed);
     connect(m_options, &SegmentedSwitch::toggled, this, &SearchPage::scheduleSearch);
     connect(m_showReplace, &QPushButton::toggled, this, [this](bool isOn) {
         m_replacement->setVisible(isOn);
