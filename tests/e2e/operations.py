@@ -484,7 +484,7 @@ def prints_tables(binary, folder):
         int(cells(rows[1])[3][11:13])
         == (int(stored["connectorMessages"][0]["receivedDate"][11:13]) + 2) % 24
     )
-    for option in ("--json",), ("--id", "1"):
+    for option in ("--json",), ("--id", "1", "--json"):
         assert [json.loads(line) for line in table(*messages, *option)] == [stored]
     assert "\u202e" in run(binary, folder, *messages).stdout.decode()
 
