@@ -8,6 +8,7 @@
 #include "engine/authoring/message_file.h"
 #include "engine/authoring/samples/sample_verdict.h"
 #include "engine/authoring/sent_content.h"
+#include "engine/authoring/sent_request.h"
 #include "engine/base/literals.h"
 
 #include <QJsonObject>
@@ -158,8 +159,10 @@ void printPreviewText(const QString &title, const Message &message)
     printOut(escapedForTerminal(title).toUtf8());
     for (const ConnectorMessage &connector : message.connectorMessages) {
         const QString name = connector.isSource() ? u"Source"_s : connector.connectorName;
-        printOut(
-            escapedForTerminal(u"  %1: %2"_s.arg(name, statusName(connector.status))).toUtf8());
+        const bool isSimulated = connector.sent && !authoring::sentRequest(connector).runsScript;
+        const QString note = isSimulated ? u" (simulated)"_s : QString();
+        printOut(escapedForTerminal(u"  %1: %2%3"_s.arg(name, statusName(connector.status), note))
+                     .toUtf8());
         if (connector.sent)
             printPreviewPart(u"Sent"_s, authoring::sentPayload(connector.sent->data));
         else if (connector.encoded)
