@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Compares the processor time of mapping tables within one run: four rows in place and loops over
 // 30 items with scripts that have the same output, and loops over 2,000 items with loops over 200.
-// Fails above 3 times, 5 for a tuned script, and 15 for the long loops. Only the transformer runs,
+// Fails above 3 times, and 15 for the long loops. Only the transformer runs,
 // so the rest of a channel would lower the ratios.
 
 #include "engine/authoring/mapping/row_writer.h"
@@ -127,7 +127,7 @@ Row loopOf(const QString &source, const QString &from, const QString &target, co
 }
 
 bool againstOneScript(const char *name, PropertyTree formats, const std::vector<Row> &rows,
-                      const QString &script, const QString &input, double limit)
+                      const QString &script, const QString &input)
 {
     const PropertyTree table = withRows(formats, rows);
     formats.child("elements")->children = {javaScriptStep({}, script)};
@@ -135,7 +135,7 @@ bool againstOneScript(const char *name, PropertyTree formats, const std::vector<
     if (const QString other = TransformerRunner().run(formats, {input}).first(); other != output)
         qFatal("%s differs:\n%s\n%s", name, qPrintable(output.left(400)),
                qPrintable(other.left(400)));
-    return report(name, {table, input, 20}, {formats, input, 20}, limit);
+    return report(name, {table, input, 20}, {formats, input, 20}, 3);
 }
 
 // `tuned` keeps each item in a variable. An ordinary script has the whole paths that drags insert.
@@ -153,8 +153,8 @@ bool againstScript(const char *name, const PropertyTree &formats, const std::vec
         .replace(u"/>');"_s, u"/>'); tmp.appendChild(out);"_s)
         .replace(u"out['OBX"_s, u"tmp['OBX'][i]['OBX"_s)
         .replace(u"out['column"_s, u"tmp['row'][i + 1]['column"_s);
-    const bool isFast = againstOneScript(name, formats, rows, ordinary, input, 3);
-    return againstOneScript("    / tuned script", formats, rows, tuned, input, 5) && isFast;
+    const bool isFast = againstOneScript(name, formats, rows, ordinary, input);
+    return againstOneScript("    / tuned script", formats, rows, tuned, input) && isFast;
 }
 
 // The tables are those that five drags give. The scripts neither escape nor check anything.

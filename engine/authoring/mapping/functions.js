@@ -3,7 +3,8 @@
 // into its first step, so they must also run in OIE: use only ECMAScript 5 and E4X. Each paragraph
 // defines one member of Mapping, and may use only those before it. Lines between "//if" and "//end"
 // are left out unless the table has what they name; see functions_step.cpp.
-// In code that runs for each value, avoid ==, typeof and +, which E4X makes slower.
+// In code that runs for each value, avoid ==, typeof and +, which E4X makes slower. Never pass a
+// built-in such as String as a value: Millrace would then check each assignment of the transformer.
 // The layout is for the readers of those steps.
 // clang-format off
 
@@ -25,6 +26,9 @@ Mapping.checkEscapes = function(text) {
     if (text.indexOf('\\') >= 0 && /\\([FSTREHN]|\.(br|sp|in|ti|sk|ce|fi|nf)[ +\d-]*|[XCM]([0-9A-F]{2})+)\\/.test(text))
         Mapping.warn('The value has an escape sequence of HL7, which was written as ordinary text.');
 };
+
+// Stands in for String as a callback.
+Mapping.stringOf = function(value) { return String(value); };
 
 // Returns any value as a string.
 Mapping.text = function(value) {
@@ -191,6 +195,12 @@ Mapping.datePatterns = {
 
 // Converts one date between 'HL7', 'ISO', 'ISO date' and patterns, or else returns undefined.
 Mapping.convertDate = function(text, from, to) {
+    // This is the short way for a whole timestamp on a day that each month has.
+    var whole = from === 'HL7' && to === 'ISO' && text.length === 19
+        && /^(\d{4})(0[1-9]|1[0-2])(0[1-9]|1\d|2[0-8])([01]\d|2[0-3])([0-5]\d)([0-5]\d[+-]\d\d)(\d\d)$/.exec(text);
+    if (whole)
+        return whole[1].concat('-', whole[2], '-', whole[3], 'T', whole[4], ':', whole[5], ':', whole[6], ':', whole[7]);
+
     var letters = /yyyy|MM?|dd?|HH?|mm|ss/g, order = 'yMdHmsz';
     var reader = Mapping.datePatterns[from === 'ISO date' ? 'ISO' : from];
     if (!reader) {
@@ -833,8 +843,8 @@ Mapping.csv = function(options) {
             var added = node.child(rowCount++)[0];
             return options.header ? widen(added, titles(node).length) : added;
         },
-        firstText: String,
-        wholeText: String,
+        firstText: Mapping.stringOf,
+        wholeText: Mapping.stringOf,
         setText: function(node, text) { node.setChildren(text); },
         skipsBlank: function() { return true; }
     });
@@ -1028,7 +1038,7 @@ Mapping.json = function() {
             for (var n = 0; n < path.length; n++) {
                 if (typeof path[n] === 'string' && Array.isArray(value) && value.length === 1)
                     value = value[0];
-                if (!value || value.constructor !== (typeof path[n] === 'string' ? Object : Array))
+                if (!value || (typeof path[n] === 'string' ? value.constructor !== Object : value.constructor !== Array))
                     return undefined;
                 value = value[path[n]];
             }
@@ -1048,7 +1058,7 @@ Mapping.json = function() {
                 end--;
             var found = (typeof path[end] === 'string' ? findAll(node, path.slice(0, end)) : [node])
                 .map(function(owner) { return owner && find(owner, path.slice(end), false); })
-                .filter(Boolean);
+                .filter(function(item) { return item !== undefined; });
             if (found.length > 1)
                 Mapping.warn('Only the first of several items was copied.');
             return copyOf(found[0]);
@@ -1443,7 +1453,7 @@ Mapping.hl7 = function(structure) {
             return content.map(function(part) { return textOf(part, marks, depth + 1); })
                 .join(depth === 1 ? '\ufdd1' : '\ufdd2').replace(/[\ufdd1\ufdd2]+$/, '');
         }
-        return decode(content, marks, String, function(sequence) {
+        return decode(content, marks, Mapping.stringOf, function(sequence) {
             return depth ? '\ufdd3' + sequence + '\ufdd3' : marks.charAt(3) + sequence + marks.charAt(3);
         });
     }
@@ -1539,7 +1549,7 @@ Mapping.hl7 = function(structure) {
             var list = e4x.named(node, name);
             var item = list.length() === 1 && e4x.isBlank(list[0]) ? list[0] : appendPart(node, name);
             if (pattern !== undefined)
-                fill(item, pattern, String);
+                fill(item, pattern, Mapping.stringOf);
             return item;
         },
     //end
@@ -1609,7 +1619,7 @@ Mapping.hl7 = function(structure) {
         },
     //if hl7Output
         setText: function(node, text, path) {
-            fill(node, contentFor(text, delimitersOf(node), depthOf(e4x.nameOf(node))), String);
+            fill(node, contentFor(text, delimitersOf(node), depthOf(e4x.nameOf(node))), Mapping.stringOf);
             if (isWholeField(path))
                 removeOtherRepetitions(node);
         }
