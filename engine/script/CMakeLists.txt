@@ -35,6 +35,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java
         e4x/source_map.cpp
         e4x/xml_constructors.cpp
         e4x/xml_list.cpp
+        e4x/xml_list_cache.cpp
         e4x/xml_methods.cpp
         e4x/xml_methods_changing.cpp
         e4x/xml_methods_namespaces.cpp
@@ -42,6 +43,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java
         e4x/xml_node.cpp
         e4x/xml_object.cpp
         e4x/xml_parser.cpp
+        e4x/xml_sequence.cpp
         e4x/xml_writer.cpp
         host/access.cpp
         host/attachment_natives.cpp

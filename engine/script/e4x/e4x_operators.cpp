@@ -138,6 +138,28 @@ JSValue add(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
     return wrapList(ctx, std::move(sum));
 }
 
+// extend(object, key, value) returns whether extendXml() has done `object[key] += value`.
+JSValue extendOperator(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
+{
+    if (argc < 3 || !isXml(argv[0]) || !JS_IsString(argv[1]) || !isXml(argv[2]))
+        return JS_FALSE;
+    E4xState &state = E4xState::of(ctx);
+    const JSAtom name = JS_ValueToAtom(ctx, argv[1]);
+    const auto freeName = qScopeGuard([&] { JS_FreeAtom(ctx, name); });
+    if (name == JS_ATOM_NULL)
+        return JS_EXCEPTION;
+    const E4xProperty property = state.property(ctx, name);
+    const std::optional<XmlValue> value = toXmlValue(ctx, argv[2]);
+    refreshValue(argv[0]);
+    XmlNode *node = singleNodeOf(argv[0]);
+    if (!node || property.kind != E4xProperty::Kind::Name)
+        return JS_FALSE;
+
+    const Result<bool> isDone = extendXml(*node, property.key, *value);
+    return isDone ? checkLimits(ctx, state.pool(), JS_NewBool(ctx, *isDone))
+                  : throwError(ctx, isDone.error());
+}
+
 JSValue typeOf(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     if (argc && isXml(argv[0]))
@@ -480,6 +502,7 @@ constexpr OperatorRow operators[] = {
     {"deleteDescendants", 2, deleteDescendants},
     {"descendants", 2, descendantsOperator},
     {"equals", 2, equals},
+    {"extend", 3, extendOperator},
     {"filter", 2, filter},
     {"formatFunction", 2, formatFunction},
     {"key", 2, key},

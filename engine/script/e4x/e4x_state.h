@@ -3,6 +3,7 @@
 
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/e4x/xml_list.h"
+#include "engine/script/e4x/xml_list_cache.h"
 #include "engine/script/e4x/xml_parser.h"
 
 #include <quickjs/quickjs.h>

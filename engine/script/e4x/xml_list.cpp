@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/xml_list.h"
 
+#include "engine/script/e4x/xml_list_cache.h"
 #include "engine/script/e4x/xml_writer.h"
 #include "engine/xml/part_name.h"
 #include "engine/xml/xml_tokenizer.h"
@@ -173,32 +174,46 @@ XmlNode *placeFor(XmlNode &parent, const XmlKey &key, const XmlNode &node)
                                                               : nullptr;
 }
 
+// Returns the number of nodes that it has looked at.
+qsizetype searchNodes(XmlNode &node, XmlAxis axis, const XmlKey &key, XmlList &out)
+{
+    for (XmlNode *at = key.isAttribute ? node.firstAttribute() : nullptr; at; at = at->next()) {
+        if (key.matches(*at))
+            out.append(at);
+    }
+    if (key.isAttribute && axis == XmlAxis::Children)
+        return 0;
+
+    qsizetype searched = 0;
+    for (XmlNode *child = node.firstChild(); child; child = child->next(), ++searched) {
+        if (key.matches(*child))
+            out.append(child);
+        if (axis == XmlAxis::Descendants)
+            searched += searchNodes(*child, axis, key, out);
+    }
+    return searched;
+}
+
+void searchWithCache(XmlNode &node, XmlAxis axis, const XmlKey &key, XmlList &out)
+{
+    XmlListCache *cache = out.size() == 0 && !key.isAttribute ? node.pool().listCache : nullptr;
+    if (cache && cache->find(node, axis, key, out))
+        return;
+    const qsizetype searched = searchNodes(node, axis, key, out);
+    if (cache && searched >= XmlListCache::minSearched)
+        cache->add(node, axis, key, out, searched);
+}
+
 } // namespace
 
 void appendMatches(XmlNode &node, const XmlKey &key, XmlList &out)
 {
-    XmlListCache *cache = out.size() == 0 && !key.isAttribute ? node.pool().listCache : nullptr;
-    if (cache && cache->find(node, key, out))
-        return;
-    size_t candidates = 0;
-    XmlNode *candidate = key.isAttribute ? node.firstAttribute() : node.firstChild();
-    for (; candidate; candidate = candidate->next(), ++candidates) {
-        if (key.matches(*candidate))
-            out.append(candidate);
-    }
-    if (cache && candidates >= XmlListCache::minChildren)
-        cache->add(node, key, out);
+    searchWithCache(node, XmlAxis::Children, key, out);
 }
 
 void appendDescendants(XmlNode &node, const XmlKey &key, XmlList &out)
 {
-    if (key.isAttribute)
-        appendMatches(node, key, out);
-    for (XmlNode *child = node.firstChild(); child; child = child->next()) {
-        if (key.matches(*child))
-            out.append(child);
-        appendDescendants(*child, key, out);
-    }
+    searchWithCache(node, XmlAxis::Descendants, key, out);
 }
 
 Result<void> insertXml(XmlNode &parent, XmlNode *before, const XmlValue &value)
@@ -270,6 +285,35 @@ Result<void> putXml(XmlNode &node, const XmlKey &key, const XmlValue &value)
     return done;
 }
 
+// As in OIE, putXml() replaces all earlier items with copies. A script can notice that only in
+// those that it still refers to, so the others can stay.
+Result<bool> extendXml(XmlNode &node, const XmlKey &key, const XmlValue &value)
+{
+    XmlListCache *cache = node.pool().listCache;
+    if (!cache || key.isAttribute || !key.local || node.root()->link())
+        return false;
+    const auto added = nodesOf(node.pool(), value);
+    for (const XmlRef &each : added) {
+        const bool mayContainNode = each->root() == node.root() && each->depth() <= node.depth();
+        if (!each->isElement() || mayContainNode)
+            return false;
+    }
+
+    appendMatches(node, key, *XmlList::create(node.pool())); // Fills the cache.
+    const std::vector<XmlRef> tail = cache->referencedTail(node, key);
+    if (tail.empty())
+        return false;
+
+    XmlNode *const before = tail.back()->next();
+    for (const XmlRef &item : tail) {
+        RETURN_IF_ERROR(insertCopy(node, *item, item.get()));
+        item->remove();
+    }
+    for (const XmlRef &each : added)
+        RETURN_IF_ERROR(insertCopy(node, *each, before));
+    return true;
+}
+
 void deleteXml(XmlNode &node, const XmlKey &key)
 {
     XmlListRef matches = XmlList::create(node.pool());
@@ -325,8 +369,44 @@ void XmlList::resolve()
         m_target = {};
 }
 
+const XmlSequence &XmlList::sequence()
+{
+    if (!m_sequence) {
+        XmlSequence all;
+        for (const XmlRef &item : m_items)
+            all.insert(all.size(), item.get());
+        m_sequence = std::move(all);
+        m_items.clear();
+    }
+    return *m_sequence;
+}
+
+void XmlList::insertAt(qsizetype index, XmlNode *node)
+{
+    if (m_sequence)
+        m_sequence->insert(index, node);
+    else if (index == m_items.size())
+        m_items.emplace_back(node);
+    else
+        m_items.insert(index, XmlRef(node));
+}
+
+void XmlList::removeAt(qsizetype index)
+{
+    if (size() >= XmlListCache::minSearched)
+        sequence();
+    if (m_sequence)
+        m_sequence->remove(index);
+    else
+        m_items.remove(index);
+}
+
 void XmlList::append(XmlList &other)
 {
+    if (size() == 0 && other.size() >= XmlListCache::minSearched) {
+        m_sequence = other.sequence(); // `list += item` makes a new list in each pass.
+        return;
+    }
     for (qsizetype i = 0; i < other.size(); ++i)
         append(other.at(i));
 }
@@ -379,6 +459,8 @@ Result<void> XmlList::put(const XmlKey &key, const XmlValue &value)
 XmlNode *XmlList::parentForNewItem()
 {
     if (size() > 0) {
+        if (XmlNode *known = m_pool->listCache ? m_pool->listCache->parentOf(*this) : nullptr)
+            return known;
         XmlNode *parent = at(0)->parent();
         for (qsizetype i = 1; i < size(); ++i) {
             if (at(i)->parent() != parent)
@@ -455,7 +537,7 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         const auto nodes = nodesOf(*m_pool, value);
         if (nodes.isEmpty()) // As in OIE, assigning an empty list changes nothing.
             return {};
-        items().remove(index);
+        removeAt(index);
         if (parent)
             item->remove();
         for (const XmlRef &node : nodes) {
@@ -465,7 +547,7 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
                 RETURN_IF_ERROR(insertCopy(*parent, *node, before));
                 inserted = before ? before->previous() : parent->lastChild();
             }
-            items().insert(index++, XmlRef(inserted));
+            insertAt(index++, inserted);
         }
         return {};
     }
@@ -500,49 +582,6 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         append(inserted);
     }
     return {};
-}
-
-// --- XmlListCache ---
-
-XmlListCache::XmlListCache(XmlPool &pool) : m_pool(pool)
-{
-    pool.listCache = this;
-}
-
-XmlListCache::~XmlListCache()
-{
-    m_pool.listCache = nullptr;
-}
-
-bool XmlListCache::find(const XmlNode &parent, const XmlKey &key, XmlList &out)
-{
-    if (!parent.m_isCached)
-        return false;
-    const auto found = std::ranges::find_if(m_entries, [&](const Entry &entry) {
-        return entry.parent.get() == &parent && entry.key.local == key.local
-            && entry.key.uri == key.uri;
-    });
-    if (found == m_entries.end())
-        return false;
-    out.m_cachedItems = found->items;
-    std::rotate(found, found + 1, m_entries.end());
-    return true;
-}
-
-void XmlListCache::add(XmlNode &parent, const XmlKey &key, XmlList &matches)
-{
-    constexpr size_t maxEntries = 16;
-    // An entry keeps its tree alive, which must not make a script run out of memory.
-    const bool isMemoryLow = m_pool.limits().bytes > m_pool.limits().maxBytes / 4;
-    std::erase_if(m_entries, [&](const Entry &entry) {
-        return !entry.parent->m_isCached || (isMemoryLow && entry.parent->root() != parent.root());
-    });
-    if (m_entries.size() == maxEntries)
-        m_entries.erase(m_entries.begin());
-    matches.m_cachedItems = std::make_shared<const XmlList::Items>(std::move(matches.m_items));
-    matches.m_items.clear();
-    m_entries.push_back({&parent, key, matches.m_cachedItems});
-    parent.m_isCached = true;
 }
 
 // --- text ---

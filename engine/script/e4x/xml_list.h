@@ -10,11 +10,12 @@
 /// E4xLimits::maxDepth.
 
 #include "engine/base/result.h"
-#include "engine/script/e4x/xml_node.h"
+#include "engine/script/e4x/xml_sequence.h"
 #include "engine/script/e4x/xml_settings.h"
 
 #include <QVarLengthArray>
 
+#include <optional>
 #include <string>
 #include <variant>
 
@@ -27,13 +28,14 @@ struct XmlKey
     XmlSymbolRef uri; ///< Null matches any namespace.
     bool isAttribute = false;
     XmlSymbolRef prefix = {}; ///< For a node that is created with this name. May be null.
+    bool needsElement = false; ///< Keeps "*" from matching text and the like.
 
     bool matches(const XmlNode &node) const
     {
         if (isAttribute != node.isAttribute())
             return false;
         if (!isAttribute && !node.isElement())
-            return isAnything();
+            return isAnything() && !needsElement;
         return (!local || local == node.name().local) && (!uri || uri == node.name().uri);
     }
     /// Returns whether this is "*", which matches children of every kind.
@@ -94,14 +96,22 @@ public:
     /// and not read.
     static XmlListRef findLazily(XmlPool &pool, XmlTarget target, XmlKey key);
 
-    qsizetype size() { return currentItems().size(); }
+    qsizetype size()
+    {
+        resolveIfPending();
+        return m_sequence ? m_sequence->size() : m_items.size();
+    }
     /// Returns an item. `index` must be less than size().
-    XmlNode *at(qsizetype index) { return currentItems()[index].get(); }
+    XmlNode *at(qsizetype index)
+    {
+        resolveIfPending();
+        return m_sequence ? m_sequence->at(index) : m_items[index].get();
+    }
     /// Returns the only item, or null if there is not exactly one.
     XmlNode *single() { return size() == 1 ? at(0) : nullptr; }
-    void append(XmlNode *node) { items().emplace_back(node); }
+    void append(XmlNode *node) { insertAt(size(), node); }
     void append(XmlList &other);
-    void removeAt(qsizetype index) { items().remove(index); }
+    void removeAt(qsizetype index);
 
     XmlPool &pool() const { return *m_pool; }
     const XmlTarget &target() const { return m_target; }
@@ -129,7 +139,6 @@ public:
 private:
     friend class XmlListCache;
     friend class XmlListRef;
-    using Items = QVarLengthArray<XmlRef, 1>;
 
     explicit XmlList(XmlPool &pool) : m_pool(pool) {}
     ~XmlList()
@@ -137,63 +146,27 @@ private:
         if (shared)
             m_pool->sharedLists.erase(shared.get());
     }
-    const Items &currentItems()
+    void resolveIfPending()
     {
         if (m_isPending)
             resolve();
-        return m_cachedItems ? *m_cachedItems : m_items;
     }
-    Items &items() ///< For changing them.
-    {
-        if (&currentItems() != &m_items)
-            m_items = *std::exchange(m_cachedItems, nullptr);
-        return m_items;
-    }
+    void insertAt(qsizetype index, XmlNode *node);
+    const XmlSequence &sequence();
     void resolve();
     Result<XmlNode *> makeItem();
     XmlNode *parentForNewItem();
     void noteDifferencesOfPutAt(qsizetype index, const XmlValue &value);
 
     XmlPoolRef m_pool; ///< Must outlive the members below.
-    Items m_items;
-    std::shared_ptr<const Items> m_cachedItems; ///< Replaces m_items until the list changes.
+    QVarLengthArray<XmlRef, 1> m_items;
+    std::optional<XmlSequence> m_sequence; ///< Replaces m_items once they are shared.
     XmlTarget m_target;
     XmlKey m_key;
     int m_chain = 0; ///< The number of lists between this one and a node, following m_target.
     unsigned m_uses = 0;
     bool m_isPending = false;
     bool m_holdsChildren = false;
-};
-
-/// Remembers the last searches among the children of large elements, so that `msg.OBX[i]` takes
-/// constant time in a loop. appendMatches() uses it while it exists.
-class XmlListCache
-{
-public:
-    /// Searching fewer children is faster than caching the result.
-    static constexpr size_t minChildren = 128;
-
-    /// `pool` must outlive the cache.
-    explicit XmlListCache(XmlPool &pool);
-    ~XmlListCache();
-    Q_DISABLE_COPY_MOVE(XmlListCache)
-
-    /// Fills the empty list `out` and returns true, if the result is known.
-    bool find(const XmlNode &parent, const XmlKey &key, XmlList &out);
-    void add(XmlNode &parent, const XmlKey &key, XmlList &matches);
-    /// Releases the trees that the cache keeps alive.
-    void clear() { m_entries.clear(); }
-
-private:
-    struct Entry
-    {
-        XmlRef parent;
-        XmlKey key;
-        std::shared_ptr<const XmlList::Items> items;
-    };
-
-    XmlPool &m_pool;
-    std::vector<Entry> m_entries; ///< The one used last is at the end.
 };
 
 /// Appends the children or attributes of `node` that match `key` to `out`.
@@ -203,6 +176,9 @@ void appendDescendants(XmlNode &node, const XmlKey &key, XmlList &out);
 
 /// Implements `node.name = value` for an attribute, child elements or "*" (all children).
 Result<void> putXml(XmlNode &node, const XmlKey &key, const XmlValue &value);
+/// Implements `node.name += value` for many adjacent children. Returns false, and changes nothing,
+/// if that takes putXml().
+Result<bool> extendXml(XmlNode &node, const XmlKey &key, const XmlValue &value);
 /// Implements `delete node.name`.
 void deleteXml(XmlNode &node, const XmlKey &key);
 /// Inserts copies of the nodes in `value` before `before`, or at the end if that is null.

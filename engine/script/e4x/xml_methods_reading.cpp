@@ -143,16 +143,15 @@ JSValue processingInstructions(XmlMethodCall &call)
 
 JSValue elements(XmlMethodCall &call)
 {
-    const std::optional<XmlKey> key = keyArgument(call);
+    std::optional<XmlKey> key = keyArgument(call);
     if (!key)
         return JS_EXCEPTION;
+    key->needsElement = true;
     return call.collect([&](XmlNode &node, XmlList &out) {
         if (!call.list)
             out.setHoldsChildren();
-        for (XmlNode *child = node.firstChild(); child; child = child->next()) {
-            if (child->isElement() && key->matches(*child))
-                out.append(child);
-        }
+        if (!key->isAttribute)
+            appendMatches(node, *key, out);
     });
 }
 

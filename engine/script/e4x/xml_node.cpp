@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/check.h"
+#include "engine/script/e4x/xml_list_cache.h"
 
 #include <QScopeGuard>
 
@@ -188,10 +189,10 @@ void XmlNode::setName(XmlName name)
 {
     parts(); // The names of deferred children derive from the present one.
     noteChange();
-    if (m_parent)
-        m_parent->m_isCached = false;
     if (!isAttribute() || !m_parent) {
+        announce(Move::Leaving);
         m_name = std::move(name);
+        announce(Move::Arrived);
         return;
     }
     XmlNode *element = m_parent; // attributes are kept in order
@@ -303,12 +304,52 @@ void XmlNode::linkChild(XmlNode *child, XmlNode *before)
     child->m_previous = before ? before->m_previous : m_parts.lastChild;
     (child->m_previous ? child->m_previous->m_next : m_parts.firstChild) = child;
     (before ? before->m_previous : m_parts.lastChild) = child;
-    if (m_extras && m_extras->bookmark) {
-        ++m_extras->childCount;
-        if (before && child->m_previous != m_extras->bookmark)
-            m_extras->bookmark = nullptr; // The child may have come before it.
+}
+
+// Keeps the bookmark right when `child` has come (1) or is about to go (-1), unless it is far away.
+void XmlNode::shiftBookmark(const XmlNode &child, int change)
+{
+    if (!m_extras || !m_extras->bookmark)
+        return;
+    XmlNode *&bookmark = m_extras->bookmark;
+    m_extras->childCount += change;
+    if (bookmark == &child) {
+        bookmark = child.m_previous;
+        --m_extras->bookmarkIndex;
+        return;
     }
-    m_isCached = false;
+
+    const XmlNode *before = child.m_previous;
+    const XmlNode *after = child.m_next;
+    for (int steps = 0; steps < 4 * shortWalk; ++steps) {
+        if (!after || before == bookmark)
+            return;
+        if (!before || after == bookmark) {
+            m_extras->bookmarkIndex += change;
+            return;
+        }
+        before = before->m_previous;
+        after = after->m_next;
+    }
+    bookmark = nullptr;
+}
+
+void XmlNode::announce(Move move)
+{
+    for (const XmlNode *top = m_parent; top; top = top->m_parent) {
+        if (top->m_isCached && m_pool.listCache)
+            m_pool.listCache->update(*top, *this, move);
+    }
+}
+
+// Counts XmlRefs in this node and its ancestors, and returns the root.
+XmlNode *XmlNode::addHandles(int64_t count)
+{
+    for (XmlNode *node = this;; node = node->m_parent) {
+        node->m_treeHandles += uint32_t(count);
+        if (!node->m_parent)
+            return node;
+    }
 }
 
 void XmlNode::insert(XmlNode *child, XmlNode *before)
@@ -322,10 +363,9 @@ void XmlNode::insert(XmlNode *child, XmlNode *before)
     noteChange();
     setOriginalValue({});
     linkChild(child, before);
-    if (child->m_treeHandles) {
-        root()->m_treeHandles += child->m_treeHandles;
-        child->m_treeHandles = 0;
-    }
+    addHandles(child->m_treeHandles);
+    shiftBookmark(*child, 1);
+    child->announce(Move::Arrived);
 }
 
 void XmlNode::unlink()
@@ -336,36 +376,21 @@ void XmlNode::unlink()
         if (m_next)
             m_next->m_previous = m_previous;
     } else {
+        announce(Move::Leaving);
+        m_parent->shiftBookmark(*this, -1);
         (m_previous ? m_previous->m_next : m_parent->m_parts.firstChild) = m_next;
         (m_next ? m_next->m_previous : m_parent->m_parts.lastChild) = m_previous;
-        m_parent->m_isCached = false;
         m_parent->setOriginalValue({});
-        if (m_parent->m_extras)
-            m_parent->m_extras->bookmark = nullptr;
     }
+    m_parent->addHandles(-int64_t(m_treeHandles));
     m_parent = m_previous = m_next = nullptr;
-}
-
-size_t XmlNode::handlesBelow() const
-{
-    size_t handles = m_handles;
-    if (m_storage != Storage::Parts)
-        return handles;
-    for (const XmlNode *attribute = firstAttribute(); attribute; attribute = attribute->m_next)
-        handles += attribute->m_handles;
-    for (const XmlNode *child = firstChild(); child; child = child->m_next)
-        handles += child->handlesBelow();
-    return handles;
 }
 
 void XmlNode::remove()
 {
     if (!m_parent)
         return;
-    XmlNode *oldRoot = root();
     unlink();
-    m_treeHandles = uint32_t(handlesBelow());
-    oldRoot->m_treeHandles -= m_treeHandles;
     if (!m_treeHandles)
         m_pool.destroy(this);
 }
@@ -414,10 +439,7 @@ void XmlNode::insertAttribute(XmlNode *attribute)
     (previous ? previous->m_next : m_parts.firstAttribute) = attribute;
     if (next)
         next->m_previous = attribute;
-    if (attribute->m_treeHandles) {
-        root()->m_treeHandles += attribute->m_treeHandles;
-        attribute->m_treeHandles = 0;
-    }
+    addHandles(attribute->m_treeHandles);
 }
 
 const std::vector<XmlNamespace> &XmlNode::declarations() const
@@ -465,7 +487,7 @@ XmlRef::XmlRef(XmlNode *node) : m_node(node)
 {
     if (m_node) {
         ++m_node->m_handles;
-        ++m_node->root()->m_treeHandles;
+        m_node->addHandles(1);
     }
 }
 
@@ -474,8 +496,8 @@ XmlRef::~XmlRef()
     if (!m_node)
         return;
     --m_node->m_handles;
-    XmlNode *root = m_node->root();
-    if (--root->m_treeHandles == 0)
+    XmlNode *root = m_node->addHandles(-1);
+    if (root->m_treeHandles == 0)
         m_node->m_pool.destroy(root);
 }
 

@@ -120,6 +120,9 @@ struct XmlLink
 class XmlNode
 {
 public:
+    /// A change of which XmlListCache is told while the node is in its parent.
+    enum class Move { Arrived, Leaving };
+
     XmlKind kind() const { return m_kind; }
     bool isElement() const { return m_kind == XmlKind::Element; }
     bool isText() const { return m_kind == XmlKind::Text || m_kind == XmlKind::CData; }
@@ -267,7 +270,9 @@ private:
     Extras &extras() { return m_extras ? *m_extras : *(m_extras = std::make_unique<Extras>()); }
     void setBookmark(XmlNode *child, int index);
     void unlink();
-    size_t handlesBelow() const;
+    void shiftBookmark(const XmlNode &child, int change);
+    void announce(Move move);
+    XmlNode *addHandles(int64_t count);
 
     XmlPool &m_pool;
     XmlNode *m_parent = nullptr;
@@ -282,12 +287,12 @@ private:
     XmlName m_name;
     std::unique_ptr<Extras> m_extras;
     uint32_t m_handles = 0; ///< The number of XmlRefs to this node.
-    uint32_t m_treeHandles = 0; ///< In a root: the number of XmlRefs into the tree.
+    uint32_t m_treeHandles = 0; ///< Likewise, with those to its attributes and descendants.
     XmlKind m_kind;
     Storage m_storage = Storage::Parts;
     uint8_t m_shortSize = 0;
     bool m_isFollowedBySpace = false;
-    bool m_isCached = false; ///< No child has come, gone or been renamed since XmlListCache looked.
+    bool m_isCached = false; ///< Whether XmlListCache may have a search in this node.
 };
 
 /// A reference-counting pointer that keeps a node and its whole tree alive. May be null.

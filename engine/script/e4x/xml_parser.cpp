@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/script/e4x/xml_list.h"
+#include "engine/script/e4x/xml_list_cache.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/xml/narrative.h"
 #include "engine/xml/original_value.h"

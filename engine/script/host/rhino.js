@@ -183,6 +183,8 @@ function* keysOf(object) {
 kit.literalIndexes = new kit.builtIns.WeakMap();
 const __rhino = {
     addTo(object, key, value) { // object[key] += value
+        if (typeof value !== 'string' && __e4x.extend(object, key, value))
+            return object[key];
         const old = kit.hasSplitProperties ? kit.readForScript(object, key) : object[key];
         return object[key] = __e4x.add(old, value);
     },

@@ -4,7 +4,9 @@
 // MILLRACE_LAZY_ROUNDS sets the number of random messages.
 #include "engine/datatype/data_type.h"
 #include "engine/script/e4x/xml_list.h"
+#include "engine/script/e4x/xml_list_cache.h"
 #include "tests/engine/script/script_fixture.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 
 #include <random>
@@ -266,6 +268,17 @@ private Q_SLOTS:
                  "200/201 199/200 198/200 199/201 198/201 198/201 200");
     }
 
+    void cachedListsAgreeWithAModel()
+    {
+        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/script/data/list_edits.js"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArray script = file.readAll();
+        ScriptFixture f;
+        for (int seed = 1; seed <= (test::isNightly() ? 60 : 4); ++seed)
+            QCOMPARE(f.returned(script + "return tryEdits(" + QByteArray::number(seed) + ");"),
+                     u"equal"_s);
+    }
+
     void repeatedSearchesShareOneResult()
     {
         e4x::E4xLimits limits;
@@ -276,7 +289,7 @@ private Q_SLOTS:
         const e4x::XmlListRef first = e4x::XmlList::find(*pool, root, key);
         first->at(7)->removeChildren();
         const e4x::XmlListRef second = e4x::XmlList::create(*pool);
-        QVERIFY(cache.find(*root, key, *second));
+        QVERIFY(cache.find(*root, e4x::XmlAxis::Children, key, *second));
         QCOMPARE(second->at(199), first->at(199));
     }
 };
