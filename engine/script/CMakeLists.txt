@@ -98,6 +98,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java
         realm/jvm_bridge.cpp
         realm/long_arrays.cpp
         realm/map_object.cpp
+        realm/map_read_cache.cpp
         realm/map_values.cpp
         realm/message_object.cpp
         realm/method_call.cpp

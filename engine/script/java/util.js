@@ -94,8 +94,11 @@ class HashMap {
         if (Number(loadFactor) !== 0.75)
             java.unsupported('new ' + this[javaTag], [other, loadFactor]);
         // The capacity is 0 until the first insertion, and then starts at `planned_` or 16.
-        // `order_` keeps the last result of entries().
-        define(this, {table: new Map(), capacity_: 0, planned_: 0, edits_: 0, order_: null});
+        // `order_` keeps the last result of entries(). `reads_` is the MapReadCache of a shared
+        // map, which must be cleared right before each change of `table` or of a value.
+        define(
+            this,
+            {table: new Map(), capacity_: 0, planned_: 0, edits_: 0, order_: null, reads_: null});
         this.prepare(other);
         const map = new Proxy(this, mapHandler);
         if (other !== undefined && other !== null && typeof other === 'object' && !isJava(other)
@@ -139,6 +142,7 @@ class HashMap {
         return this.get(key);
     }
     store_(key, value) {
+        this.reads_?.clear();
         if (this.containsKey(key))
             this.put(key, value);
         else
@@ -154,6 +158,7 @@ class HashMap {
     }
     put(key, value) {
         const map = this[unproxied], name = map.slot_(key), found = map.table.get(name);
+        map.reads_?.clear();
         if (found) {
             const old = found[1];
             found[1] = kit.boxedItem(value);
@@ -171,6 +176,7 @@ class HashMap {
     remove(key, value) {
         const old = this.get(key);
         const matches = arguments.length < 2 || same(old, boxed(value));
+        this.reads_?.clear();
         const isRemoved = matches && this.table.delete(this.slot_(key));
         this.edits_ += Number(isRemoved);
         this.order_ = null;
@@ -181,6 +187,7 @@ class HashMap {
         return map.table.has(map.slot_(key));
     }
     clear() {
+        this.reads_?.clear();
         this.table.clear();
         ++this.edits_;
         this.order_ = null;
@@ -851,5 +858,14 @@ java.define({
 for (const name of ['javaCalendar', 'javaObjects', 'javaRandom', 'javaBase64'])
     java.part(name);
 
-return {ConcurrentHashMap, readOnly, snapshot};
+// A script's comparator or own method could answer differently each time.
+const canCacheReads = (value) => {
+    const map = value[unproxied];
+    return map?.table !== undefined && Object.getPrototypeOf(map) === Object.getPrototypeOf(value)
+        && !Object.hasOwn(map, 'get') && (!(map instanceof TreeMap) || map.order === compare);
+};
+// A map and its unmodifiable views have one cache.
+const readCacheOf = (map, fresh) => map[unproxied].reads_ ??= fresh;
+
+return {ConcurrentHashMap, readOnly, snapshot, canCacheReads, readCacheOf};
 })

@@ -2,6 +2,7 @@
 #include "engine/script/realm/object_exchange.h"
 
 #include "engine/script/native_guard.h"
+#include "engine/script/realm/map_read_cache.h"
 #include "engine/script/realm/realm_visit.h"
 #include "engine/script/realm/response_object.h"
 #include "engine/script/realm/script_realm.h"
@@ -46,8 +47,9 @@ std::span<uint8_t> elementsOf(JSContext *context, JSValueConst value)
     return {};
 }
 
-// The first shape that sharing.js uses for typed arrays.
-constexpr int firstTypedArrayShape = 4;
+// Two of the shapes in sharing.js.
+constexpr int javaMapShape = 4;
+constexpr int firstTypedArrayShape = 5;
 
 } // namespace
 
@@ -143,6 +145,18 @@ std::optional<PortableValue> ObjectExchange::pack(JSValueConst value)
     return packDescribed(value);
 }
 
+// Returns null on failure, since the map also works without a cache.
+std::shared_ptr<MapReadCache> ObjectExchange::readCacheOf(JSValueConst map)
+{
+    JSContext *context = m_realm.context();
+    const js::Owned fresh(context, MapReadCache::newObject(context));
+    const js::Owned used(
+        context, fresh.isException() ? JS_EXCEPTION : callHelper("readCacheOf", {map, fresh}));
+    if (used.isException())
+        JS_FreeValue(context, JS_GetException(context));
+    return MapReadCache::of(used);
+}
+
 std::optional<PortableValue> ObjectExchange::packDescribed(JSValueConst value)
 {
     JSContext *context = m_realm.context();
@@ -169,7 +183,7 @@ std::optional<PortableValue> ObjectExchange::packDescribed(JSValueConst value)
             object = std::make_shared<const ExportedObject>(
                 m_realm.shared_from_this(), value, shape,
                 shape >= firstTypedArrayShape ? elementsOf(context, value) : std::span<uint8_t>(),
-                java);
+                java, shape == javaMapShape ? readCacheOf(value) : nullptr);
             JS_DupValue(context, value);
             known = object;
         }
@@ -343,13 +357,22 @@ JSValue ObjectExchange::forward(JSContext *context, JSValueConst self, int argc,
     ObjectExchange &local = handle->exchange;
     ScriptRealm &owner = *handle->object->realm;
     PortableValue::Recipe arguments{PortableValue{handle->object}};
+    arguments.reserve(size_t(argc));
     for (int i = 1; i < argc; ++i) {
         std::optional<PortableValue> argument = local.pack(argv[i]);
         if (!argument)
             return JS_EXCEPTION;
         arguments.push_back(std::move(*argument));
     }
-    std::optional<PortableValue> result;
+
+    const auto *operation = argc > 1 ? std::get_if<QByteArray>(&arguments[1].content) : nullptr;
+    MapReadCache *cache = operation && *operation == "readMap" ? handle->object->reads.get()
+                                                               : nullptr;
+    const auto call = std::span(arguments).subspan(cache ? 2 : 0);
+    std::optional<PortableValue> result = cache ? cache->find(call) : std::nullopt;
+    if (result)
+        return local.unpack(*result);
+
     QByteArray reason = "out of stack or memory";
     if (const RealmVisit visit(owner,
                                JS_ToBool(context, argv[0]) ? RealmLock::Purpose::UserFunction
@@ -358,6 +381,8 @@ JSValue ObjectExchange::forward(JSContext *context, JSValueConst self, int argc,
         const js::Owned value = owner.exchange().perform(arguments);
         if (!value.isException())
             result = owner.exchange().pack(value);
+        if (result && cache)
+            cache->add(call, *result);
         if (!result) {
             const js::Owned error(owner.context(), JS_GetException(owner.context()));
             if (!js::toUtf8(owner.context(), error, reason))

@@ -14,6 +14,7 @@
 
 namespace millrace {
 
+class MapReadCache;
 class ScriptRealm;
 class SharedState;
 struct JvmObject;
@@ -23,8 +24,10 @@ struct JvmObject;
 struct ExportedObject
 {
     ExportedObject(std::shared_ptr<ScriptRealm> realm, JSValue value, int shape,
-                   std::span<uint8_t> memory, std::shared_ptr<const JvmObject> java)
-        : realm(std::move(realm)), value(value), shape(shape), memory(memory), java(std::move(java))
+                   std::span<uint8_t> memory, std::shared_ptr<const JvmObject> java,
+                   std::shared_ptr<MapReadCache> reads)
+        : realm(std::move(realm)), value(value), shape(shape), memory(memory),
+          java(std::move(java)), reads(std::move(reads))
     {}
     ~ExportedObject();
     Q_DISABLE_COPY_MOVE(ExportedObject)
@@ -34,6 +37,7 @@ struct ExportedObject
     const int shape; ///< Tells sharing.js which kind of proxy to make.
     const std::span<uint8_t> memory; ///< The elements of a typed array, which any realm may use.
     const std::shared_ptr<const JvmObject> java; ///< If set, other realms use this directly.
+    const std::shared_ptr<MapReadCache> reads; ///< Set for most built-in Java maps.
 };
 
 /// A script value in a form that any realm can unpack. Immutable.
@@ -127,6 +131,7 @@ private:
     static JSValue refresh(JSContext *context, JSValueConst self, int argc, JSValueConst *argv);
     static JSValue publish(JSContext *context, JSValueConst self, int argc, JSValueConst *argv);
     JSValue handleFor(const PortableValue::Reference &object, const PortableValue::State &state);
+    std::shared_ptr<MapReadCache> readCacheOf(JSValueConst map);
     std::optional<PortableValue> packDescribed(JSValueConst value);
     std::optional<PortableValue::Recipe> packAll(JSValueConst array);
     JSValue unpackCopy(const Value &value);

@@ -95,9 +95,9 @@ const builders = {
 
 const proxies = new WeakSet();
 const handleKey = Symbol('handle');
-const [plainShape, arrayShape, builtInShape, userFunctionShape] = [0, 1, 2, 3];
+const [plainShape, arrayShape, builtInShape, userFunctionShape, javaMapShape] = [0, 1, 2, 3, 4];
 // Typed arrays use the memory of the original instead of a proxy. Their shapes follow the others.
-const firstTypedArrayShape = 4;
+const firstTypedArrayShape = 5;
 const typedArrays =
     [JavaBytes, JavaChars, ...Object.values(kit.builtIns).filter((type) => type.BYTES_PER_ELEMENT)];
 
@@ -220,6 +220,9 @@ const describe = (value) => {
     const type = ArrayBuffer.isView(value) ? typedArrays.findIndex((t) => value instanceof t) : -1;
     if (type >= 0)
         return firstTypedArrayShape + type;
+    if (typeof value[javaTag] === 'string' && value.isJavaMap === true
+        && kit.java().part('javaUtil').canCacheReads(value))
+        return javaMapShape;
     return Recipe.partsOf(value) ?? recipeOf(value)
         ?? (Array.isArray(value) ? arrayShape : plainShape);
 };
@@ -244,6 +247,7 @@ const operations = {
             && !Object.hasOwn(object, key);
         return isMethod ? new Recipe(['javaMethod', value]) : value;
     },
+    readMap: (map, method, ...args) => map[method](...args),
     ownKeys: (object) => items(Reflect.ownKeys(object)),
     getOwnPropertyDescriptor(object, key) {
         const found = Reflect.getOwnPropertyDescriptor(object, key);
@@ -261,6 +265,7 @@ const reachesBuiltIns = (object, operation, args) => {
     switch (operation) {
     case 'get': return accessorMethods.has(args[0]);
     case 'apply':
+    case 'readMap':
     case 'construct': return kit.isCompiler(object) || args.some(givesAccess);
     case 'set':
     case 'defineProperty':
@@ -290,6 +295,9 @@ const sharedKey = (key) => {
         throw new TypeError(String(key) + ' cannot be a key of a shared object');
     return key;
 };
+// The methods of a Java map whose results a MapReadCache can keep.
+const mapReaders = new Set(['get', 'getOrDefault', 'containsKey', 'size', 'isEmpty']);
+const mapReader = (handle, name) => handle.forward.bind(handle, false, 'readMap', name);
 // The target of a proxy is an empty stand-in, so properties must be reported as configurable.
 class Forwarder {
     #methods = null;
@@ -299,6 +307,8 @@ class Forwarder {
     }
     #ask(...args) { return this.handle.forward(false, ...args); }
     get(target, key, receiver) {
+        if (this.shape === javaMapShape && mapReaders.has(key))
+            return (this.#methods ??= {__proto__: null})[key] ??= mapReader(this.handle, key);
         const value =
             key === handleKey ? this.handle : this.#methods?.[key] ?? this.#ask('get', key);
         if (typeof value === 'function')
@@ -347,7 +357,9 @@ const proxyOf = (handle, shape) => {
         proxy =
             new Attached(new typedArrays[shape - firstTypedArrayShape](handle.memory()), handle);
     } else if (proxy === undefined) {
-        const target = shape === plainShape ? {} : shape === arrayShape ? [] : function() {}.bind();
+        let target = shape === arrayShape ? [] : {};
+        if (shape === builtInShape || shape === userFunctionShape)
+            target = function() {}.bind();
         proxy = new Proxy(target, new Forwarder(handle, shape));
         proxies.add(proxy);
         handle.proxy = new WeakRef(proxy);
@@ -398,6 +410,7 @@ return {
     rebuild: (builder, ...parts) => builders[builder](...parts),
     perform,
     proxyOf,
+    readCacheOf: (map, fresh) => kit.java().part('javaUtil').readCacheOf(map, fresh),
     items: builders.items,
     fieldsOf,
     assign,

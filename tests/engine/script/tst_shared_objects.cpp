@@ -89,6 +89,49 @@ class TestSharedObjects : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void cachedReadsFollowEachChangeOfAMap()
+    {
+        ScriptFixture owner;
+        Neighbor reader(owner);
+        const QByteArray read = R"(return [$g('m'), $g('view')].map((m) => [m.get('a'), m.get('b'),
+            m.containsKey('b'), m.getOrDefault('b', 1), m.getOrDefault('b', '1'), m.size()]).join();)";
+        for (const QByteArray type : {"HashMap", "LinkedHashMap", "TreeMap", "Properties",
+                                      "concurrent.ConcurrentHashMap"}) {
+            for (const QByteArray change :
+                 {"m.put('a', 2)", "m.b = 'x'", "delete m.a", "m.remove('a')", "m.clear()",
+                  "m.putAll({b: true})", "m.putIfAbsent('b', 'y')", "m.replace('a', 'z')",
+                  "m.computeIfAbsent('b', () => 'c')", "m.compute('a', () => null)",
+                  "m.merge('a', 'n', (x, y) => x + y)", "m.replaceAll(() => 'r')",
+                  "m.entrySet().iterator().next().setValue('e')", "m.keySet().remove('a')",
+                  "m.values().clear()", "var i = m.keySet().iterator(); i.next(); i.remove()"}) {
+                for (ScriptFixture *writer : {&owner, static_cast<ScriptFixture *>(&reader)}) {
+                    owner.returned("var m = new java.util." + type
+                                   + "(); m.put('a', 'old'); $g('m', m);"
+                                     "$g('view', java.util.Collections.unmodifiableMap(m));");
+                    const QString before = reader.returned(read);
+                    QCOMPARE(reader.returned(read), owner.returned(read));
+                    QCOMPARE(writer->returned("var m = $g('m'); " + change + "; return 'done';"),
+                             u"done"_s);
+                    QVERIFY2(reader.returned(read) != before, change.constData());
+                    QCOMPARE(reader.returned(read), owner.returned(read));
+                }
+            }
+        }
+    }
+
+    void eachThreadReadsWhatItHasPut()
+    {
+        ScriptFixture f;
+        f.returned("$g('m', new java.util.concurrent.ConcurrentHashMap());");
+        QCOMPARE(
+            runOnThreads(f, uR"(var m = $g('m'), own = 'k' + $c('thread'), value = 'v' + $c('run');
+            for (var n = 0; n < 8; n++) m.get('k' + n);
+            m.put(own, value);
+            if (m.get(own) != value) throw 'stale';)"_s,
+                         100),
+            QStringList());
+    }
+
     void objectsKeepClassAndState_data()
     {
         QTest::addColumn<QByteArray>("made");
