@@ -14,7 +14,10 @@ QByteArray Response::toStored() const
     QByteArray out;
     out.reserve(message.size() + statusMessage.size() + 100);
     out += '{';
-    if (!error.isEmpty()) {
+    // Scripts can tell an empty text from null.
+    if (statusMessage.isEmpty() && !statusMessage.isNull())
+        out += "\"emptyStatusMessage\":true,";
+    if (!error.isNull()) {
         out += "\"error\":";
         appendJsonString(out, QStringView(error));
         out += ',';
@@ -45,9 +48,11 @@ Result<Response> Response::fromStored(const QByteArray &stored)
     Response response;
     response.status = *status;
     response.statusMessage = object.value(QLatin1String("statusMessage")).toString();
-    if (response.statusMessage.isEmpty()) // Scripts get null, as from a connector.
-        response.statusMessage.clear();
+    if (response.statusMessage.isEmpty())
+        response.statusMessage = object.contains(u"emptyStatusMessage") ? u""_s : QString();
     response.error = object.value(QLatin1String("error")).toString();
+    if (response.error.isEmpty())
+        response.error = object.contains(u"error") ? u""_s : QString();
     if (const QJsonValue base64 = object.value(QLatin1String("messageBase64")); base64.isString())
         response.message = QByteArray::fromBase64(base64.toString().toLatin1());
     else

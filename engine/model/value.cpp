@@ -45,8 +45,13 @@ QString dateText(DateValue date)
         + QLatin1String(" UTC");
 }
 
-QJsonObject responseObject(const Response &response)
+// Only the stored form tells empty texts from null ones.
+QJsonObject responseObject(Response response)
 {
+    for (QString *text : {&response.statusMessage, &response.error}) {
+        if (text->isEmpty())
+            *text = QString();
+    }
     return QJsonDocument::fromJson(escapeByteOrderMarks(response.toStored())).object();
 }
 

@@ -49,6 +49,7 @@ void TestMessageDocument::nothingIsLost()
         row.sent = Content{"<a>\r\n</a>", {}};
         row.processedRaw = Content{"\xef\xbb\xbfMSH", {}};
         row.response = Response{MessageStatus::Error, "\xfe", u"s"_s, u"e"_s};
+        row.processedResponse = Response{MessageStatus::Sent, {}, u""_s, u""_s};
         row.responseDataType = u"XML"_s;
         row.sourceMap.insert(u"list"_s, ValueList{Value(qint32(1)), Value(2.5)});
         row.channelMap = {{u"int"_s, 5},
@@ -81,6 +82,9 @@ void TestMessageDocument::nothingIsLost()
     QVERIFY(!source.transformed);
     QCOMPARE(destination.warnings, (QStringList{u"one"_s, u"two"_s}));
     QCOMPARE(source.processedRaw->data, QByteArray("\xef\xbb\xbfMSH"));
+    const Response &empty = *source.processedResponse;
+    QVERIFY(!empty.statusMessage.isNull() && !empty.error.isNull());
+    QCOMPARE(valueToPlainJson(empty), valueToPlainJson(Response{MessageStatus::Sent, {}, {}, {}}));
     QCOMPARE(source.response->message, QByteArray("\xfe"));
     QCOMPARE(source.channelMap.value(u"long"_s).toText(), QString::number(qint64(1) << 60));
     QVERIFY(source.channelMap.value(u"int"_s).get<qint32>());
