@@ -468,7 +468,8 @@ Response DestinationProcessor::send(Properties properties)
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(*properties);
-        const bool isLeftToQueue = hasUsedUpRefusals() || runOf(m_message).retryAfterMillis > 0;
+        const bool isLeftToQueue = response.status == MessageStatus::Queued
+            && (hasUsedUpRefusals() || runOf(m_message).retryAfterMillis > 0);
         if (!mayRepeat(response) || left <= 0 || isLeftToQueue)
             return response;
 
@@ -706,6 +707,8 @@ DestinationProcessor::Processed DestinationProcessor::queueUnsent()
     WriteBatch batch = newBatch();
     storeBuilt(batch);
     batch.storeMaps(m_message);
+    if (m_retrySettings.giveUpAfter > 0 && m_settings.sendFirst)
+        batch.updateSend(m_message); // Undoes storeSendInProgress().
     storeStatus(batch);
     enqueueWhenCommitted(batch, DestinationQueue::Origin::NotTried);
     return {Outcome::Done, std::move(batch)};
@@ -1044,7 +1047,9 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
     const SendResult earlier = message.sendResult;
     auto processed =
         DestinationProcessor(compiled, destination, message, processing, pending).retry();
-    if (!processed.last && message.sendResult != earlier) { // A halt has interrupted the send.
+    const bool marksSendInProgress = destination.queue()->retrySettings().giveUpAfter > 0;
+    const bool isResultOutdated = message.sendResult != earlier || marksSendInProgress;
+    if (!processed.last && isResultOutdated) { // A halt has interrupted the send.
         processed.last.emplace(compiled.config.id, compiled.storage, Transaction::Queued);
         processed.last->updateSend(message);
     }

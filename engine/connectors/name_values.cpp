@@ -103,4 +103,12 @@ Result<HttpHeaders> outgoingHeaders(const ConnectorContext &context, const Outgo
     return headers;
 }
 
+bool isTableUnset(const ConnectorContext &context, const OutgoingMessage &message,
+                  const TableKeys &keys)
+{
+    const PropertyTree &properties = *message.properties;
+    return properties.flag(keys.usesVariable, false)
+        && context.variable(*message.message, properties.trimmed(keys.variable)).isNull();
+}
+
 } // namespace millrace

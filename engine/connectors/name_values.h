@@ -35,4 +35,9 @@ Result<void> checkHeaders(const HttpHeaders &headers, HeaderOrigin origin);
 Result<HttpHeaders> outgoingHeaders(const ConnectorContext &context, const OutgoingMessage &message,
                                     const TableKeys &keys);
 
+/// Returns whether the table is replaced by a variable that is not set. After a restart, that can
+/// be a global map with the credentials.
+bool isTableUnset(const ConnectorContext &context, const OutgoingMessage &message,
+                  const TableKeys &keys);
+
 } // namespace millrace

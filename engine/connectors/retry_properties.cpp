@@ -59,6 +59,11 @@ void addLongestIntervalSetting(ConnectorType &type)
                 {ProblemSeverity::Warning, RetrySettings::longestIntervalKey,
                  u"it is shorter than the retry interval, which is used instead."_s});
         }
+        if (settings.queueEnabled && settings.rotate && longest > settings.retryIntervalMillis) {
+            problems.push_back({ProblemSeverity::Warning, RetrySettings::longestIntervalKey,
+                                u"although the queue rotates, a new message can wait this long "
+                                "behind one that keeps failing."_s});
+        }
         return problems;
     };
 }

@@ -194,11 +194,18 @@ private:
         const qsizetype command = (*m_answeredCommands)++;
         if (!line.startsWith('4') && !line.startsWith('5'))
             return;
-        const bool isAboutMail = (command >= 1 && command <= m_recipients)
-            || command == m_recipients + 2;
-        // 501 is for a malformed address. The other codes below 550 concern the session, such as
-        // 530 for a missing login.
-        m_isRefusedForGood = isAboutMail && (line.startsWith("55") || line.startsWith("501"));
+        // Servers often report a missing login or a wrong sender only here, as in "554 5.7.1 Relay
+        // access denied". The second code tells these apart (RFC 3463).
+        const QByteArrayView detail = line.sliced(4);
+        const bool isAboutSender = detail.startsWith("5.1.7 ") || detail.startsWith("5.1.8 ")
+            || detail.startsWith("5.7.60 ");
+        const bool isAboutRecipient = command >= 1 && command <= m_recipients
+            && !detail.startsWith("5.7.");
+        const bool isAboutContent = command == m_recipients + 2;
+
+        // 501 is for a malformed address. The other codes below 550 concern the session.
+        const bool isPermanent = line.startsWith("55") || line.startsWith("501");
+        m_isRefusedForGood = isPermanent && !isAboutSender && (isAboutRecipient || isAboutContent);
         m_answeredCommands.reset(); // Only QUIT follows.
     }
 

@@ -503,6 +503,8 @@ def only_permanent_refusals_of_the_mail_are_given_up(box):
         ("MAIL", "550 No"),
         ("a@a.test", "450 Later"),
         ("a@a.test", "530 Log in"),
+        ("a@a.test", "554 5.7.1 Relay access denied"),
+        ("DATA", "550 5.7.60 Not as this sender"),
         ("DATA", "451 Later"),
     )
     for count, (server.stage, server.reply) in enumerate(faults, 1):

@@ -50,8 +50,12 @@ DestinationQueue::DestinationQueue(Options options)
 Result<void> DestinationQueue::load(MessageStore &store)
 {
     const auto reader = store.openReader();
-    if (retrySettings().giveUpAfter > 0)
-        RETURN_IF_ERROR(m_giveUpLimit.load(*reader));
+    const Result<void> loaded = m_giveUpLimit.load(*reader);
+    if (retrySettings().giveUpAfter > 0 && !loaded)
+        return loaded;
+    if (retrySettings().giveUpAfter == 0) // The queue must not hold when the setting comes back.
+        (void)m_giveUpLimit.reset(store);
+
     ASSIGN_OR_RETURN(
         const auto extent,
         reader->queueExtent(m_options.channelId, m_options.metaDataId, MessageStatus::Queued));
@@ -143,6 +147,12 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             continue;
         ConnectorMessage &message = taken->message;
         const MessageId id = message.messageId;
+
+        // The messages that have made the interval grow may have been deleted, or sent by another
+        // thread.
+        const bool isOtherMessage = message.placeInQueue() != last.place;
+        if (isOtherMessage && (!m_options.settings.rotate || m_buffer.size() == 1))
+            interval.reset();
 
         // A rotating queue has gone on to another message, which the receiver's pause is meant for
         // too.

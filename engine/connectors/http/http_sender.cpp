@@ -8,6 +8,7 @@
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/http/http_xml.h"
 #include "engine/connectors/http/operation_outcome.h"
+#include "engine/connectors/name_values.h"
 #include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
@@ -536,7 +537,10 @@ Response HttpSender::outcomeOf(const HttpRequest &request, Exchange exchanged,
 
     // After a redirect, the answer is to another request, and may be from a gateway.
     RetryAdvice advice = retryAdviceOf(*answer);
-    advice.refusesMessage &= initial.statusCode / 100 != 3;
+    advice.refusesMessage &= initial.statusCode / 100 != 3
+        && !isTableUnset(context(), message, {"headers", "useHeadersVariable", "headersVariable"})
+        && !isTableUnset(context(), message,
+                         {"parameters", "useParametersVariable", "parametersVariable"});
     message.advise(advice);
 
     // Forms confirm a request with these, and login gateways turn it away with them.

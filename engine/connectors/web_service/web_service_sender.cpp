@@ -423,6 +423,8 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
 
     RetryAdvice advice = retryAdviceOf(*answer);
     advice.refusesMessage &= !startsLikeHtml(answer->body); // A web page is from a gateway.
+    advice.refusesMessage &= !isTableUnset(context(), message,
+                                           {"headers", "isUseHeadersVariable", "headersVariable"});
     message.advise(advice);
     return soapResponse(client.addressOf(*port), *answer, *message.properties);
 }
