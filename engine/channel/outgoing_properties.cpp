@@ -212,11 +212,26 @@ void refreshLoginOptions(PropertyTree &stored, const PropertyTree &configured,
         if (spec.group != PropertyGroup::Authentication)
             continue;
         const bool isConfigured = configured.find(spec.key), isStored = stored.find(spec.key);
+        const bool isLogin = spec.kind == PropertyKind::Password
+            || spec.target == TemplateTarget::UserName;
         if (isOption && (isConfigured || isStored))
             stored.set(spec.key, configured.value(spec.key, spec.defaultValue));
-        else if (spec.kind == PropertyKind::Password && isConfigured && !isStored)
+        else if (isLogin && isConfigured && !isStored)
             stored.set(spec.key, {}); // A secret that is new is bound to its server too.
     }
+}
+
+// A channel that has moved to OAuth may keep its "Authorization: Bearer ${token}", which is not
+// sent. `path` leads from `setting` to one of its templates.
+bool isReplacedByToken(const PropertyTree &configured, const PropertyTree &setting,
+                       const std::vector<size_t> &path)
+{
+    if (!configured.flag(oAuthSwitchKey, false))
+        return false;
+    if (setting.name == "username" || setting.name == "password")
+        return !configured.flag("useProxyServer", false);
+    return setting.name == "headers" && !path.empty()
+        && setting.children[path.front()].trimmed("string").toLower() == "authorization"_L1;
 }
 
 // The default destination is a Channel Writer without a channel, which ignores its template.
@@ -399,7 +414,8 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         }
         if (traced && !lacksCredential)
             lacksCredential = takeUnsetCredentials(*traced, setting.target);
-        if (lacksCredential && unsetCredentials && isUsed())
+        if (lacksCredential && unsetCredentials && isUsed()
+            && !isReplacedByToken(m_configured, root, each.children))
             *unsetCredentials += setting.spec.label;
         if (!traced && isUsed())
             return refusedSetting(setting.spec, traced.error().message);

@@ -64,7 +64,8 @@ Result<HttpResponse> requestToken(const OAuthClient &client, const QByteArray &p
     if (tls && client.tokenUrl.startsWith("https:"_L1, Qt::CaseInsensitive)) {
         ASSIGN_OR_RETURN(
             const SharedTls trusting,
-            TlsContext::create({.identity = tls->config().identity,
+            TlsContext::create({.identity = client.presentsCertificate ? tls->config().identity
+                                                                       : CertificateBundle(),
                                 .trustedCertificates = tls->config().trustedCertificates},
                                TlsRole::Client));
         request.tls = trusting;

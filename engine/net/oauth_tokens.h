@@ -22,6 +22,7 @@ struct OAuthClient
     QString secret;
     QString scope; ///< Optional.
     Proof proof = Proof::SecretInBody;
+    bool presentsCertificate = false; ///< Whether the endpoint gets the local TLS certificate.
     QByteArray privateKey = {}; ///< As PEM. It signs the assertion.
     QString keyId = {}; ///< The name of that key at the server. Optional.
     QByteArray proxy = {}; ///< See HttpRequest::proxy.

@@ -23,6 +23,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from driver import reserve_port, until
 from fake_oie import FakeOie
 from harness import DESTINATION, QUEUED, SOURCE, check, configure, main
+from oauth_server import OAuthServer
 from oie_sandbox import OieSandbox
 
 # What reproduces stored messages, or messages that a channel has just made.
@@ -37,6 +38,8 @@ ALLOWED = {
     "headerToken": CONFIGURATION_EXPORT,
     "soapPassword": CONFIGURATION_EXPORT + ["*/channels/lab/*.xml"],  # It is in a request's body.
     "smtpPassword": CONFIGURATION_EXPORT,
+    "oauthSecret": CONFIGURATION_EXPORT,
+    "oauthToken": [],
     "brokerPassword": [],
     "publisherPassword": [],
     "serverPassword": [],
@@ -222,6 +225,13 @@ def lab_channel(w, url):
     settings |= QUEUED | {"retryIntervalMillis": 60000}
     configure(waiting, "HTTP Sender", "HttpDispatcher", settings)
     channel.find("destinationConnectors").append(waiting)
+
+    w.oauth = OAuthServer(w, MARKS["oauthToken"])
+    w.oauth.client.secret = MARKS["oauthSecret"]
+    with_token = copy.deepcopy(waiting)
+    with_token.find("metaDataId").text, with_token.find("name").text = "3", "oauth"
+    configure(with_token, *w.oauth.sender())
+    channel.find("destinationConnectors").append(with_token)
     return w.input("lab.xml", ET.tostring(channel, encoding="unicode"))
 
 
@@ -382,6 +392,7 @@ def administer(w, message, url):
     w.do("test-send --to", url, message)
     for line in (
         *("connector-action --channel lab --connector 1 test-connection", "oie status far"),
+        "connector-action --channel lab --connector 3 test-token",
         *("settings --send-test-email", "validate-fhir messages.zip", "example none"),
         f"test-listen --port {url.rsplit(':', 1)[1]}",  # The port is taken, so it ends at once.
     ):
@@ -418,8 +429,9 @@ def values_appear_only_where_they_may(w):
     # These show that the values were in use, and that the search finds them.
     for kind in "inHeader", "inUrl", "inBody", "inMap", "inBase64", "inboundToken", "patient":
         assert (kind, "$ messages") in w.seen, kind
-    for kind in "password", "urlToken", "headerToken", "soapPassword", "unused":
+    for kind in "password", "urlToken", "headerToken", "soapPassword", "oauthSecret", "unused":
         assert (kind, "$ export") in w.seen, kind
+    assert w.oauth.received
 
 
 if __name__ == "__main__":

@@ -229,7 +229,7 @@ def oauth_secrets_stay_in_memory(w):
 
     def quote(status):
         header = server.requests[-1][1]
-        quoted = header + server.client.secret * header.startswith("Basic")
+        quoted = header.replace("=", "&#61;") if status == 401 else header + server.client.secret
         return {"error": f"echo{status} {quoted}"}, status, {"X-Echo": header}
 
     said = ""

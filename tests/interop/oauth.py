@@ -96,6 +96,26 @@ def a_secret_may_have_any_characters(box):
 
 
 @check
+def a_queue_waits_for_its_secret_but_not_for_a_replaced_header(box):
+    server = OAuthServer(box)
+    headers = ET.fromstring(
+        "<headers><entry><string>Authorization</string>"
+        "<list><string>Bearer ${old}</string></list></entry></headers>"
+    )
+    sender = server.sender({"clientSecret": "${secret}"}, headers=headers, **QUEUED)
+    box.serve(
+        box.channel("out", destination=sender), box.channel("login", step="$g('secret', msg);")
+    )
+    box.send("out", b"1")
+    wait_for_reason(box, "A variable in a credential is not set")
+
+    box.send("login", server.client.secret.encode())
+    box.wait_for("out", sent=1)
+    assert not box.engine.messages("out")[0]["connectorMessages"][1].get("warnings")
+    box.run("connector-action", "--channel", "out", "--connector", 1, "test-token")
+
+
+@check
 def threads_share_a_token(box):
     server, all_queued = OAuthServer(box), threading.Event()
     server.overrides["/token"] = lambda: all_queued.wait(60) and None

@@ -45,7 +45,9 @@ std::vector<PropertySpec> httpOAuthSpecs()
         {.key = oAuthKey("clientId"),
          .defaultValue = "",
          .label = SpecText::tr("Client ID"),
-         .help = SpecText::tr("The ID of the application at the identity provider.")},
+         .help = SpecText::tr("The ID of the application at the identity provider."),
+         .use = PropertyUse::Template,
+         .target = TemplateTarget::UserName},
         {.key = oAuthKey("method"),
          .kind = PropertyKind::Choice,
          .defaultValue = "client_secret_basic",
@@ -60,6 +62,7 @@ std::vector<PropertySpec> httpOAuthSpecs()
          .defaultValue = "",
          .label = SpecText::tr("Client secret"),
          .help = SpecText::tr("The secret of that application."),
+         .use = PropertyUse::Template,
          .shownWhenKey = oAuthKey("method"),
          .shownWhenValues = {"client_secret_basic", "client_secret_post"}},
         {.key = oAuthKey("keyAlias"),
@@ -181,6 +184,7 @@ Result<std::optional<OAuthClient>> loadOAuthClient(const ConnectorContext &conte
                        .secret = properties.string(oAuthKey("clientSecret")),
                        .scope = properties.trimmed(oAuthKey("scope")),
                        .proof = oAuthProofOf(properties),
+                       .presentsCertificate = true,
                        .keyId = properties.trimmed(oAuthKey("keyId"))};
     if (client.proof != OAuthClient::Proof::Assertion)
         return std::optional(client);
@@ -200,6 +204,13 @@ Result<std::optional<OAuthClient>> loadOAuthClient(const ConnectorContext &conte
     if (const Result<QByteArray> trial = clientAssertion(client, 0); !trial)
         return unusable(trial.error().message);
     return std::optional(client);
+}
+
+OAuthClient withCredentialsOf(OAuthClient client, const OutgoingMessage &message)
+{
+    client.id = message.properties->trimmed(oAuthKey("clientId"));
+    client.secret = message.properties->string(oAuthKey("clientSecret"));
+    return client;
 }
 
 } // namespace millrace

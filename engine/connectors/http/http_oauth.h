@@ -15,5 +15,8 @@ void addOAuthSettings(ConnectorType &type);
 /// Returns the client that the settings describe, or nothing if OAuth is off. Fails if the key is
 /// not in the certificate store, or cannot sign an assertion.
 Result<std::optional<OAuthClient>> loadOAuthClient(const ConnectorContext &context);
+/// Returns `client` with the ID and the secret of this attempt, in which their variables are
+/// resolved.
+OAuthClient withCredentialsOf(OAuthClient client, const OutgoingMessage &message);
 
 } // namespace millrace

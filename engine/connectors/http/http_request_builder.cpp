@@ -2,8 +2,10 @@
 #include "engine/connectors/http/http_request_builder.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/oauth_setting.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/name_values.h"
+#include "engine/model/credentials.h"
 #include "engine/net/mime.h"
 #include "engine/text/deflate.h"
 
@@ -175,6 +177,11 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders
         charsetName = "UTF-8";
 
     request.headers = std::move(headers);
+    if (properties.flag(oAuthSwitchKey, false)) { // The sender inserts the token.
+        request.authentication = HttpAuthentication::None;
+        removeHeader(request.headers, "Authorization");
+        request.headers.emplace_back("Authorization", credentialMask);
+    }
     if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (methodHasBody(request.method)) {

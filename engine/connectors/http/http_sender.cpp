@@ -303,10 +303,15 @@ void setResponseVariables(const HttpResponse &answer, ValueMap &map)
 void maskEchoedToken(HttpResponse &response, const QByteArray &token)
 {
     constexpr qsizetype shortestDistinct = 12; // A shorter text could be in the content by chance.
-    if (token.size() < shortestDistinct)
-        return;
     const QByteArray inJson = QByteArray(token).replace("/", "\\/");
-    for (const QByteArray &form : {token, token.toPercentEncoding(), inJson}) {
+    QByteArrayList forms{token, token.toPercentEncoding(), inJson};
+
+    // Error pages escape "+", "/" and "=" in many more ways, but not what lies between them.
+    if (response.statusCode >= 400)
+        forms += QByteArray(token).replace('+', '/').replace('=', '/').split('/');
+    forms.removeIf([](const QByteArray &form) { return form.size() < shortestDistinct; });
+
+    for (const QByteArray &form : std::as_const(forms)) {
         response.statusLine.replace(form, credentialMask);
         response.body.replace(form, credentialMask);
         for (auto &[name, value] : response.headers)
@@ -462,9 +467,8 @@ HttpSender::Exchange HttpSender::exchange(const HttpRequest &request, const std:
 Response HttpSender::sendWithToken(HttpRequest request, const OutgoingMessage &message,
                                    const std::stop_token &stop)
 {
-    OAuthClient client = *m_oAuth;
+    OAuthClient client = withCredentialsOf(*m_oAuth, message);
     client.proxy = request.proxy;
-    request.authentication = HttpAuthentication::None;
     for (int attempt = 1;; ++attempt) {
         const Result<QByteArray> token = m_tokens.get(client, m_tls, request.connectTimeout,
                                                       {.token = stop});
@@ -485,7 +489,11 @@ Response HttpSender::sendWithToken(HttpRequest request, const OutgoingMessage &m
             maskEchoedToken(*exchanged.answer, *token);
 
         const int status = (exchanged.answer ? *exchanged.answer : exchanged.initial).statusCode;
-        if (status == 401)
+        // The 401 is lost if the server closes the connection in the middle of a long upload.
+        constexpr qsizetype longUpload = 64 << 10;
+        const bool wasCutOff = status == 0 && exchanged.resultOfFailure != SendResult::NotSent
+            && request.body && request.body->size() > longUpload;
+        if (status == 401 || wasCutOff)
             m_tokens.discard(*token);
         // With these, the server may have taken the message, and only refuses to show the result.
         const bool mayBeAccepted = exchanged.initial.statusCode == 303

@@ -127,20 +127,23 @@ private Q_SLOTS:
         QTest::newRow("TCP Sender") << u"TCP Sender"_s
                                     << QByteArrayList{"remoteAddress", "remotePort", "localAddress",
                                                       "localPort", "template"};
-        QTest::newRow("HTTP Sender") << u"HTTP Sender"_s
-                                     << QByteArrayList{"host",
-                                                       "proxyAddress",
-                                                       "proxyPort",
-                                                       "headers",
-                                                       "parameters",
-                                                       "headersVariable",
-                                                       "parametersVariable",
-                                                       "responseBinaryMimeTypes",
-                                                       "username",
-                                                       "password",
-                                                       "content",
-                                                       "contentType",
-                                                       "socketTimeout"};
+        QTest::newRow("HTTP Sender")
+            << u"HTTP Sender"_s
+            << QByteArrayList{"host",
+                              "proxyAddress",
+                              "proxyPort",
+                              "headers",
+                              "parameters",
+                              "headersVariable",
+                              "parametersVariable",
+                              "responseBinaryMimeTypes",
+                              "username",
+                              "password",
+                              "content",
+                              "contentType",
+                              "socketTimeout",
+                              "pluginProperties/millrace.OAuth/clientId",
+                              "pluginProperties/millrace.OAuth/clientSecret"};
         QTest::newRow("JavaScript Writer") << u"JavaScript Writer"_s << QByteArrayList{};
     }
 
