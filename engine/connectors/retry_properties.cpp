@@ -73,7 +73,9 @@ RetryAdvice retryAdviceOf(const HttpResponse &response)
     // Others, such as 401, 404 and 415, would be the answer to any message.
     constexpr int refusals[] = {400, 409, 410, 413, 422};
     const bool isRefusal = std::ranges::count(refusals, response.statusCode) > 0;
-    return {.refusesMessage = isRefusal && !hasPasswordField(response.body),
+    const bool asksForLogin = isRefusal
+        && (hasHeader(response.headers, "WWW-Authenticate") || hasPasswordField(response.body));
+    return {.refusesMessage = isRefusal && !asksForLogin,
             .retryAfter = retryAfterOf(response.headers, QDateTime::currentMSecsSinceEpoch())};
 }
 

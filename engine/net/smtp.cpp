@@ -196,7 +196,7 @@ private:
             return;
         // Servers often report a missing login or a wrong sender only here, as in "554 5.7.1 Relay
         // access denied". The second code tells these apart (RFC 3463).
-        const QByteArrayView detail = line.sliced(4);
+        const QByteArrayView detail = line.sliced(line.sliced(4).startsWith('#') ? 5 : 4);
         const bool isAboutSender = detail.startsWith("5.1.7 ") || detail.startsWith("5.1.8 ")
             || detail.startsWith("5.7.60 ");
         const bool isAboutRecipient = command >= 1 && command <= m_recipients
@@ -204,7 +204,8 @@ private:
         const bool isAboutContent = command == m_recipients + 2;
 
         // 501 is for a malformed address. The other codes below 550 concern the session.
-        const bool isPermanent = line.startsWith("55") || line.startsWith("501");
+        const bool isPermanent = (line.startsWith("55") || line.startsWith("501"))
+            && !detail.startsWith("4.");
         m_isRefusedForGood = isPermanent && !isAboutSender && (isAboutRecipient || isAboutContent);
         m_answeredCommands.reset(); // Only QUIT follows.
     }

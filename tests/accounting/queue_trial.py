@@ -31,6 +31,7 @@ FAULTS = [
     *map(Reply, (401, 403, 404, 405, 408, 415, 500, 502, 503, 504)),
     Reply(429, {"Retry-After": 3600}),
     Reply(503, {"Retry-After": "Fri, 31 Dec 2100 23:59:59 GMT"}),
+    Reply(400, {"WWW-Authenticate": 'Bearer error="invalid_token"'}),
     Reply(400, HTML, PAGES["/login"]),
 ]
 GATEWAYS = [Reply(302, {"Location": "http://127.0.0.2:1/"}), Reply(303, {"Location": "/login"})]

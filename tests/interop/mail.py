@@ -505,6 +505,8 @@ def only_permanent_refusals_of_the_mail_are_given_up(box):
         ("a@a.test", "530 Log in"),
         ("a@a.test", "554 5.7.1 Relay access denied"),
         ("DATA", "550 5.7.60 Not as this sender"),
+        ("b@a.test", "550 #5.7.1 No relay"),
+        ("DATA", "554 4.3.0 Later"),
         ("DATA", "451 Later"),
     )
     for count, (server.stage, server.reply) in enumerate(faults, 1):

@@ -186,7 +186,7 @@ def nothing_follows_a_redirect_to_another_server(box):
 @check
 def a_queued_message_takes_no_token_to_its_old_server(box):
     old, new = OAuthServer(box), OAuthServer(box)
-    serve(box, old.sender({"enabled": False}, **QUEUED))
+    serve(box, old.sender(pluginProperties=ET.Element("pluginProperties"), **QUEUED))
     box.send("out", b"1")
 
     key = Authority(box.folder).issue("key")

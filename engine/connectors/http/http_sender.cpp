@@ -299,6 +299,15 @@ void setResponseVariables(const HttpResponse &answer, ValueMap &map)
     map.insert(u"responseHeaders"_s, MultiMap::fromPairs(MultiMap::Kind::Headers, answer.headers));
 }
 
+// Puts a zero between the characters of ASCII text, which then matches in either byte order.
+QByteArray asInUtf16(const QByteArray &text)
+{
+    QByteArray spread;
+    for (const char character : text)
+        spread.append(character).append('\0');
+    return spread.chopped(1);
+}
+
 // Some servers quote the token, as in "Invalid access token: ...", and responses are stored.
 void maskEchoedToken(HttpResponse &response, const QByteArray &token)
 {
@@ -314,6 +323,7 @@ void maskEchoedToken(HttpResponse &response, const QByteArray &token)
     for (const QByteArray &form : std::as_const(forms)) {
         response.statusLine.replace(form, credentialMask);
         response.body.replace(form, credentialMask);
+        response.body.replace(asInUtf16(form), asInUtf16(credentialMask));
         for (auto &[name, value] : response.headers)
             value.replace(form, credentialMask);
     }
@@ -469,6 +479,7 @@ Response HttpSender::sendWithToken(HttpRequest request, const OutgoingMessage &m
 {
     OAuthClient client = withCredentialsOf(*m_oAuth, message);
     client.proxy = request.proxy;
+    QByteArrayList sentTokens;
     for (int attempt = 1;; ++attempt) {
         const Result<QByteArray> token = m_tokens.get(client, m_tls, request.connectTimeout,
                                                       {.token = stop});
@@ -484,21 +495,29 @@ Response HttpSender::sendWithToken(HttpRequest request, const OutgoingMessage &m
         removeHeader(request.headers, "Authorization");
         request.headers.emplace_back("Authorization", "Bearer " + *token);
         Exchange exchanged = exchange(request, stop);
-        maskEchoedToken(exchanged.initial, *token);
-        if (exchanged.answer)
-            maskEchoedToken(*exchanged.answer, *token);
+        sentTokens << *token;
+        for (const QByteArray &each : std::as_const(sentTokens)) {
+            maskEchoedToken(exchanged.initial, each);
+            if (exchanged.answer)
+                maskEchoedToken(*exchanged.answer, each);
+        }
 
-        const int status = (exchanged.answer ? *exchanged.answer : exchanged.initial).statusCode;
+        const HttpResponse &last = exchanged.answer ? *exchanged.answer : exchanged.initial;
+        const int status = last.statusCode;
+        const bool isTokenRefused = status == 401
+            || (status == 400
+                && headerValue(last.headers, "WWW-Authenticate").contains("invalid_token"));
+
         // The 401 is lost if the server closes the connection in the middle of a long upload.
         constexpr qsizetype longUpload = 64 << 10;
         const bool wasCutOff = status == 0 && exchanged.resultOfFailure != SendResult::NotSent
             && request.body && request.body->size() > longUpload;
-        if (status == 401 || wasCutOff)
+        if (isTokenRefused || wasCutOff)
             m_tokens.discard(*token);
         // With these, the server may have taken the message, and only refuses to show the result.
         const bool mayBeAccepted = exchanged.initial.statusCode == 303
             || exchanged.initial.statusCode == 302;
-        if (status != 401 || mayBeAccepted || attempt == 2)
+        if (!isTokenRefused || mayBeAccepted || attempt == 2)
             return outcomeOf(request, std::move(exchanged), message);
     }
 }

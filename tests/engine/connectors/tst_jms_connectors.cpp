@@ -126,7 +126,7 @@ private Q_SLOTS:
         row(qpid + "+remoteURI=amqp://a?jms.password=s3cret", "connectionProperties must not");
         row("jndiProviderUrl=amqp://u:s3cret@unused", "jndiProviderUrl must not");
         row(jndi, "jndiProviderUrl is empty");
-        row(jndi + "jndiProviderUrl=tcp://mq.test:61616", "jndiProviderUrl needs one URL");
+        row(jndi + "jndiProviderUrl=tcp://mq.test:61616", "jndiProviderUrl has no usable address");
         row(jndi + "jndiInitialContextFactory=weblogic.jndi.WLInitialContextFactory",
             "jndiInitialContextFactory is not");
         row(jndi + "jndiConnectionFactoryName=jms/Lab", "jndiConnectionFactoryName is not");
