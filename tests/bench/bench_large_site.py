@@ -18,6 +18,7 @@ import pathlib
 import re
 import resource
 import shlex
+import sqlite3
 import subprocess
 import sys
 import time
@@ -104,7 +105,8 @@ def store(box, size):
 
     engine = box.serve(*site.files).process
     yield "start", usage(engine)["cpu_seconds"]
-    box.run("volume", timeout=600)
+    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database:
+        until(lambda: database.execute("SELECT 1 FROM volume_position").fetchall(), seconds=900)
     until(lambda: cost(lambda: time.sleep(2), engine) < 0.1, "the history to catch up", 900)
 
     for name, command in COMMANDS.items():
