@@ -174,6 +174,49 @@ Result<qint64> removeImported(std::vector<MessageId> &ids, MessageReader &reader
     return qint64(std::erase_if(ids, [&](MessageId id) { return importedIds.contains(id); }));
 }
 
+// Removes from the ascending `ids` those that a repair can only skip as delivered: nothing on their
+// paths has ever failed or still waits, and they have no copies. Returns how many there were. This
+// takes a few indexes, whereas planning them would take minutes in a large channel.
+Result<qint64> removeUntroubled(std::vector<MessageId> &ids, MessageReader &reader,
+                                const ReprocessRequest &request)
+{
+    if (ids.empty() || !request.isRepair() || request.messages.ids)
+        return 0;
+
+    MessageQuery range;
+    range.channelId = request.messages.query.channelId;
+    range.since = ids.front();
+    range.before = ids.back() + 1;
+    range.limit = std::numeric_limits<int>::max();
+    MessageQuery byOutcome = range, byStatus = range, repaired = range, copies = range;
+    byOutcome.outcomes = {MessageOutcome::Failed, MessageOutcome::Waiting,
+                          MessageOutcome::Resolved};
+    byStatus.statuses = {MessageStatus::Error};
+    repaired.hasRepair = true;
+
+    std::set<MessageId> troubled;
+    for (const MessageQuery &query : {byOutcome, byStatus, repaired}) {
+        const Result<std::vector<MessageId>> found = reader.findIds(query);
+        if (!found && found.error().code == ErrorCode::Corrupt)
+            return 0; // The plan says which messages are damaged.
+        RETURN_IF_ERROR(found);
+        troubled.insert(found->begin(), found->end());
+    }
+
+    copies.originalId.from = 1;
+    copies.before.reset();
+    copies.limit = 1000;
+    for (bool hasMore = true; hasMore;) {
+        ASSIGN_OR_RETURN(const MessagePage page, reader.find(copies));
+        for (const MessageSummary &copy : page.messages) {
+            troubled.insert({copy.messageId, copy.originalId.value_or(0)});
+            copies.before = copy.messageId;
+        }
+        hasMore = page.more;
+    }
+    return qint64(std::erase_if(ids, [&](MessageId id) { return !troubled.contains(id); }));
+}
+
 // `planned` has the messages that earlier calls have added.
 void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &destinations,
                 const ReprocessRequest &request, const ReprocessPlanner &planner,
@@ -251,7 +294,8 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
     for (const ReprocessRequest &request : requests) {
         if (!request.isRepair())
             return requests;
-        ASSIGN_OR_RETURN(const std::vector<MessageId> ids, selected(request));
+        ASSIGN_OR_RETURN(std::vector<MessageId> ids, selected(request));
+        RETURN_IF_ERROR(removeUntroubled(ids, reader, request));
         for (size_t start = 0; start < ids.size() && !stop.stop_requested(); start += idsPerQuery) {
             const auto found = reader.routedFailures(
                 request.messages.query.channelId,
@@ -351,6 +395,7 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     if (compares || (request.isRepair() && !request.messages.ids)) {
         ASSIGN_OR_RETURN(plan.imported, removeImported(own, reader, plan.channelId));
     }
+    ASSIGN_OR_RETURN(plan.delivered, removeUntroubled(own, reader, request));
     ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(own, control.stop));
     plan.copies = std::ssize(own) - std::ssize(ids);
     if (!ids.empty()) {

@@ -50,6 +50,7 @@ COMMANDS = {
     "errors by cause": "errors --all-channels",
     "repair plan": "reprocess --channel feed1 --query has:failure --dry-run",
     "routed repair plan": "reprocess --channel hub --query outcome:failed --dry-run",
+    "repair plan for all": "reprocess --channel hub --all --dry-run",
     "fields": "fields --channel relay0 --limit 1000",
     "check-history": "check-history --channel relay0 --last 100 --ignore MSH-7 --ignore MSH-10",
     "redeploy": "deploy --channel relay0",
