@@ -58,12 +58,7 @@ bool containsIgnoringCase(const QByteArray &content, const QByteArray &lower)
 QByteArray longestLiteral(const QString &text)
 {
     static const QRegularExpression other(u"[^A-Za-z0-9]+"_s);
-    // A text beyond ASCII is compared by Unicode's rules, in which the Kelvin sign is a k, and ſ an
-    // s.
-    static const QRegularExpression otherOrFolded(u"[^A-Za-z0-9]|[KSks]"_s);
-    return std::ranges::max(text.split(isAscii(text) ? other : otherOrFolded), {}, &QString::size)
-        .toLatin1()
-        .toLower();
+    return std::ranges::max(text.split(other), {}, &QString::size).toLatin1().toLower();
 }
 
 QByteArrayList literalsOf(const ContentCondition &condition)
@@ -98,6 +93,13 @@ bool mayHideLiterals(const QByteArray &stored)
     };
     return has("&#", {"xd;", "xD;", "xa;", "xA;", "13;", "10;"}) || has("&amp;#", {})
         || has("\\u", {"000", "001"}) || has("![CDATA[", {}) || has("!--", {});
+}
+
+// By Unicode's rules of case, the Kelvin sign is a k, and the long s an s.
+bool foldsToAscii(const QByteArray &stored)
+{
+    const std::string_view bytes(stored.constData(), size_t(stored.size()));
+    return bytes.find("\u212A") != bytes.npos || bytes.find("\u017F") != bytes.npos;
 }
 
 QRegularExpression wholeText(const QString &text, ColumnCondition::Comparison comparison,
@@ -295,7 +297,8 @@ bool MessageMatcher::Text::mayBeIn(const QByteArray &stored) const
 {
     return literals.isEmpty()
         || std::ranges::any_of(literals, std::bind_front(containsIgnoringCase, std::cref(stored)))
-        || (field && mayHideLiterals(stored)) || hasBinaryResponse(stored);
+        || (field && mayHideLiterals(stored)) || hasBinaryResponse(stored)
+        || ((field || lower.isEmpty()) && foldsToAscii(stored));
 }
 
 Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &stored,
