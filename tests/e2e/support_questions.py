@@ -178,6 +178,7 @@ def the_padding_of_isa_is_no_part_of_a_value(box):
     box.serve(box.channel("c"))
     box.send("c", b"ISA" + b"*LAB      " * 15 + b"*:~")
     expect(ids(box, "ISA-6=LAB"), [1])
+    expect(ids(box, 'ISA-6="LAB      "'), [1])
 
 
 @check

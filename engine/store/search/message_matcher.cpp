@@ -211,7 +211,11 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
         if (!condition.field.isEmpty()) {
             ASSIGN_OR_RETURN(const FieldSelector field, FieldSelector::parse(condition.field));
             text.field = field;
-            text.pattern = fieldValuePattern(condition);
+            const bool mayBePadded = condition.field.startsWith(u"ISA", Qt::CaseInsensitive)
+                && condition.kind == ContentCondition::Kind::Text;
+            while (mayBePadded && text.condition.text.endsWith(u' '))
+                text.condition.text.chop(1);
+            text.pattern = fieldValuePattern(text.condition);
             if (condition.types.empty())
                 text.condition.types = fieldContentTypes();
         }
