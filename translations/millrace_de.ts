@@ -19063,6 +19063,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Delete</source>
         <translation>Löschen</translation>
     </message>
+    <message>
+        <source>Speed up…</source>
+        <translation>Beschleunigen…</translation>
+    </message>
+    <message>
+        <source>This search reads every message. A search index makes it much faster, but takes disk space.</source>
+        <translation>Diese Suche liest jede Nachricht. Ein Suchindex macht sie viel schneller, braucht aber Speicherplatz.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SearchIndexPanel</name>
