@@ -385,7 +385,11 @@ void ChannelPage::showView(View name)
         insertIntoTabOrder(m_views, view);
     }
     m_view = name;
+    const bool wasEntered = view->focusWidget();
     m_views->setCurrentWidget(view);
+    // The stack hands the focus to the first widget, which on Summary is a link of the route.
+    if (view == m_summary && !wasEntered && view->isAncestorOf(QApplication::focusWidget()))
+        view->setFocus();
     Q_EMIT moved();
     Q_EMIT statusTextChanged();
 }
