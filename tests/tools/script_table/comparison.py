@@ -17,6 +17,7 @@ DOCUMENTED = [
         r"(?i)(channelName|connector|connectorMessage|connectorName|status|encoded|encodedData)(\(\))?$",
     ),
     ("result of reader", r"^(\d+$|\[|\(\{|new Date|new Response\('a'\))"),
+    ("sent, global (un)?deploy", "^typeof alerts$"),
     (".*, template", "(?i)receivedDate"),
     ("queued, .* again", "(?i)processedResponse|responseTransformed"),
 ]

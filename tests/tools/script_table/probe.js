@@ -41,8 +41,9 @@ function evaluate(expression) {
 function cellText(place, row, result) { return place + '@@' + row + '@@' + result + '@@@\n'; }
 
 // Writes the cells of a place. A script that runs again, as in a retry, is another place.
-function report(prefix, place, rowsOf) {
-    var name = [place, place + ' again'].find((each) => !java.io.File(prefix + each).exists());
+function report(prefix, place, runs, rowsOf) {
+    var name = [place, place + ' again'].slice(0, runs).find(
+        (each) => !java.io.File(prefix + each).exists());
     if (name)
         FileUtil.write(prefix + name, false,
                        rowsOf(name).map((row) => cellText(name, row, evaluate(row))).join(''));

@@ -84,7 +84,9 @@ class OnMillrace:
 
 
 def global_scripts(probe):
-    scripts = {"Deploy": "return;", "Undeploy": "return;"}
+    scripts = {}
+    for name in "Deploy", "Undeploy":  # OIE runs these for each channel of the table.
+        scripts[name] = probe("sent, global " + name.lower(), runs=1) + "return;"
     for name, end in ("Preprocessor", "return null;"), ("Postprocessor", "return;"):
         code = probe("sent, global " + name.lower())
         scripts[name] = f"if (channelId == 'table-sent') (function() {{ {code} }})(); {end}"
@@ -191,12 +193,12 @@ class Run:
                     {self._writing("place", "row", "$g('seen')")}
             }});"""
 
-    def _probe(self, place):
+    def _probe(self, place, runs=2):
         # In a file, the rows cannot make the channel use the JVM or trip a check of its scripts.
         rows = {name: list(self._table.get(name, ["0"])) for name in (place, place + " again")}
         file = self._box.files([json.dumps(rows)])[0]
         code = self._rows_code or f"return JSON.parse(FileUtil.read('{file}'))[name];"
-        return f"{PROBE}report('{self._file}.', '{place}', function(name) {{ {code} }});\n"
+        return f"{PROBE}report('{self._file}.', '{place}', {runs}, function(name) {{ {code} }});\n"
 
     def _template(self, place):
         rows = self._table.get(place, ["${message.rawData}"])
