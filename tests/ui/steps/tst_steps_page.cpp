@@ -436,7 +436,7 @@ private Q_SLOTS:
         QCOMPARE(element(sourceFilter, {0}).child("values")->children[0].text, QByteArray("'A04'"));
         QCOMPARE(element(sourceFilter, {0}).child("values")->children[1].text,
                  QByteArray("'ADT^A01'"));
-        QVERIFY(!problem->isVisible() && !quotes->isVisible());
+        QVERIFY(problem->text().contains(u"is one component") && !quotes->isVisible());
         m_document->undoStack()->undo();
         QCOMPARE(element(sourceFilter, {0}).child("values")->children[1].text,
                  QByteArray("ADT^A01"));
