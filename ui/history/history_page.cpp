@@ -173,6 +173,14 @@ void HistoryPage::goTo(const NavigationTarget &location)
         m_wantedRevision = place->revision;
         if (place->comparison == HistoryComparison::Editor)
             m_other->setCurrentIndex(m_other->findData(editedVersion));
+    } else if (!m_channel.isEmpty()) {
+        // With unsaved edits, those are the changes that the user has come to see.
+        const bool isEdited = std::ranges::any_of(m_documents.all(), [this](const auto &document) {
+            return document->id() == m_channel && document->isModified();
+        });
+        const int edited = m_other->findData(editedVersion);
+        if (isEdited || m_other->currentIndex() == edited)
+            m_other->setCurrentIndex(isEdited ? edited : 0);
     }
     reload();
 }
