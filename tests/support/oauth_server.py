@@ -88,7 +88,7 @@ class OAuthServer:
         issuer.register_grant(Grant)
         issuer.register_client_auth_method(ASSERTION, SmartAssertion(self.url + "/token"))
         generator = rfc6750.BearerTokenGenerator(
-            lambda **_: f"{mark}-{uuid.uuid4()}=", expires_generator=lambda *_: self.lifetime
+            lambda **_: f"{mark}/{uuid.uuid4()}=", expires_generator=lambda *_: self.lifetime
         )
         issuer.register_token_generator("default", generator)
 

@@ -18,6 +18,7 @@
 #include "engine/model/multi_map.h"
 #include "engine/net/mime.h"
 
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -308,25 +309,35 @@ QByteArray asInUtf16(const QByteArray &text)
     return spread.chopped(1);
 }
 
+// Also finds a token whose "+", "/" and "=" are escaped as in a URL, in JSON or in HTML.
+void maskTokenIn(QByteArray &text, const QByteArray &token)
+{
+    text.replace(token, credentialMask).replace(token.toPercentEncoding(), credentialMask);
+    const QByteArrayList parts = QByteArray(token).replace('+', '/').replace('=', '/').split('/');
+    if (!std::ranges::all_of(parts,
+                             [&text](const QByteArray &part) { return text.contains(part); }))
+        return;
+
+    QStringList literals;
+    for (const QByteArray &part : parts)
+        literals << QRegularExpression::escape(QString::fromLatin1(part));
+    const QRegularExpression escaped(literals.join(uR"((?:\\?[+/=]|(?:%|\\u00)\w\w|&#?\w+;))"_s));
+    text =
+        QString::fromLatin1(text).replace(escaped, QString::fromLatin1(credentialMask)).toLatin1();
+}
+
 // Some servers quote the token, as in "Invalid access token: ...", and responses are stored.
 void maskEchoedToken(HttpResponse &response, const QByteArray &token)
 {
     constexpr qsizetype shortestDistinct = 12; // A shorter text could be in the content by chance.
-    const QByteArray inJson = QByteArray(token).replace("/", "\\/");
-    QByteArrayList forms{token, token.toPercentEncoding(), inJson};
+    if (token.size() < shortestDistinct)
+        return;
 
-    // Error pages escape "+", "/" and "=" in many more ways, but not what lies between them.
-    if (response.statusCode >= 400)
-        forms += QByteArray(token).replace('+', '/').replace('=', '/').split('/');
-    forms.removeIf([](const QByteArray &form) { return form.size() < shortestDistinct; });
-
-    for (const QByteArray &form : std::as_const(forms)) {
-        response.statusLine.replace(form, credentialMask);
-        response.body.replace(form, credentialMask);
-        response.body.replace(asInUtf16(form), asInUtf16(credentialMask));
-        for (auto &[name, value] : response.headers)
-            value.replace(form, credentialMask);
-    }
+    maskTokenIn(response.statusLine, token);
+    for (auto &[name, value] : response.headers)
+        maskTokenIn(value, token);
+    maskTokenIn(response.body, token);
+    response.body.replace(asInUtf16(token), asInUtf16(credentialMask));
 }
 
 void setHttpFailure(Response &response, const QString &reason)
