@@ -306,10 +306,12 @@ private Q_SLOTS:
 
         open(u"tools.queues"_s);
         const auto says = [this](const QString &text) {
-            return SimulatedUser::expect(text, [&] {
-                const auto *outlook = qobject_cast<MessageBar *>(m_user->find("queueOutlook"));
-                return outlook && outlook->text().contains(text);
-            });
+            return QTest::qWaitFor(
+                [&] {
+                    const auto *outlook = qobject_cast<MessageBar *>(m_user->find("queueOutlook"));
+                    return outlook && outlook->text().contains(text);
+                },
+                pollTimeoutMs);
         };
         for (int id = 1; id <= 3; ++id) {
             QVERIFY(says(u"Message %1 fails at its next refusal"_s.arg(id)));
