@@ -496,7 +496,8 @@ private Q_SLOTS:
                     const OptionalElement &element = type.optionalElements[variant - 1];
                     setPropertyValue(
                         *std::ranges::find(type.properties, element.whenKey, &PropertySpec::key),
-                        tree, element.whenValues.front());
+                        tree,
+                        element.whenValues.empty() ? QByteArray("1") : element.whenValues.front());
                     updateOptionalElements(type, tree, element.whenKey);
                 });
                 QVERIFY(edited.ok());
