@@ -141,13 +141,16 @@ class HashMap {
         this.grow_();
         return this.get(key);
     }
+    // Finding a slot can let other runtimes in, so the cache is cleared only after that.
     store_(key, value) {
-        this.reads_?.clear();
-        if (this.containsKey(key))
+        if (this.containsKey(key)) {
             this.put(key, value);
-        else
-            this.table.set(this.slot_(key),
-                           Object.assign([boxed(key), value], {rank: -++this.edits_}));
+            return;
+        }
+        const slot = this.slot_(key);
+        const entry = Object.assign([boxed(key), value], {rank: -++this.edits_});
+        this.reads_?.clear();
+        this.table.set(slot, entry);
     }
     slot_(key) { return keyOf(key); }
     size() { return this.table.size; }
@@ -176,8 +179,9 @@ class HashMap {
     remove(key, value) {
         const old = this.get(key);
         const matches = arguments.length < 2 || same(old, boxed(value));
+        const slot = this.slot_(key);
         this.reads_?.clear();
-        const isRemoved = matches && this.table.delete(this.slot_(key));
+        const isRemoved = matches && this.table.delete(slot);
         this.edits_ += Number(isRemoved);
         this.order_ = null;
         return arguments.length < 2 ? old : isRemoved;
@@ -206,6 +210,14 @@ class HashMap {
     flat() { return this.entries().flat(); }
 }
 kit.hideAdditions(HashMap.prototype);
+const cachedReads = {
+    __proto__: null,
+    get: true,
+    getOrDefault: true,
+    containsKey: true,
+    size: true,
+    isEmpty: true
+};
 // Each call of a method passes through `get`, so it avoids hasMember() where it can.
 const {splitKeys, standardSet} = kit;
 const mapHandler = {
@@ -222,6 +234,8 @@ const mapHandler = {
         return kit.native.isCalledByUser() ? kit.calls.missingMember(self, name) : undefined;
     },
     set(map, name, value, self) {
+        if (cachedReads[name] && map.reads_) // Rhino refuses this for any map.
+            throw new TypeError(`Java method "${name}" cannot be assigned to.`);
         if (splitKeys[name] ? kit.hasMember(map, name) : name in map)
             return standardSet(map, name, value, map);
         self.put(name, value);
@@ -862,7 +876,8 @@ for (const name of ['javaCalendar', 'javaObjects', 'javaRandom', 'javaBase64'])
 const canCacheReads = (value) => {
     const map = value[unproxied];
     return map?.table !== undefined && Object.getPrototypeOf(map) === Object.getPrototypeOf(value)
-        && !Object.hasOwn(map, 'get') && (!(map instanceof TreeMap) || map.order === compare);
+        && !Object.keys(cachedReads).some((name) => Object.hasOwn(map, name))
+        && (!(map instanceof TreeMap) || map.order === compare);
 };
 // A map and its unmodifiable views have one cache.
 const readCacheOf = (map, fresh) => map[unproxied].reads_ ??= fresh;
