@@ -247,6 +247,7 @@ void ScriptParser::statement(Placement placement)
     if (at("{")) {
         block();
     } else if (!take(";") && !(atName() && keywordStatement())) {
+        m_statementStart = m_token.start;
         probeExpressionStatement(expression());
         semicolon();
     }
@@ -1981,7 +1982,8 @@ void ScriptParser::rewriteAddAssign(const Expression &left, const Token &operato
                         "= __e4x.add(" + left.name.toByteArray() + ",");
         m_edits.close(right.end, ")");
     } else if (left.form == Form::Member) {
-        m_edits.open(left.start, "__rhino.addTo(");
+        m_edits.open(left.start,
+                     left.start == m_statementStart ? "__rhino.addTo(" : "__rhino.assignSum(");
         if (left.isComputed) {
             m_edits.replace(left.objectEnd, left.keyStart, ", (");
             m_edits.replace(left.keyEnd, operatorToken.end, "), ");

@@ -217,6 +217,7 @@ private:
         QByteArrayView callee;
         std::optional<Expression> argument;
     } m_probedCall;
+    qsizetype m_statementStart = -1; // Of the latest expression statement.
     std::pair<qsizetype, qsizetype> m_lastFunction; ///< The function or class that ended last.
     std::pair<qsizetype, qsizetype> m_lastArray; ///< The array literal that ended last.
     QByteArray m_literalIndexes; ///< Of its items that are numbers, each after a comma.

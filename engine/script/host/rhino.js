@@ -182,9 +182,12 @@ function* keysOf(object) {
 // For an array of SQL parameters, the indexes of the numbers that the script has written out.
 kit.literalIndexes = new kit.builtIns.WeakMap();
 const __rhino = {
-    addTo(object, key, value) { // object[key] += value
+    addTo(object, key, value) { // The statement object[key] += value;
         if (typeof value !== 'string' && __e4x.extend(object, key, value))
             return object[key];
+        return __rhino.assignSum(object, key, value);
+    },
+    assignSum(object, key, value) { // The same within an expression, which needs the sum itself.
         const old = kit.hasSplitProperties ? kit.readForScript(object, key) : object[key];
         return object[key] = __e4x.add(old, value);
     },
