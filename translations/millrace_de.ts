@@ -8550,8 +8550,8 @@
         <translation>Wird geprüft…</translation>
     </message>
     <message>
-        <source>Problems lists %1.</source>
-        <translation>Unter „Probleme“: %1.</translation>
+        <source>Problems lists %1 for this import.</source>
+        <translation>Unter „Probleme“ zu diesem Import: %1.</translation>
     </message>
     <message>
         <source>The table was not updated.</source>

@@ -321,7 +321,8 @@ void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const Q
         }
     }
     if (!problems.empty())
-        warnings.prepend(tr("Problems lists %1.").arg(ProblemList::countText(count)));
+        warnings.prepend(
+            tr("Problems lists %1 for this import.").arg(ProblemList::countText(count)));
     std::vector<ChannelConfig> imported;
     for (const ChannelId &id : outcome.channels) {
         if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id))
