@@ -190,15 +190,18 @@ Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction actio
 }
 
 // A large site takes seconds to send all of its channels to a command.
-Result<EngineServices> attachToSelection(const CommandLine &line, EngineAccess &engine, rpc::Subscription subscription)
+Result<EngineServices> attachToSelection(const CommandLine &line, EngineAccess &engine,
+                                         rpc::Subscription subscription)
 {
-const bool namesAll = !line.has(u"--group"_s) && !line.has(u"--tag"_s);
-return engine.open(Need::RunningEngine, subscription, namesAll ? line.values(u"--channel"_s) : QStringList());
+    const bool namesAll = !line.has(u"--group"_s) && !line.has(u"--tag"_s);
+    return engine.open(Need::RunningEngine, subscription,
+                       namesAll ? line.values(u"--channel"_s) : QStringList());
 }
 
 Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
 {
-    ASSIGN_OR_RETURN(const EngineServices services, attachToSelection(line, engine, rpc::Subscription::Everything));
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     attachToSelection(line, engine, rpc::Subscription::Everything));
     RETURN_IF_ERROR(checkLinkedFolder(line, services));
     ASSIGN_OR_RETURN(const auto ids, selectedChannels(line, services, DisabledMembers::Skipped));
     ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, ids));

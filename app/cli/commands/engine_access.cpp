@@ -22,18 +22,21 @@ rpc::Dialer dialerFor(const CommandLine &line)
 }
 
 Result<std::unique_ptr<rpc::RemoteEngine>> attachOnce(const CommandLine &line,
-                                                      rpc::Subscription subscription, const QStringList &channelNames = {})
+                                                      rpc::Subscription subscription,
+                                                      const QStringList &channelNames = {})
 {
     // A command ends with its connection, instead of going on with a restarted engine.
     constexpr std::chrono::hours retryInterval{24};
-    auto remote = std::make_unique<rpc::RemoteEngine>(dialerFor(line), retryInterval, subscription, channelNames);
+    auto remote = std::make_unique<rpc::RemoteEngine>(dialerFor(line), retryInterval, subscription,
+                                                      channelNames);
     RETURN_IF_ERROR(awaitResult(remote->attached()));
     return remote;
 }
 
 } // namespace
 
-Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscription, const QStringList &channelNames)
+Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscription,
+                                          const QStringList &channelNames)
 {
     m_remote.reset();
     m_local.reset();

@@ -37,7 +37,8 @@ public:
     /// folder counts as a workspace for a command that writes. If `channelNames` is not empty, the
     /// getters may lack all other channels.
     Result<EngineServices> open(Need need,
-                                rpc::Subscription subscription = rpc::Subscription::Everything, const QStringList &channelNames = {});
+                                rpc::Subscription subscription = rpc::Subscription::Everything,
+                                const QStringList &channelNames = {});
     /// Like open(), for an empty workspace that is deleted afterwards.
     Result<EngineServices> openTemporary();
 

@@ -188,7 +188,7 @@ private Q_SLOTS:
             MessageQuery query;
         } rows[] = {
             {"Frau MÜLLER-LÜDENSCHEID", withText(u"müller-lüden"_s)},
-{"<a id='\u017Fmithers'/>", withText(u"smithers"_s, u"/a/@id"_s)},
+            {"<a id='\u017Fmithers'/>", withText(u"smithers"_s, u"/a/@id"_s)},
             {"ПЕТРОВ", withText(u"петров"_s)},
             {"\u212Aelvin Größe", withText(u"kelvin grö"_s)},
             {"\xff\xc3"
