@@ -847,8 +847,8 @@
         <translation>has: erwartet error, failure, waiting, warning, repair oder attachment</translation>
     </message>
     <message>
-        <source>Compare the field %1 with =, != or ~; &lt; and &gt; take a date such as 20260302 or 202603020930</source>
-        <translation>Vergleichen Sie das Feld %1 mit =, != oder ~; &lt; und &gt; erwarten ein Datum wie 20260302 oder 202603020930</translation>
+        <source>Compare the field %1 with =, != or ~; &gt; and &lt; take a date such as 20260302 or 202603020930</source>
+        <translation>Vergleichen Sie das Feld %1 mit =, != oder ~; &gt; und &lt; erwarten ein Datum wie 20260302 oder 202603020930</translation>
     </message>
 </context>
 <context>

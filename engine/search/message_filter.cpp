@@ -399,7 +399,7 @@ private:
         static const QRegularExpression form(uR"(\A\d{8}(\d\d){0,3}\z)"_s);
         const QString date = value();
         if (!date.contains(form) || !QDate::fromString(date.first(8), u"yyyyMMdd").isValid())
-            return MessageFilterTr::tr("Compare the field %1 with =, != or ~; < and > take a date "
+            return MessageFilterTr::tr("Compare the field %1 with =, != or ~; > and < take a date "
                                        "such as 20260302 or 202603020930")
                 .arg(m_term->key);
 
