@@ -132,7 +132,8 @@ private Q_SLOTS:
         row("addition to a member", "msg['a'] += <b/>",
             "__rhino.addTo(msg, ('a'),  __e4x.xml([\"<b/>\"],[],[]))");
         row("addition to a named member", "x.y += msg.z", "__rhino.addTo(x, \"y\",  msg.z)");
-        row("addition whose value is used", "l = x.y += z", "l = __rhino.assignSum(x, \"y\",  z)");
+        row("addition whose value is used", "l = x.y += msg.z",
+            "l = __rhino.assignSum(x, \"y\",  msg.z)");
         row("addition to an attribute", "x.@y += z", "__rhino.addTo(x, \"@y\",  z)");
     }
     void rewrites()
