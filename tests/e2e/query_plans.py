@@ -191,12 +191,20 @@ def postgres(box):
     text = server.log.read_bytes()[start:].decode()
     plans = [json.loads(each) for each in re.findall(r"(?ms)^\t\{$.*?^\t\}$", text)]
     indexes = dict(line.split("|") for line in ask("SELECT indexname, indexdef FROM pg_indexes"))
-    scans = {
-        shape(plan["Query Text"]): scan
-        for plan in plans
-        for scan in scans_on_postgres(plan["Plan"], indexes)
-    }
-    expect_no_scans({shape(plan["Query Text"]) for plan in plans}, scans)
+    executions = {}
+    for plan in plans:
+        found = list(scans_on_postgres(plan["Plan"], indexes))
+        executions.setdefault(shape(plan["Query Text"]), []).append(found)
+
+    # The writers keep their plans, so none may ever scan. Any other statement is planned anew each
+    # time. It may read the whole index of a table of one page, if it has shown a better plan.
+    scans = {}
+    for sql, runs in executions.items():
+        keeps_plan = "$N" in sql and not sql.startswith("PREPARE")
+        for scan in (scan for found in runs for scan in found):
+            if keeps_plan or scan.startswith("Seq Scan") or all(runs):
+                scans[sql] = scan
+    expect_no_scans(executions, scans)
 
     # A row that each commit rewrites has far more updates than its table has had rows.
     rewritten = (
