@@ -174,14 +174,20 @@ Result<qint64> removeImported(std::vector<MessageId> &ids, MessageReader &reader
     return qint64(std::erase_if(ids, [&](MessageId id) { return importedIds.contains(id); }));
 }
 
+struct UntroubledCounts
+{
+    qint64 all = 0;
+    qint64 filtered = 0; // At any connector.
+};
+
 // Removes from the ascending `ids` those that a repair can only skip as delivered: nothing on their
 // paths has ever failed or still waits, and they have no copies. Returns how many there were. This
 // takes a few indexes, whereas planning them would take minutes in a large channel.
-Result<qint64> removeUntroubled(std::vector<MessageId> &ids, MessageReader &reader,
-                                const ReprocessRequest &request)
+Result<UntroubledCounts> removeUntroubled(std::vector<MessageId> &ids, MessageReader &reader,
+                                          const ReprocessRequest &request)
 {
     if (ids.empty() || !request.isRepair() || request.messages.ids)
-        return 0;
+        return UntroubledCounts();
 
     MessageQuery range;
     range.channelId = request.messages.query.channelId;
@@ -198,7 +204,7 @@ Result<qint64> removeUntroubled(std::vector<MessageId> &ids, MessageReader &read
     for (const MessageQuery &query : {byOutcome, byStatus, repaired}) {
         const Result<std::vector<MessageId>> found = reader.findIds(query);
         if (!found && found.error().code == ErrorCode::Corrupt)
-            return 0; // The plan says which messages are damaged.
+            return UntroubledCounts(); // The plan says which messages are damaged.
         RETURN_IF_ERROR(found);
         troubled.insert(found->begin(), found->end());
     }
@@ -214,7 +220,15 @@ Result<qint64> removeUntroubled(std::vector<MessageId> &ids, MessageReader &read
         }
         hasMore = page.more;
     }
-    return qint64(std::erase_if(ids, [&](MessageId id) { return !troubled.contains(id); }));
+
+    byStatus.statuses = {MessageStatus::Filtered};
+    ASSIGN_OR_RETURN(const std::vector<MessageId> filtered, reader.findIds(byStatus));
+    const auto isUntroubled = [&](MessageId id) { return !troubled.contains(id); };
+    UntroubledCounts counts;
+    for (const MessageId id : filtered)
+        counts.filtered += isUntroubled(id) && std::ranges::binary_search(ids, id);
+    counts.all = qint64(std::erase_if(ids, isUntroubled));
+    return counts;
 }
 
 // `planned` has the messages that earlier calls have added.
@@ -395,7 +409,10 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     if (compares || (request.isRepair() && !request.messages.ids)) {
         ASSIGN_OR_RETURN(plan.imported, removeImported(own, reader, plan.channelId));
     }
-    ASSIGN_OR_RETURN(plan.delivered, removeUntroubled(own, reader, request));
+    ASSIGN_OR_RETURN(const UntroubledCounts untroubled, removeUntroubled(own, reader, request));
+    plan.delivered = untroubled.all;
+    plan.filtered = untroubled.filtered;
+
     ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(own, control.stop));
     plan.copies = std::ssize(own) - std::ssize(ids);
     if (!ids.empty()) {
