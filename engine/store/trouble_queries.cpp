@@ -149,10 +149,10 @@ QString queueHeadQuery(const UndeliveredItem &item, LocalChannelId local)
 {
     switch (item.store) {
     case UndeliveredStore::SourceQueue:
-        return u"SELECT m.received_date, 0, m.id FROM d_m%1 m CROSS JOIN d_mm%1 c WHERE "
-               u"m.processed ="
-               " FALSE AND c.message_id = m.id AND c.id = 0 AND c.status = 'R' ORDER BY m.id LIMIT 1"_s
-                   .arg(local);
+        return u"SELECT m.received_date, 0, m.id FROM d_m%1 m WHERE m.processed = FALSE AND m.id > "
+               u"0"
+               " AND (SELECT c.status FROM d_mm%1 c WHERE c.message_id = m.id AND c.id = 0) = 'R'"
+               " ORDER BY m.id LIMIT 1"_s.arg(local);
     case UndeliveredStore::DestinationQueue: // Each of the two orders is that of an index.
         return u"SELECT * FROM (SELECT received_date, error_code, message_id,"
                " message_id * %3 AS place FROM d_mm%1 WHERE id = %2 AND status = 'Q'"
@@ -163,8 +163,8 @@ QString queueHeadQuery(const UndeliveredItem &item, LocalChannelId local)
                    .arg(item.metaDataId)
                    .arg(queuePlacesPerId);
     case UndeliveredStore::Unfinished:
-        return u"SELECT received_date, 0, id FROM d_m%1 WHERE id IN (%2) ORDER BY id LIMIT 1"_s.arg(
-            QString::number(local), unfinishedMessages(local));
+        return u"SELECT received_date, 0, id FROM d_m%1 WHERE id = (SELECT min(id) FROM (%2) u)"_s
+            .arg(QString::number(local), unfinishedMessages(local));
     case UndeliveredStore::OutboundStore:
         return u"SELECT published, 0, 0 FROM outbound_document WHERE connection_name = ?"
                " ORDER BY number LIMIT 1"_s;
