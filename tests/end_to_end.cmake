@@ -112,6 +112,8 @@ add_e2e_test(privacy)
 add_e2e_test(queue_order --keys 40 --messages 20)
 add_e2e_test(read_only_folders)
 add_e2e_test(query_plans --shim $<TARGET_FILE:sql_log_shim>)
+# The AS4 example takes the first free port, which another test could take at the same moment.
+set_tests_properties(query_plans PROPERTIES RUN_SERIAL ON)
 add_e2e_test(recordings --shim $<TARGET_FILE:later_shim>)
 add_e2e_test(script_safety)
 add_e2e_test(signals)
