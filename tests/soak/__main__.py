@@ -21,11 +21,17 @@ from postgres_server import Server
 
 from .hospital import Hospital
 from .peers import PATIENCE
-from .samples import Series, folder_bytes, plot, resources, take_median_ms
+from .samples import Series, folder_bytes, per_message, plot, resources, take_median_ms
 from .window import User
 
 CYCLE = 100  # seconds
 MEASURING = 10  # seconds of full load that give the capacity
+# Unlike times, these do not depend on the speed of the machine.
+SERVER_WORK = {
+    "Rows read": "tup_returned + tup_fetched",
+    "Rows written": "tup_inserted + tup_updated + tup_deleted",
+    "Blocks used": "blks_hit + blks_read",
+}
 
 
 class Postgres:
@@ -37,15 +43,31 @@ class Postgres:
         box.callback(self.server.stop)
         self.url = f"postgresql://millrace@/postgres?host={self.server.home}"
         (box.data / "database").write_text(self.url + "\n")
-        query = "SELECT oid FROM pg_database WHERE datname = 'postgres'"
-        oid = subprocess.check_output([self.server.bin / "psql", "-XAt", "-c", query, self.url])
-        self.folder = self.server.home / "data/base" / str(int(oid))
+
+        # This session is in another database, so that its own work is not counted.
+        other = f"postgresql://millrace@/template1?host={self.server.home}"
+        command = [self.server.bin / "psql", "-XAt", "-v", "ON_ERROR_STOP=1", other]
+        self.session = box.enter_context(
+            subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        )
+        (oid,) = self.statistics(["datid"])
+        self.folder = self.server.home / "data/base" / str(oid)
+
+    def statistics(self, columns):
+        query = f"SELECT {', '.join(columns)} FROM pg_stat_database WHERE datname = 'postgres';"
+        print(query, file=self.session.stdin, flush=True)
+        return [int(each) for each in self.session.stdout.readline().split("|")]
+
+    def work(self):
+        """Returns the totals of SERVER_WORK since the server has started."""
+        return dict(zip(SERVER_WORK, self.statistics(SERVER_WORK.values())))
 
 
 class Soak:
     def __init__(self, box):
         self.box, self.seconds, self.samples = box, 60 * box.options.minutes, []
-        self.folders = [box.data, Postgres(box).folder] if box.options.postgres else [box.data]
+        self.postgres = Postgres(box) if box.options.postgres else None
+        self.folders = [box.data, self.postgres.folder] if self.postgres else [box.data]
         self.hospital = Hospital(box)
         for sender in self.hospital.senders:  # A search without results is not logged.
             sender.send()
@@ -121,8 +143,12 @@ class Soak:
         while self.wait_until(0):
             self.user.browse()
 
+    def counters(self):
+        return {"messages": self.acknowledged()} | (self.postgres.work() if self.postgres else {})
+
     def sample(self):
         take_median_ms([*self.senders, *self.receivers])
+        counters = self.counters()
         with open(self.box.options.output / "samples.csv", "w", buffering=1) as file:
             while self.wait_until(len(self.samples) + 1):
                 sample = {"seconds": time.monotonic() - self.start}
@@ -134,6 +160,8 @@ class Soak:
                 sample["Time to acknowledge, ms"] = take_median_ms(self.senders)
                 sample["Time to deliver, ms"] = take_median_ms(self.receivers)
                 sample["Workspace, MB"] = sum(map(folder_bytes, self.folders)) / (1 << 20)
+                before, counters = counters, self.counters()
+                sample.update({name: counters[name] - before[name] for name in counters})
                 csv.writer(file).writerows([sample] * (not self.samples) + [sample.values()])
                 self.samples.append(sample)
 
@@ -199,7 +227,9 @@ def check(soak):
         ]
         yield bool(receiver.arrived) and not harmed, f"{name}: {counts}" + "".join(harmed)
     series = [
-        Series(name, soak.samples, soak.seconds) for name in soak.samples[0] if name != "seconds"
+        (per_message if name in SERVER_WORK else Series)(name, soak.samples, soak.seconds)
+        for name in soak.samples[0]
+        if name not in ("seconds", "messages")
     ]
     title = f"{'PostgreSQL' if options.postgres else 'SQLite'}, {reached:,.0f} messages per second"
     (options.output / "soak.svg").write_text(plot(title, series))

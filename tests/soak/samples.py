@@ -84,6 +84,19 @@ class Series:
         ]
 
 
+def per_message(name, samples, seconds):
+    """Returns the Series of a count whose level in each third is its sum over that of the messages.
+
+    The messages of a single second would be a poor divisor, since there are none during a redeploy.
+    """
+    rates = Series("messages", samples, seconds).thirds
+    label, divided = f"{name} per message", []
+    for each in samples:
+        rate = rates[min(int(3 * each["seconds"] // seconds), 2)]
+        divided.append({"seconds": each["seconds"], label: each[name] / rate if rate else None})
+    return Series(label, divided, seconds)
+
+
 def plot(title, series):
     """Returns an SVG image with a panel for each Series, two in a row."""
     across, down = WIDTH + MARGIN + 16, HEIGHT + 36
