@@ -20,7 +20,7 @@ namespace {
 constexpr int slowSearchMillis = 300;
 constexpr int indexOfferMillis = 2000;
 
-// See "The search index" in docs/reference/message_browser.md.
+// See "The search index" in docs/reference/searching.md.
 bool canUseIndex(const MessageQuery &query)
 {
     static const QRegularExpression longEnough(uR"(\pL{4}|[\pL\d._-]{6})"_s);
