@@ -17,21 +17,24 @@ QString readDocument(const QString &name)
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
-// Each decision needs a number of its own, which the index lists once, in the row of its topic.
+// Each decision needs a number of its own, which the index lists once, under its topic and title.
 QStringList decisionProblems(const QString &text)
 {
-    static const QRegularExpression indexRow(R"(^\| \[(.+)\]\(#.*\) \| (.*) \|$)");
-    static const QRegularExpression numbered(R"(^### (\d+)\. )");
+    static const QRegularExpression indexEntry(R"(^- \[(\d+)\. (.+)\]\(#.*\)$)");
+    static const QRegularExpression numbered(R"(^### (\d+)\. (.+)$)");
     QStringList problems;
     QMap<QString, QString> indexed, written; // Topics by number.
+    QMap<QString, QString> indexedTitles;
     QString topic;
     for (const QString &line : text.split('\n')) {
-        if (const auto row = indexRow.match(line); row.hasMatch()) {
-            for (const QString &number : row.captured(2).split(", ")) {
-                if (indexed.contains(number))
-                    problems << number + " is in the index twice";
-                indexed.insert(number, row.captured(1));
-            }
+        if (const auto item = indexEntry.match(line); item.hasMatch()) {
+            const QString number = item.captured(1);
+            if (indexed.contains(number))
+                problems << number + " is in the index twice";
+            indexed.insert(number, topic);
+            indexedTitles.insert(number, item.captured(2));
+        } else if (written.isEmpty() && line.startsWith("**")) {
+            topic = line.section("**", 1, 1);
         } else if (line.startsWith("## ")) {
             topic = line.mid(3);
         } else if (const auto entry = numbered.match(line); entry.hasMatch()) {
@@ -40,6 +43,8 @@ QStringList decisionProblems(const QString &text)
                 problems << number + " names two decisions";
             else if (indexed.value(number) != topic)
                 problems << number + " is not in the index under " + topic;
+            else if (indexedTitles.value(number) != entry.captured(2))
+                problems << number + " has another title in the index";
             written.insert(number, topic);
         } else if (line.startsWith("### ")) {
             problems << line.mid(4) + " has no number";
@@ -88,16 +93,18 @@ private Q_SLOTS:
     void reportsDecisionProblems()
     {
         const auto check = [](const QString &index, const QString &more) {
-            return decisionProblems("| [A](#a) | " + index + " |\n## A\n### 1. One\n" + more)
+            return decisionProblems("**A**\n- [1. One](#1-one)\n" + index + "\n## A\n### 1. One\n"
+                                    + more)
                 .join("; ");
         };
-        QCOMPARE(check("1, 2", "### 2. Two"), "");
-        QCOMPARE(check("1", "### 1. Two"), "1 names two decisions");
-        QCOMPARE(check("1", "### 2. Two"), "2 is not in the index under A");
-        QCOMPARE(check("1, 2", "## B\n### 2. Two"), "2 is not in the index under B");
-        QCOMPARE(check("1, 2", ""), "2 is only in the index");
-        QCOMPARE(check("1, 1", ""), "1 is in the index twice");
-        QCOMPARE(check("1", "### Two"), "Two has no number");
+        QCOMPARE(check("- [2. Two](#2-two)", "### 2. Two"), "");
+        QCOMPARE(check("", "### 1. Two"), "1 names two decisions");
+        QCOMPARE(check("", "### 2. Two"), "2 is not in the index under A");
+        QCOMPARE(check("- [2. Two](#2-two)", "## B\n### 2. Two"), "2 is not in the index under B");
+        QCOMPARE(check("- [2. Two](#2-two)", ""), "2 is only in the index");
+        QCOMPARE(check("- [1. One](#1-one)", ""), "1 is in the index twice");
+        QCOMPARE(check("", "### Two"), "Two has no number");
+        QCOMPARE(check("- [2. Old](#2-old)", "### 2. Two"), "2 has another title in the index");
     }
 
     void architectureNamesEveryModule()
