@@ -640,7 +640,8 @@ Result<Channel::Turn> Channel::waitForTurn(const MessageTrail *sender, Deadline 
         ASSIGN_OR_RETURN(auto permit, waitForPermit(*m_permits, sender, halted));
         return Turn{std::move(permit), Route::Queue};
     }
-    // A routed message stays out of the line, whose first may be waiting for the sender's permit.
+    // Messages that wait for the backlog take turns through m_line. A routed message bypasses it to
+    // avoid a deadlock: the first waiter may need the permit that the routing sender holds.
     const bool standsInLine = !sender && (deadline == Deadline::max() || !canJoinSourceQueue())
         && (m_lineLength > 0 || !m_sourceQueue.isEmpty());
     m_lineLength += standsInLine;

@@ -120,8 +120,9 @@ QString missingContentError(const QString &content)
         content);
 }
 
-// The status alone keeps a message from being sent again. If the database rejects that too, the
-// queue waits: going on would send the whole backlog unrecorded, and again at each start.
+// Stores only the status, which is enough to keep the message from being sent again. If the
+// database rejects that too, the queue waits. Otherwise it would send the whole backlog without a
+// record, and send it again at each start.
 DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &compiled, ConnectorMessage message,
                                           const ProcessingContext &processing)
 {
@@ -303,7 +304,8 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     if (!properties)
         return endRefused(properties.error().message);
 
-    // Restored content was checked before it was queued. A doubtful response must not end retries.
+    // Only regenerated content is checked, because stored content was checked before it was queued.
+    // Earlier warnings are skipped, so that a warning about a response does not end the retries.
     if (m_settings.regenerateTemplate) {
         const QStringList fresh = m_message.warnings.mid(earlierWarnings);
         if (const auto allowed = checkWarnings(fresh, m_compiled.warningPolicy); !allowed)
@@ -338,9 +340,10 @@ Result<void> DestinationProcessor::waitBeforeSending(const PropertyTree &propert
     return {};
 }
 
-// Say that the engine dies while the receiver accepts a message, and the repetition is then refused
-// as a duplicate. The message must not be given up as one that the receiver does not have. The real
-// result of the attempt replaces this one.
+// Records before a send that the message may have arrived. Suppose that the engine dies while the
+// receiver accepts the message, and the receiver then refuses the retry as a duplicate. Without
+// this record, the message would be given up as not delivered. The attempt's real result replaces
+// the record.
 void DestinationProcessor::storeSendInProgress()
 {
     if (m_retrySettings.giveUpAfter == 0 || m_message.sendResult >= SendResult::MayHaveArrived)
@@ -400,7 +403,8 @@ void DestinationProcessor::rememberStateBeforeSend()
     }
 }
 
-// An attempt that is repeated adds nothing to what the transformer has routed.
+// Discards the count of this attempt's router calls, so that retries do not add up. The calls of
+// the transformer stay counted.
 void DestinationProcessor::forgetRoutesOfAttempt()
 {
     m_message.doubt = m_beforeSend->doubt;
@@ -592,7 +596,8 @@ void DestinationProcessor::recordAdvice()
         editRun(m_message).retryAfterMillis = pause;
 }
 
-// Only a refusal ends a message, so an outage gives up nothing, whatever came before it.
+// A message is given up only if its latest attempt was refused. So it is never given up during an
+// outage, however often it was refused before.
 bool DestinationProcessor::hasUsedUpRefusals() const
 {
     return m_advice.refusesMessage && runOf(m_message).refusals >= m_retrySettings.giveUpAfter;
@@ -634,7 +639,8 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
     ++m_message.sendAttempts;
     m_message.sendDate = QDateTime::currentMSecsSinceEpoch();
 
-    // This stays if the message exceeds its budget in the middle of the send.
+    // Assume that the message may arrive, in case its budget ends the send before there is a
+    // result.
     const SendResult earlier = m_message.sendResult;
     m_message.sendResult = std::max(earlier, SendResult::MayHaveArrived);
     Response response = sendWithAttachments(properties);
@@ -896,8 +902,8 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
     return {Outcome::Done, std::move(batch)};
 }
 
-// Returns whether the outcome of the message is that of the channel which it was routed to. An
-// error is counted there only if it is that channel's own failure, and can be repaired there.
+// Returns whether the channel that the message was routed to decides its outcome. For an error,
+// that requires a failure in the target channel itself, where it can be repaired.
 bool DestinationProcessor::isLeftToTarget(const Response &response) const
 {
     if (response.status == MessageStatus::Sent)
@@ -1008,8 +1014,8 @@ void DestinationProcessor::storeDoubt(WriteBatch &batch)
 
 void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin)
 {
-    // A repair joins the end of the queue. If recovery has found it PENDING, it has its place
-    // already.
+    // A repaired message joins the end of the queue. A message that recovery has found PENDING
+    // already has a position there.
     const bool isRepair = !runOf(m_message).takenOver.empty()
         || !runOf(m_message).restarted.empty();
     if (isRepair && !m_message.queuePlace) {

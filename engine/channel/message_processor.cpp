@@ -56,7 +56,7 @@ bool hidesTokens(const std::vector<Attachment> &extracted, const std::vector<Att
     });
 }
 
-// Records which destinations a run is not for, so that repairing it will not send it there either.
+// Records the destinations that this run leaves out, so that a later repair leaves them out too.
 void recordSkippedDestinations(const CompiledChannel &compiled,
                                const std::vector<MetaDataId> &chosen, RunRecord &run)
 {
@@ -103,7 +103,8 @@ void prepareRepeatedSend(ConnectorMessage &row, const ConnectorMessage &failed)
     row.responseMap.remove(responseMapKey(row.metaDataId));
     row.doubt = state.doubt == Doubt::IgnoredNack ? Doubt::None : state.doubt;
     row.routes = state.routes;
-    // With a new date, what its transformer has routed would seem to be of an earlier run.
+    // Keep the old date. Otherwise the messages that the transformer has routed would be older than
+    // the row, and would be attributed to an earlier run.
     if (row.routes > 0)
         row.receivedDate = failed.receivedDate;
 
@@ -284,7 +285,8 @@ Result<void> MessageProcessor::restart(const DestinationRestart &repair)
     return checkFinished();
 }
 
-// Takes the place of T1 and T2. It leaves the message as T2 does, so that recovery can finish it.
+// Stores the start of a repair at its destinations, instead of the commits T1 and T2. The rows end
+// up as after T2, so that ordinary recovery can finish the message.
 void MessageProcessor::storeRestart(const DestinationRestart &repair)
 {
     const std::vector<MetaDataId> set = runOf(m_source).restarted;
@@ -317,7 +319,8 @@ void MessageProcessor::storeRestart(const DestinationRestart &repair)
     m_pending.submit(std::move(batch), m_processing.durability, DuringOutage::Refuse);
 }
 
-// Takes the place of T4. The postprocessor has run, and the sender has had its answer.
+// Ends a repair at its destinations, instead of the commit T4. The postprocessor and the reply to
+// the sender belong to the original run, and are not repeated.
 void MessageProcessor::finishRestart()
 {
     if (!areChainsComplete())
@@ -357,7 +360,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
 
     m_origin = raw.origin;
     m_routing = raw.routing;
-    // An earlier message of the same batch may have failed.
+    // The messages of a batch share this result, so do not overwrite the failure of an earlier one.
     if (m_routing && m_compiled.storage.enabled && *m_routing == Routing::None)
         *m_routing = Routing::Stored;
     m_duringOutage = raw.duringOutage;
@@ -487,7 +490,8 @@ Result<void> MessageProcessor::collectAttachments(RawMessage &raw)
     return {};
 }
 
-// The sender is running again, so this message may be the successor of one that has failed.
+// The upstream message is being reprocessed. Finds the messages that its earlier run routed here,
+// whose failures this message may take over.
 void MessageProcessor::findPredecessors(EarlierRoutes &routes)
 {
     const auto predecessors = claimPredecessors(*m_compiled.store->openReader(), routes, *m_origin,
@@ -612,8 +616,9 @@ void MessageProcessor::reportFailureToSender() const
         *m_routing = Routing::StoredFailure;
 }
 
-// The remainder becomes the Raw content. If the handler fails, the message is refused as in OIE.
-// If it exceeds a limit, the message is stored as an error, because every repetition would too.
+// Runs the attachment handler; the text that it leaves becomes the Raw content. If the handler
+// fails, the message is refused as in OIE. If it exceeds a limit, the message is stored as an
+// error, because the sender's retries would exceed the limit too.
 Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
     const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::AttachmentHandler});
@@ -782,7 +787,8 @@ void MessageProcessor::processSource(const QStringList &knownWarnings, const Val
     }
     if (m_source.status == MessageStatus::Error) {
         logFailure(m_compiled, m_source, m_source.processingError);
-        // A repair starts from the sender's choice, not from that of the script that has failed.
+        // Undo the failed script's changes to the destination set, so that a repair starts from the
+        // set that the message was received with.
         if (receivedSet.list())
             m_source.sourceMap.insert(MapKey::destinationSet, receivedSet);
     }
@@ -846,8 +852,8 @@ void MessageProcessor::beginChains(const std::vector<MetaDataId> &set,
     }
 }
 
-// The failures that this run has taken over are closed. Each destination among them that does not
-// run still lacks the message, and so gets a new failure here.
+// Taking over a failure closes it. If its destination is not among `running`, that destination
+// still lacks the message, so it gets a new failure here.
 void MessageProcessor::keepFailuresOpen(const std::vector<MetaDataId> &running, WriteBatch &batch)
 {
     const RunRecord &run = runOf(m_source);
@@ -866,8 +872,9 @@ void MessageProcessor::keepFailuresOpen(const std::vector<MetaDataId> &running, 
     }
 }
 
-// Say that destinations 1 and 2 had both failed, and the repair ends their chain at 1. Then 2 needs
-// its own failure back, or a user who resolves that of 1 would unknowingly close both.
+// Suppose that destinations 1 and 2 of a chain had both failed, and the repair ends the chain at
+// destination 1. Destination 2 then needs a new failure of its own. Otherwise a user who resolves
+// the first failure would unknowingly close both.
 void MessageProcessor::failBehindEndedChains(WriteBatch &batch)
 {
     if (m_source.status != MessageStatus::Transformed)
@@ -917,7 +924,8 @@ void MessageProcessor::failUnreached(const Destination &destination, const QStri
 {
     ConnectorMessage &row = m_ended.emplace_back(
         nextConnectorMessage(m_source, m_source, destination));
-    // Without a record, a repair runs the source, which has yet to pass the message on to this one.
+    // The source has not passed the message to this destination, so a repair must restart at the
+    // source. Dropping the RunRecord ensures that.
     if (!isRestart() && std::ranges::count(destinationSet(), row.metaDataId) == 0)
         row.run.reset();
     batch.insertConnectorMessage(row);
@@ -1188,7 +1196,8 @@ void MessageProcessor::reply()
     m_pending.submit(std::move(batch), m_processing.durability);
 }
 
-// As in OIE, the messages of a batch that do not answer it have a stored response too.
+// Only one message of a batch provides the reply to the sender. As in OIE, the responses of the
+// others are stored too.
 void MessageProcessor::storeUnsentResponse()
 {
     if (!m_finished || m_source.response || !m_source.damage.isEmpty()
@@ -1247,9 +1256,11 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
     return m_pending;
 }
 
-// Sends wait for the commits by themselves. But a script must not count a message that is then
-// refused, or end the process unrecorded. And a Channel Writer without a target does not wait,
-// although it reads the attachments.
+// Returns whether the source's commits must be complete before the chains start. A send waits for
+// them anyway, so only two cases need this:
+// 1. A script will run. It must not act on a message that is then refused because its commit fails,
+//    nor crash the process before the message is stored.
+// 2. There is a Channel Writer. Without a target it does not wait, but it reads the attachments.
 bool MessageProcessor::needsSourceCommitted() const
 {
     return m_compiled.postprocessor.valid() || m_compiled.globalPostprocessor.valid()

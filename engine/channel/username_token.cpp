@@ -145,7 +145,8 @@ Result<void> restoreUsernameToken(PropertyTree &stored, const PropertyTree &curr
 {
     const qsizetype count = stored.attribute(maskedTokenAttribute).toInt();
     const auto masked = findOwnTokens(stored, count);
-    // If a map has lost its token, the first one may be the message's, which must not stand in.
+    // If a map has lost its token, the first token may come from the message, and must not be used
+    // instead.
     const qsizetype own = std::max<qsizetype>(current.attribute(suppliedTokensAttribute).toInt(),
                                               findUsernameTokens(configured, count).size());
     const auto tokens = findOwnTokens(current, std::min(count, own));

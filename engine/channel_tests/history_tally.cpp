@@ -31,7 +31,8 @@ QByteArray textOf(const ChannelCode &code)
     return text;
 }
 
-// A UUID that the code or the input has, such as a channel's ID, was not made by the run.
+// Returns whether the new result lacks a UUID that appears in the code or the input, such as a
+// channel's ID. Unlike a UUID that each run generates, that is a real difference.
 bool losesGivenUuid(const TestDifference &difference, const QByteArray &code,
                     const QByteArray &input = {})
 {
@@ -91,7 +92,7 @@ TestDifference shortened(TestDifference difference)
     return difference;
 }
 
-// A message does not say in which mode it was stored.
+// The storage mode is not recorded with a message, so this has to be inferred.
 bool hasStoredResults(const ConnectorMessage &source, const ChannelConfig &channel)
 {
     if (source.sourceMap.contains(deidentifiedKey))
@@ -118,8 +119,8 @@ bool reachesDestination(const Message &message)
     });
 }
 
-// Returns whether the connectors that have stopped failing pass the message on, and the others send
-// what they did. Leaving a message out is no repair.
+// Returns whether an edit only fixes failures: the connectors that failed now pass the message on,
+// and the output of the others is unchanged. Filtering the message does not count as a fix.
 bool isPureRepair(const Message &before, const Message &after,
                   const std::vector<TestDifference> &differences)
 {
@@ -146,7 +147,7 @@ bool isPureRepair(const Message &before, const Message &after,
     });
 }
 
-// Unlike what is stored, a run has all maps and what its scripts write.
+// A replay has more to compare than a stored message: all maps, and what its scripts write.
 TestResults resultsOfRun(const ReplayedMessage &run, const ChannelConfig &channel)
 {
     TestResults parts = resultsOf(run.message, channel,
@@ -252,7 +253,8 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     const bool isReproduced = differences.isEqual();
     const bool differsFromOie = isImported && !isReproduced && !isOlder;
 
-    // If the edit removes what has made OIE differ, only the stored results show what it changes.
+    // The edit may remove code that behaves differently in OIE. Two replays in Millrace would not
+    // show that change, so the new run is then compared with OIE's stored results.
     const bool curesOie = differsFromOie && before
         && avoidsOieDifference(before->notes, rerun.notes);
     for (const OieDifference &difference : rerun.notes.oieDifferences) {
@@ -261,7 +263,7 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
         entry.matters = entry.matters || (differsFromOie && !curesOie);
     }
 
-    // A key that the server's version lacks too is harmless if that gives the server's results.
+    // Missing keys are harmless if the replay reproduces the server's results without them.
     const bool lacksKeys = isImported && !isReproduced && !rerun.notes.missingKeys.empty();
     if (lacksKeys)
         noteMissingKeys(rerun.notes, {});
@@ -379,7 +381,7 @@ void HistoryTally::countDirection(const Message &stored, const Message &before,
     const std::set<MetaDataId> fails = failingConnectorsOf(after);
     const bool hasNewFailure = !std::ranges::includes(failed, fails)
         || std::ranges::any_of(differences.list, isFailedDeployment);
-    // A failure that only the replay had is no failure that a user needs repaired.
+    // Count a repair only if the stored message has failed too, and not just its replay.
     const bool endsRealFailure = failed != fails && !failingConnectorsOf(stored).empty();
 
     if (differences.isEqual())

@@ -18,7 +18,8 @@ const Content *rawContentOf(const Message &message)
     return source && source->raw ? &*source->raw : nullptr;
 }
 
-// "Edit and resend" links its message to the original too, but may have made it another patient's.
+// A link to the original does not prove equal input: "Edit and resend" sets that link too, and the
+// edit may even have changed the patient.
 bool haveSameInput(const Message &a, const Message &b)
 {
     const Content *first = rawContentOf(a);
@@ -45,8 +46,8 @@ bool hasUnresolvedFailure(const Message &message)
     return std::ranges::any_of(message.connectorMessages, isOpenFailure<ConnectorMessage>);
 }
 
-// Returns whether a message has failed at its source, and none of the destinations that it was
-// received for is left. It is then for those that have replaced them.
+// Returns whether a message has failed at its source, and all of its destinations have since been
+// removed or disabled. Such a message goes to the channel's current destinations instead.
 bool hasLostItsDestinations(const Message &message, const ChannelConfig &channel)
 {
     const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
@@ -67,7 +68,8 @@ bool hasOpenFailureAt(const MessageFamily &family, MetaDataId connector)
     });
 }
 
-// Returns whether a path has failed beyond the family's own rows, in a way that is `wanted`.
+// Returns whether a message of the family has failed downstream, such as in a channel that it was
+// routed to. Only the continuations that `wanted` accepts are considered.
 bool hasFailedLater(const MessageFamily &family,
                     const std::function<bool(const Continuation &)> &wanted)
 {
@@ -79,7 +81,8 @@ bool hasFailedLater(const MessageFamily &family,
     });
 }
 
-// Returns whether a destination that no member was delivered to is to get a changed output.
+// Returns whether a changed output should go to a destination that has received no message of the
+// family. It should not if the destination was left out or its failure was closed on purpose.
 bool isStillWantedAt(const MessageFamily &family, MetaDataId destination)
 {
     const auto wasKeptFromIt = [destination](const Message &member) {
@@ -88,7 +91,8 @@ bool isStillWantedAt(const MessageFamily &family, MetaDataId destination)
     if (hasOpenFailureAt(family, destination) || std::ranges::any_of(family, wasKeptFromIt))
         return true;
 
-    // By a user, or by a message that was edited or routed in its place.
+    // Whether the failure was closed by a user, or by an edited or newly routed message that is not
+    // in the family.
     const auto isClosedFromOutside = [&family](const ConnectorMessage *row) {
         return row && row->resolvedBy
             && std::ranges::count(family, *row->resolvedBy, &Message::messageId) == 0;
@@ -104,8 +108,8 @@ bool isStillWantedAt(const MessageFamily &family, MetaDataId destination)
     if (isReached || !source)
         return true;
 
-    // If the source has passed the message on to it, then its row has been deleted, or the failure
-    // before it has been closed.
+    // The destination has no row. If the source did pass the message on, then either the row was
+    // deleted, or the chain ended at an earlier failure that has since been closed.
     const bool wasPassedOn = source->status == MessageStatus::Transformed
         && std::ranges::count(destinationSetOf(source->sourceMap), destination) > 0;
     return !wasPassedOn && !runOf(*source).skips(destination);
@@ -177,7 +181,8 @@ Result<void> checkRawContent(const Message &message)
     return {};
 }
 
-// What a destination has added to the maps cannot be told once the source's maps are overwritten.
+// Saves the map changes of skipped destinations in the record. They are found by comparison with
+// the source's maps, which is no longer possible once this run has overwritten those.
 void keepMapsForLaterRepair(RunRecord &run, const SkippedMaps &maps)
 {
     for (SkippedDestination skipped : maps.skipped) {
@@ -189,7 +194,7 @@ void keepMapsForLaterRepair(RunRecord &run, const SkippedMaps &maps)
 
 } // namespace
 
-// A message, and the others that bear on where it is sent again.
+// The message to send again, and the related messages that affect the choice of destinations.
 struct ReprocessPlanner::Subject
 {
     Message message;
@@ -261,7 +266,7 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
         ASSIGN_OR_RETURN(successors, loadSuccessors(message));
     }
     if (m_request.isRepair()) {
-        // A failure is repaired where it is counted.
+        // If a successor has taken over the message's failure, repair that successor instead.
         const auto holder = std::ranges::find_if(successors, hasUnresolvedFailure);
         if (!hasUnresolvedFailure(message) && holder != successors.end())
             message = *holder;
@@ -274,7 +279,8 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
     subject.original = subject.withCopies.front().messageId;
     subject.originalReceived = subject.withCopies.front().receivedDate;
     if (m_request.isRepair()) {
-        // What the originals of a copy have left is in its record, unless the copy was edited.
+        // Older messages of the family are not needed: a copy's record has their map changes, and
+        // an edited copy must not use them.
         std::erase_if(subject.withCopies, [&message](const Message &member) {
             return member.messageId < message.messageId;
         });
@@ -282,7 +288,8 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
         return subject;
     }
 
-    // A second correction takes the failure over from the first.
+    // If the message is edited and resent twice, the second copy must take over the failure of the
+    // first. So the successors join the family.
     subject.family = subject.withCopies;
     for (Message &successor : successors) {
         if (std::ranges::count(subject.family, successor.messageId, &Message::messageId) == 0)
@@ -412,8 +419,8 @@ Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids
 Result<bool> ReprocessPlanner::isKeptByTarget(const ConnectorMessage &row,
                                               const ConnectorConfig &writer) const
 {
-    // The destination's scripts may have routed to other channels, so those count only if the
-    // target is a template.
+    // Look only in the Channel Writer's own target, because the destination's scripts may have
+    // routed to other channels too. If the target is a template, it can be any of those channels.
     const ChannelId named = writer.properties.trimmed("channelId");
     std::vector<ChannelId> targets{named};
     if (named.contains(u'$')) {

@@ -569,7 +569,8 @@ Result<QString> Push::deploySaved()
 {
     ASSIGN_OR_RETURN(const PropertyTree after, readXml(m_record.channel.after));
     const ChannelState state = m_record.stateToKeep;
-    // After a cut connection, the server may still be deploying, so nothing is undone unasked.
+    // After a lost connection, the server may still be deploying, so there is no automatic
+    // rollback.
     if (const Result<void> deployed = deployVersion(after); !deployed)
         return isRefusal(deployed.error()) ? undoAfter(deployed.error())
                                            : unfinished(deployed.error().message);

@@ -57,7 +57,7 @@ std::unique_ptr<ChannelPreview> PreviewRunner::openUndeployed(const ChannelId &i
     if (!saved || m_deployer.isDeployed(id) || depth > maxDepth)
         return nullptr;
     // Whoever has agreed to run an imported channel, as in a clone, knows that it routes to others.
-    // A channel of the user's own must not make an import run unasked.
+    // But previewing a trusted channel must not run imported code without the user's consent.
     if (m_channels.needsReview(id) && !m_channels.needsReview(sender.channel.id))
         return nullptr;
     PreviewSetup setup = sender;

@@ -94,9 +94,10 @@ Timestamp startOfRun(const MessageSummary &message, MetaDataId connector)
     return row == message.connectors.end() ? message.receivedDate : row->receivedDate;
 }
 
-// Returns whether what an earlier run of `sender` has routed still counts for its outcome. A
-// Channel Writer's new message ends the doubt about its old one. A script may not have routed that
-// part again.
+// Returns whether a message that an earlier run of `sender` has routed still affects the sender's
+// outcome. A waiting or failed message always does. An Unconfirmed message does unless a Channel
+// Writer has routed a replacement. Router calls do not count as replacements, because the script
+// may have routed something else this time.
 bool outlastsItsRun(const Continuation &routed, const MessageSummary &sender)
 {
     if (routed.outcome != MessageOutcome::Unconfirmed)
@@ -264,7 +265,7 @@ private:
         return {};
     }
 
-    // A message that was reprocessed in place has taken over from itself.
+    // After reprocessing in place, `by` is the message's own ID, which needs no step.
     void addRepair(const ChannelRows &channel, Node &node, std::optional<MetaDataId> connector,
                    const ResolvedBy &by)
     {
@@ -304,7 +305,8 @@ public:
         for (const auto &[id, predecessor] : predecessors) {
             if (paths.outcome(id).value_or(MessageOutcome::Filtered) < MessageOutcome::Resolved)
                 continue;
-            // The gap that the message leaves says the same as an entry would.
+            // No entry is needed, because a routed message that is missing already reads as
+            // Unconfirmed.
             if (predecessor.routed
                 && paths.placeIn({m_channel.id, id}).doubt == Doubt::UnstoredTarget)
                 continue;
@@ -339,7 +341,7 @@ public:
     }
 
 private:
-    // A message that stays, and its connector that has led to a removed one.
+    // A message that is not being removed, and the connector that links it to a removed message.
     struct Predecessor
     {
         Address address;
@@ -690,8 +692,8 @@ Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
 
 MessagesByChannel MessagePaths::routedMessages(const std::vector<MetaDataId> &connectors) const
 {
-    // The flag says whether the way to a message has included a route. Until it has, the message is
-    // a first one or its copy, and has the same connectors.
+    // The flag says whether the path to a message includes a route. If not, the message is in
+    // m_first or is a copy of such a message, so its connector IDs are those of this channel.
     std::set<std::pair<Address, bool>> seen;
     std::vector<std::pair<Address, bool>> pending;
     for (const MessageId id : m_first)

@@ -220,7 +220,7 @@ void TraceView::addMessage(const MessageTrace &trace, int index, int senderLane,
         setCurrentItem(row);
     }
 
-    // A connector that routed a message may have been removed since. The source stands in for it.
+    // If the connector that routed a message has been removed since, fall back to the source.
     const auto connectorOf = [&connectors](const TracedMessage &target) {
         const MetaDataId id = target.summary.origin->metaDataId;
         return std::ranges::count(connectors, id, &ConnectorSummary::metaDataId) > 0

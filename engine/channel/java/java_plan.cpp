@@ -78,7 +78,8 @@ public:
         std::vector<JavaNeed> needs = ofKind({JavaNeed::Kind::Class, JavaNeed::Kind::Driver});
         const std::vector<JavaNeed> libraryClasses = ofKind({JavaNeed::Kind::LibraryClass});
         const QString obstacle = whyNoJvm();
-        // A doubt is no reason for a warning, or for giving up a built-in library.
+        // Code that only might need the JVM selects it if that causes no warning and replaces no
+        // built-in library with a missing one.
         if (m_mode == JavaMode::Automatic && obstacle.isEmpty()
             && std::ranges::all_of(libraryClasses, isInstalled)) {
             std::ranges::copy_if(ofKind({JavaNeed::Kind::Doubt}), std::back_inserter(needs),

@@ -81,7 +81,7 @@ JSValue childIndex(XmlMethodCall &call)
 }
 
 // In OIE, the value of an attribute is its only child. Only elements have children here, so a
-// detached one of the same name stands in as the parent.
+// detached element of the same name serves as the parent.
 void appendAttributeText(const XmlMethodCall &call, const XmlNode &node, XmlList &out)
 {
     if (!node.isAttribute() || call.state.settings.rules != XmlLayoutRules::Oie)
