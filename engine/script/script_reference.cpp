@@ -101,7 +101,7 @@ const std::vector<Group> &groups()
               "The connector's part of the message: getRawData(), getTransformedData(), "
               "getEncodedData(), getMessageId() …"},
              {"connector", "", withConnectorMessage, "The connector's name."},
-             {"channelId", "", inChannels, "The channel's id."},
+             {"channelId", "", inChannels, "The channel's ID."},
              {"channelName", "", inChannels, "The channel's name."},
              {"template", "", transformers, "The serialized outbound template, or null."},
              {"phase", "", withFilter, "phase[0] is filter or transformer."},
@@ -239,7 +239,7 @@ const std::vector<Group> &groups()
               "A message to return from a JavaScript Reader or pass to the router."},
              {"ChannelUtil", "", everywhere, "The workspace's channels."},
              {"ChannelUtil.getChannelNames", "()", everywhere, "The names of all channels."},
-             {"ChannelUtil.getChannelIds", "()", everywhere, "The ids of all channels."},
+             {"ChannelUtil.getChannelIds", "()", everywhere, "The IDs of all channels."},
              {"ChannelUtil.getChannelName", "(id)", everywhere, "The name of a channel, or null."},
              {"ChannelUtil.getDeployedChannelNames", "()", everywhere,
               "The names of the deployed channels."},
@@ -248,7 +248,7 @@ const std::vector<Group> &groups()
              {"ChannelUtil.getDeployedChannelName", "(id)", everywhere,
               "The name, if it is deployed."},
              {"ChannelUtil.getDeployedChannelId", "(name)", everywhere,
-              "The id, if it is deployed."},
+              "The ID, if it is deployed."},
              {"ChannelUtil.getChannelState", "(idOrName)", everywhere,
               "Started, Stopped, Paused …; null if the channel is not deployed."},
              {"ChannelUtil.isChannelDeployed", "(idOrName)", everywhere, "Whether it is deployed."},
@@ -470,6 +470,12 @@ QByteArray contextsText(const Contexts &contexts)
         return "everywhere";
     if (contexts == inChannels)
         return "all but global deploy and undeploy";
+    if (contexts == transformers)
+        return "steps and rules";
+    if (contexts == withConnectorMessage)
+        return "connector scripts";
+    if (contexts == withMaps)
+        return "connector scripts, postprocessors";
     QByteArray text;
     for (const CodeContext context : contexts)
         text += (text.isEmpty() ? "" : ", ") + codeContextLabel(context).toUtf8();
@@ -539,9 +545,14 @@ const std::vector<ScriptName> &scriptNames()
 QByteArray scriptReferencePage()
 {
     QByteArray page =
-        "# Script reference\n\nGenerated from the table in `engine/script/script_reference.cpp`; "
-        "do not edit. Scripts run on QuickJS, with E4X and "
-        "Rhino's syntax extensions.\n";
+        "# Script reference\n\n"
+        "This page lists the variables, functions and classes that scripts can use, followed by\n"
+        "the members of common types. [Scripting]("
+        "scripting.md) has examples, rules and limits.\n\n"
+        "The Contexts column says which scripts have a name:\n\n"
+        "- *Steps and rules* are all filters, transformers and response transformers.\n"
+        "- *Connector scripts* are steps and rules, preprocessors and JavaScript Writers.\n\n"
+        "The page is generated from `engine/script/script_reference.cpp`.\n";
     QString group;
     const auto cell = [](const QString &text) { return text.toUtf8().replace('|', "\\|"); };
     for (const ScriptName &name : scriptNames()) {
