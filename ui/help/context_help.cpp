@@ -5,6 +5,8 @@
 #include "ui/core/page.h"
 #include "ui/help/help_library.h"
 
+#include <QVariant>
+
 namespace millrace::ui {
 
 namespace {
@@ -40,6 +42,17 @@ QString headingOf(const NavigationTarget &location)
     }
 }
 
+// A part of a page can name a heading of its own in the dynamic property "helpKeyword".
+QString keywordAtFocus(const Page &page)
+{
+    for (const QWidget *widget = page.focusWidget(); widget; widget = widget->parentWidget()) {
+        const QString keyword = widget->property("helpKeyword").toString();
+        if (!keyword.isEmpty() && widget->isVisible())
+            return keyword;
+    }
+    return page.helpKeyword();
+}
+
 } // namespace
 
 NavigationTarget contextHelp(const Page *page)
@@ -47,7 +60,7 @@ NavigationTarget contextHelp(const Page *page)
     std::optional<HelpLink> link;
     if (page) {
         const HelpLibrary library;
-        link = library.findHeading(page->helpKeyword());
+        link = library.findHeading(keywordAtFocus(*page));
         if (!link)
             link = library.findHeading(headingOf(page->location()));
     }

@@ -6,6 +6,7 @@
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
+#include "ui/help/context_help.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
@@ -260,6 +261,31 @@ private Q_SLOTS:
             QVERIFY(browser->height() <= m_window->page()->height());
             QVERIFY(m_window->press(Qt::Key_Escape) && browser->panes()->isVisible());
         }
+    }
+
+    void f1FollowsTheFocus()
+    {
+        start({});
+        send(resultMessage(1));
+        MessageBrowser *browser = open(targetForMessages(m_id));
+        QVERIFY(browser);
+        const auto topic = [this] { return pathOf(contextHelp(m_window->page())).join(u'#'); };
+
+        m_window->find("filterLine")->setFocus();
+        QCOMPARE(topic(), u"reference/searching.md"_s);
+        browser->table()->setFocus();
+        QCOMPARE(topic(), u"reference/message_browser.md"_s);
+
+        QVERIFY(m_window->click(m_window->find("repair")));
+        QCOMPARE(topic(), u"reference/repairing.md#repair"_s);
+        QVERIFY(m_window->press(Qt::Key_Escape));
+
+        m_window->find("messageViews")->setFocus();
+        browser->setView(MessageBrowser::View::Errors);
+        QCOMPARE(topic(), u"reference/repairing.md#errors-by-cause"_s);
+        browser->setView(MessageBrowser::View::Fields);
+        QCOMPARE(topic(), u"reference/searching.md#field-statistics"_s);
+        QVERIFY(waitForIdle());
     }
 
     void changesNameTheirSteps_data()

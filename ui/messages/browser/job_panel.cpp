@@ -85,6 +85,19 @@ QWidget *inRow(QWidget *first, QWidget *second)
     return row;
 }
 
+QString helpHeadingOf(JobPanel::Job job)
+{
+    switch (job) {
+    case JobPanel::Job::Repair: return u"Repair"_s;
+    case JobPanel::Job::Resend: return u"Resend"_s;
+    case JobPanel::Job::Resolve: return u"Closing a failure"_s;
+    case JobPanel::Job::Delete: return u"Deleting"_s;
+    case JobPanel::Job::Export:
+    case JobPanel::Job::Import: return u"Exporting and importing"_s;
+    }
+    return {};
+}
+
 } // namespace
 
 JobPanel::JobPanel(MessageService &messageService, QWidget *parent)
@@ -139,6 +152,7 @@ void JobPanel::addEarlierJobs(QVBoxLayout *frame, EarlierJobs *jobs)
 
 void JobPanel::openEarlierJobs(const JobScope &scope)
 {
+    setProperty("helpKeyword", u"Jobs"_s);
     QVBoxLayout *frame = createBody(tr("Earlier jobs"));
     auto *jobs = new EarlierJobs(m_messageService, scope, EarlierJobs::Place::Alone);
     auto *close = new LinkButton(tr("Close"));
@@ -173,6 +187,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     m_channel = state.config;
     m_isRunning = state.isRunning;
     m_files.clear();
+    setProperty("helpKeyword", helpHeadingOf(job));
     static constexpr const char *titles[] = {
         QT_TR_NOOP("Repair"),          QT_TR_NOOP("Resend"),
         QT_TR_NOOP("Delete messages"), QT_TR_NOOP("Export messages"),

@@ -309,6 +309,10 @@ void MessageBrowser::setView(View view)
 
 void MessageBrowser::showView()
 {
+    static constexpr const char *helpHeadings[] = {"Message Browser", "Errors by cause",
+                                                   "Field statistics"};
+    setProperty("helpKeyword", QString::fromLatin1(helpHeadings[int(view())]));
+
     m_body->setCurrentWidget(view() == View::Fields ? static_cast<QWidget *>(m_fields)
                                                     : m_splitter);
     m_errorGroups->setGroups({}, {});

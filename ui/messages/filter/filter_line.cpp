@@ -55,6 +55,7 @@ FilterLine::FilterLine(QWidget *parent)
       m_completer(new QCompleter(this)), m_choices(new QStandardItemModel(this))
 {
     setObjectName(u"filterLine"_s);
+    setProperty("helpKeyword", u"Searching messages"_s);
     setAccessibleName(tr("Filter the messages"));
     m_completer->setModel(m_choices);
     m_completer->setWidget(this);
