@@ -9,7 +9,7 @@
 
 namespace millrace {
 
-/// Whether a channel has a search index. See docs/reference/message_browser.md.
+/// Whether a channel has a search index. See docs/reference/searching.md.
 enum class Indexing { Disabled, Enabled };
 
 /// The state of a channel's search index.

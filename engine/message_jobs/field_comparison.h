@@ -6,7 +6,7 @@
 namespace millrace {
 
 /// Returns the differences between two sets of messages that chance does not explain, most
-/// important first. See docs/reference/message_browser.md. The arguments are the complete
+/// important first. See docs/reference/searching.md. The arguments are the complete
 /// statistics of a FieldCounter. Uses nothing else, and cannot fail.
 std::vector<FieldChange> compareFields(const std::vector<MessageTypeStatistics> &baseline,
                                        const std::vector<MessageTypeStatistics> &compared);

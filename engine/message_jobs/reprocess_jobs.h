@@ -15,7 +15,7 @@ class DeploymentRegistry;
 class EventBus;
 class MessageRouter;
 
-/// Plans, runs and resumes repairs and resends. See docs/reference/message_browser.md.
+/// Plans, runs and resumes repairs and resends. See docs/reference/repairing.md.
 ///
 /// A repair sends nothing twice because it decides each message from what is stored at that moment.
 /// A resend repeats deliveries on purpose, so it relies on the lists and results of the jobs.

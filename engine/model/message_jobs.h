@@ -17,7 +17,7 @@
 
 namespace millrace {
 
-/// A repair or resend of stored messages. See docs/reference/message_browser.md.
+/// A repair or resend of stored messages. See docs/reference/repairing.md.
 struct ReprocessRequest
 {
     MessageSelection messages;

@@ -3,7 +3,7 @@
 
 /// \file
 /// Summaries of all messages that match a search, as plain values. They quote message content. See
-/// docs/reference/message_browser.md.
+/// docs/reference/repairing.md and docs/reference/searching.md.
 
 #include "engine/model/message_query.h"
 #include "engine/model/volume.h"

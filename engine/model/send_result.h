@@ -3,7 +3,7 @@
 
 /// \file
 /// What a destination knows about its receiver, which the status ERROR does not say. See
-/// docs/reference/message_browser.md. The functions are thread-safe.
+/// docs/reference/repairing.md. The functions are thread-safe.
 
 #include "engine/model/message_status.h"
 

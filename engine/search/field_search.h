@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Searches for values by their path. The paths are described in docs/reference/message_browser.md.
+/// Searches for values by their path. The paths are described in docs/reference/searching.md.
 
 #include "engine/model/message_query.h"
 #include "engine/model/outline.h"
