@@ -4,7 +4,30 @@
 #include "engine/base/literals.h"
 #include "engine/channel/script_contexts.h"
 
+#include <QRegularExpression>
+
 namespace millrace {
+
+namespace {
+
+// The trailers of HL7 and X12, end tags and closing brackets hold no message.
+bool hasUnreadData(TextReader &reader)
+{
+    constexpr qsizetype maxTrailerLength = 16'384;
+    QString rest;
+    for (int unit = reader.read(); unit >= 0; unit = reader.read()) {
+        if (rest.size() == maxTrailerLength)
+            return true;
+        rest += QChar(unit);
+    }
+
+    static const QRegularExpression trailer(
+        uR"(\b[BF]TS\b[^\r\n]*|\b(?:GE|IEA)\W\d+\W\d+|</[^<>]*>)"_s);
+    static const QRegularExpression data(uR"([\p{L}\p{N}])"_s);
+    return rest.remove(trailer).contains(data);
+}
+
+} // namespace
 
 Result<std::optional<QByteArray>> ScriptSplitter::next()
 {
@@ -23,9 +46,15 @@ Result<std::optional<QByteArray>> ScriptSplitter::next()
         return Error{hasRunOut ? ErrorCode::Exhausted : ErrorCode::Script,
                      outcome.failure->text(u"Batch script"_s)};
     }
-    if (!*outcome.value || (*outcome.value)->isEmpty())
-        return std::optional<QByteArray>();
-    return std::move(*outcome.value);
+    if (*outcome.value && !(*outcome.value)->isEmpty())
+        return std::move(*outcome.value);
+
+    // For example, `return reader.readLine()` ends the batch at a blank line.
+    if (hasUnreadData(m_reader)) {
+        context.warn(u"The batch script returned no message before the end of its input, so the "
+                     "rest was dropped. If that is intended, read to the end first."_s);
+    }
+    return std::optional<QByteArray>();
 }
 
 } // namespace millrace

@@ -186,4 +186,14 @@ def faulty_built_ins_of_quickjs_are_replaced(box):
     )
 
 
+@check
+def a_batch_script_that_ends_early_is_reported(box):
+    settings = {"processBatch": True, "batchScript": "return reader.readLine();"}
+    box.serve(box.channel("c", settings=settings))
+    rests = "b\n", "", " \r\n\x1a", "BTS|1\rFTS|1\r", "</all>", "BTS|1\rMSH|"
+    box.send_all("c", ["a\n\n" + rest for rest in rests])
+    found = ["rest was dropped" in str(each) for each in box.engine.messages("c")]
+    expect(found, [True, False, False, False, False, True])
+
+
 sys.exit(main(__doc__))
