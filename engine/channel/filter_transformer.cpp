@@ -17,6 +17,7 @@
 
 #include <QRegularExpression>
 #include <QScopeGuard>
+#include <QSet>
 
 #include <algorithm>
 
@@ -123,6 +124,34 @@ void warnOfDescendingPart(ConnectorMessage &message, const QByteArray &output, c
     if (outbound.writesPartsInDocumentOrder()) {
         if (const auto part = lazy ? findDescendingPart(*lazy) : findDescendingPart(output))
             message.addWarning(scriptWarning(descendingPartWarning(*part)));
+    }
+}
+
+// The strict parser gives scripts `F` for `F^Female`, and keeps the original with the element. That
+// is lost if the XML becomes a string on its way, and the output then has the bare `F`.
+void warnOfDroppedOriginal(ConnectorMessage &message, const QByteArray &input,
+                           const QByteArray &output)
+{
+    if (!input.contains(originalValueAttribute) || output.contains(originalValueAttribute))
+        return;
+
+    static const QRegularExpression element(uR"re(<([A-Z\d_]+\.\d+) %1="([^"]*)">([^<]*)<)re"_s.arg(
+        QString::fromLatin1(originalValueAttribute)));
+    static const QRegularExpression surplus(uR"((?:\^|&amp;)[^\^&\s])"_s);
+    constexpr int maxSearches = 20; // Each one reads the whole message.
+    QSet<QByteArray> searched;
+    for (const QRegularExpressionMatch &match : element.globalMatch(QString::fromUtf8(input))) {
+        const QByteArray bare = u"<%1>%2<"_s.arg(match.captured(1), match.captured(3)).toUtf8();
+        if (!match.captured(2).contains(surplus) || searched.contains(bare))
+            continue;
+        if (output.count(bare) > input.count(bare)) {
+            return message.addWarning(scriptWarning(
+                u"%1 had more components than the strict parser shows. They were dropped when a "
+                "script assigned its text or made a string of the XML."_s.arg(match.captured(1))));
+        }
+        searched.insert(bare);
+        if (searched.size() == maxSearches)
+            return;
     }
 }
 
@@ -322,6 +351,8 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
     warnOfDescendingPart(message, outcome.value->message, lazy.get(),
                          m_strictOutbound ? *m_strictOutbound : *m_outbound);
     warnOfRoundedNumbers(message, input, rounded, *encoded);
+    if (!m_outboundTemplate && m_inbound->needsSerialization() && m_outbound->name() == u"HL7V2")
+        warnOfDroppedOriginal(message, input.message, outcome.value->message);
     warnOfSplitSegment(message, m_splitCheck.get(), content, *encoded);
     warnOfBrokenSegment(message, message.raw ? message.raw->data : content, *encoded);
     message.encoded = Content{std::move(*encoded), m_outbound->name()};
@@ -348,14 +379,15 @@ Result<QByteArray> FilterTransformer::encode(const QByteArray &serialized,
 
 QString FilterTransformer::checkSegments(const QByteArray &written) const
 {
-    return brokenSegmentWarning(written, m_writtenDelimiter);
+    const QString warning = brokenSegmentWarning(written, m_writtenDelimiter);
+    return warning.isEmpty() ? strayComponentWarning(written) : warning;
 }
 
 // Reading may end a segment at a line break as well as at the delimiter.
 bool FilterTransformer::hasBrokenSegment(const QByteArray &input) const
 {
     return !brokenSegmentWarning(input, m_readDelimiter).isEmpty()
-        || !brokenSegmentWarning(input).isEmpty();
+        || !brokenSegmentWarning(input).isEmpty() || !strayComponentWarning(input).isEmpty();
 }
 
 void FilterTransformer::warnOfBrokenSegment(ConnectorMessage &message, const QByteArray &input,

@@ -62,7 +62,8 @@ public:
     const DataType &inbound() const { return *m_inbound; }
     const DataType &outbound() const { return *m_outbound; }
 
-    /// Returns the warning that `written` is HL7 with a line that is no segment, if it is.
+    /// Returns the warning that `written` is HL7 with a line that is no segment, or has the XML of
+    /// a component in place of its value, if it does.
     QString checkSegments(const QByteArray &written) const;
     /// Returns whether `input` is HL7 with such a line, which is then not the channel's fault.
     bool hasBrokenSegment(const QByteArray &input) const;

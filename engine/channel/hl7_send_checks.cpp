@@ -2,6 +2,7 @@
 #include "engine/channel/hl7_send_checks.h"
 
 #include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/datatype/hl7v2/er7_check.h"
 #include "engine/datatype/hl7v2/response_validator.h"
 
 #include <QRegularExpression>
@@ -66,10 +67,10 @@ QString checkOutgoingSegments(const CompiledChannel &compiled, const StorageSett
     const FilterTransformer &transformer = destination.filterTransformer();
     for (const QByteArray &key : destination.properties().contentKeys()) {
         const PropertyTree *setting = properties.find(key);
-        const QString warning = setting ? checkSegmentsIn(*setting, transformer) : QString();
-        if (warning.isEmpty() || hasLineOfOtherText(destination.config().properties.value(key)))
-            continue;
-        if (!hadBrokenSegment(compiled, storage, transformer, message))
+        QString warning = setting ? checkSegmentsIn(*setting, transformer) : QString();
+        if (!warning.isEmpty() && hasLineOfOtherText(destination.config().properties.value(key)))
+            warning = strayComponentWarning(setting->text);
+        if (!warning.isEmpty() && !hadBrokenSegment(compiled, storage, transformer, message))
             return warning;
     }
     return {};

@@ -7,7 +7,6 @@
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/picture_file.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
-#include "engine/xml/original_value.h"
 
 #include <QDateTime>
 
@@ -77,7 +76,7 @@ Result<std::optional<QByteArray>> RegistryDataTypes::toXml(const QString &dataTy
     if (type->serializationKind() != SerializationKind::Xml)
         return std::optional<QByteArray>();
     auto xml = type->serialize(message);
-    return xml ? Result<std::optional<QByteArray>>(std::optional(withoutOriginalValues(*xml)))
+    return xml ? Result<std::optional<QByteArray>>(std::optional(std::move(*xml)))
                : Result<std::optional<QByteArray>>(xml.error());
 }
 

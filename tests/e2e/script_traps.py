@@ -186,6 +186,16 @@ def faulty_built_ins_of_quickjs_are_replaced(box):
     )
 
 
+def warnings_of(box, file, *messages):
+    results = map(json.loads, preview(box, file, *messages).stdout.splitlines())
+    rows = (each["connectorMessages"] for each in results)
+    return [" ".join(text for row in each for text in row.get("warnings", [])) for each in rows]
+
+
+def writer(template):
+    return "Channel Writer", "VmDispatcher", {"channelTemplate": template}
+
+
 @check
 def a_batch_script_that_ends_early_is_reported(box):
     settings = {"processBatch": True, "batchScript": "return reader.readLine();"}
@@ -194,6 +204,44 @@ def a_batch_script_that_ends_early_is_reported(box):
     box.send_all("c", ["a\n\n" + rest for rest in rests])
     found = ["rest was dropped" in str(each) for each in box.engine.messages("c")]
     expect(found, [True, False, False, False, False, True])
+
+
+@check
+def tags_in_other_formats_are_reported(box):
+    read = "var m = new XML(SerializerFactory.getSerializer('HL7V2').toXML(msg));"
+    read += "var id = m.PID['PID.3']['PID.3.1'].toString();"
+    for step, template, count in (
+        ("msg = JSON.stringify({id: id});", "${message.encodedData}", 1),
+        ("msg = <a><id>{id}</id></a>.toXMLString();", "${message.encodedData}", 1),
+        ("$c('id', id);", '{\n"id": "${id}"\n}', 1),
+        ("$c('id', id);", "${message.encodedData}", 0),
+        ("msg = m.toString();", "${message.encodedData}", 0),
+        ("msg = JSON.stringify({pid: m.PID.toString()});", "${message.encodedData}", 0),
+    ):
+        file = box.channel("c", None, writer(template), read + step)
+        found = warnings_of(box, file, HL7 % 7, HL7 % "7~8", HL7 % "7\rPID|2||8")
+        expect((step, [each.count("XML tags") for each in found]), (step, [0, count, count]))
+
+
+@check
+def components_that_the_strict_parser_hides_are_not_dropped_silently(box):
+    messages = [(HL7 % 7).replace("|F\r", f"|{sex}\r") for sex in ("F^Female", "F", "F^")]
+    for step, drops in {
+        "msg = new XML(msg.toString());": True,
+        "$c('all', msg.toString());": False,
+        "msg.PID['PID.8'] = 'U';": False,
+    }.items():
+        file = hl7_channel(box, step)
+        file.write_text(file.read_text().replace("StrictParser>false", "StrictParser>true"))
+        found = ["more components" in each for each in warnings_of(box, file, *messages)]
+        expect((step, found), (step, [drops, False, False]))
+
+    file = box.channel(
+        "c", step="msg = SerializerFactory.getHL7Serializer(true, false).toXML(msg);"
+    )
+    done = preview(box, file, messages[0], messages[0])
+    expect((done.stderr.count(b"dropped components"), b"er7" in done.stdout), (1, False))
+    assert b"dropped" not in preview(box, file, *messages[1:]).stderr
 
 
 sys.exit(main(__doc__))

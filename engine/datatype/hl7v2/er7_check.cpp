@@ -105,6 +105,35 @@ QString brokenSegmentWarning(QByteArrayView message, QByteArrayView segmentDelim
     return {};
 }
 
+QString strayComponentWarning(QByteArrayView text)
+{
+    static const QRegularExpression component(uR"(\A([A-Z][A-Z\d]{1,2}\.\d+)(?:\.\d+)+(>|&gt;))"_s);
+    constexpr qsizetype maxTagLength = 24;
+    const QByteArrayView opening = text.trimmed().startsWith('<') ? "&lt;/" : "</";
+    for (qsizetype at = text.indexOf(opening[0]); at >= 0; at = text.indexOf(opening[0], at + 1)) {
+        if (!text.sliced(at).startsWith(opening))
+            continue;
+
+        // Every message passes here, so most tags are ruled out without the pattern.
+        const QByteArrayView rest = text.sliced(at + opening.size());
+        const QByteArrayView name = rest.first(std::min(maxTagLength, rest.size()));
+        if (const qsizetype dot = name.indexOf('.'); dot != 2 && dot != 3)
+            continue;
+        const QRegularExpressionMatch match = component.match(QString::fromLatin1(name));
+        if (!match.hasMatch())
+            continue;
+
+        // A whole field, segment or message in XML is there on purpose.
+        const QString field = match.captured(1) + match.captured(2);
+        if (text.contains(opening.toByteArray().append(field.toLatin1())))
+            return {};
+        return u"The output contains the XML tags of a component of %1. If a field or segment "
+               "repeats, choose one with [0], and read a single subcomponent."_s.arg(
+                   match.captured(1));
+    }
+    return {};
+}
+
 QString declaredCharsetWarning(const QByteArray &message, const Charset &used)
 {
     QByteArrayView text = fromHeaderSegment(message);

@@ -15,6 +15,10 @@ namespace millrace {
 /// lines pass. CR and LF end a line, unless the message uses a `segmentDelimiter` that has neither.
 QString brokenSegmentWarning(QByteArrayView message, QByteArrayView segmentDelimiter = "\r");
 
+/// Returns a warning if `text`, which may have any format, contains a tag such as `</PID.3.1>`
+/// without that of its field, or an empty string. In XML, only escaped tags count.
+QString strayComponentWarning(QByteArrayView text);
+
 /// Returns a warning if MSH-18 of the UTF-8 text `message` names a known character set in which it
 /// has other bytes than in `used`, or an empty string. ASCII text passes.
 QString declaredCharsetWarning(const QByteArray &message, const Charset &used);

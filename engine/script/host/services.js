@@ -30,6 +30,16 @@ const pairsOf = (values) => kit.pairs(values).map(({key, value}) => [key, value]
 // Serializers
 
 const typeName = (dataType) => String(dataType).toUpperCase();
+// Scripts never see the attribute in which the strict parser keeps what an element's text lacks.
+const withoutOriginalValues = (xml) => {
+    if (!xml?.includes(' millrace-er7="'))
+        return xml;
+    if (/ millrace-er7="[^"]*(\^|&amp;)[^"^&\s]/.test(xml)) {
+        kit.warnOnce('toXML() has dropped components for which the strict parser has no place. ' +
+                     'Turn off useStrictParser to keep them.');
+    }
+    return xml.replace(/(<[^<>]*?) millrace-er7="[^"]*"/g, '$1');
+};
 const serializer = (dataType, serialization, deserialization) => {
     const type = typeName(dataType);
     if (!native.dataTypeExists(type))
@@ -42,7 +52,8 @@ const serializer = (dataType, serialization, deserialization) => {
         `toXML:1 fromXML:1 toJSON:1 fromJSON:1 isSerializationRequired:1 getMetaDataFromMessage:1
         populateMetaData:2 !transformWithoutSerializing`,
         {
-            toXML: (message) => text(native.convert(type, reading, true, markup(message))),
+            toXML: (message) =>
+                text(withoutOriginalValues(native.convert(type, reading, true, markup(message)))),
             fromXML: (message) => text(native.convert(type, writing, false, markup(message))),
             toJSON: json,
             fromJSON: json,
