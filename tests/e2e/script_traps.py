@@ -244,4 +244,33 @@ def components_that_the_strict_parser_hides_are_not_dropped_silently(box):
     assert b"dropped" not in preview(box, file, *messages[1:]).stderr
 
 
+@check
+def an_object_that_has_become_text_is_reported(box):
+    def channel(script):
+        settings = {"script": script, "queueEnabled": True}
+        destination = "JavaScript Writer", "JavaScriptDispatcher", settings
+        step = "$c('p', {id: 7}); $c('unread', []); $c('x', <a><b>1</b></a>);"
+        return box.channel("c", None, destination, step)
+
+    box.serve(channel("return QUEUED;"))
+    box.send("c", b"read back")
+    box.serve(channel("return 'id ' + $c('p').id + $c('x').b;"))
+    box.wait_for("c", sent=1)
+    box.send("c", b"in memory")
+    box.wait_for("c", sent=2)
+    texts = [str(each) for each in box.engine.messages("c")]
+    expect(["id undefined" in each for each in texts], [True, False])
+    expect([each.count("was an object") for each in texts], [1, 0])
+    expect([each.count("text instead of XML") for each in texts], [1, 0])
+    assert 'variable "p"' in texts[0]
+
+
+@check
+def properties_of_a_shared_date_are_reported(box):
+    for value in "new Date()", "new Response('a')":
+        for change, count in ("v.mark = 1;", 1), ("", 0):
+            file = box.channel("c", step=f"var v = {value}; {change} $c('v', v);")
+            expect(preview(box, file, "a", "b").stderr.count(b"do not see the properties"), count)
+
+
 sys.exit(main(__doc__))

@@ -96,7 +96,18 @@ const missingMember = (object, name) => {
     if (members.length > 0)
         throw unsupportedError(type + '.' + name);
     // As in Rhino, o.name is o.getName().
-    return accessorOf(object, name, ['get', 'is'], 0)?.call(object);
+    const getter = accessorOf(object, name, ['get', 'is'], 0);
+    if (!getter && type === 'java.lang.String')
+        warnOfElementInText(String(object), name);
+    return getter?.call(object);
+};
+// As in OIE, XML in a map is stored as its markup, which has no children.
+const warnOfElementInText = (text, name) => {
+    if (text.startsWith('<') && (text.includes(`</${name}>`) || text.includes(`<${name} `))) {
+        kit.native.warn(
+            'An element was read from text instead of XML. XML in a map becomes text when its ' +
+            'message is read back from the database, so use new XML(String(…)).');
+    }
 };
 // Returns the getter or setter of a bean property, if Java or the built-in class has one.
 const accessorOf = (object, name, prefixes, parameters) => {

@@ -11,6 +11,7 @@
 #include "engine/script/realm/method_call.h"
 #include "engine/script/realm/realm_visit.h"
 #include "engine/script/realm/response_object.h"
+#include "engine/script/realm/script_program.h"
 #include "engine/script/realm/script_realm.h"
 #include "engine/script/realm/values.h"
 
@@ -141,6 +142,22 @@ std::optional<Value> plainFromScript(Host &host, JSValueConst value)
     return text;
 }
 
+// The script has worked for each message that stayed in memory, and now finds no members.
+void warnOfStoredContainer(const HostRun *run, const QString &key)
+{
+    if (!run || !run->program || !run->context->warn)
+        return;
+
+    // Warnings are logged, and a computed key can come from the message.
+    const QByteArray source = run->program->source();
+    const bool isLiteral = source.contains(u"'%1'"_s.arg(key).toUtf8())
+        || source.contains(u"\"%1\""_s.arg(key).toUtf8());
+    run->context->warn(
+        u"%1 was an object or array, but is JSON text now that the message has been read back "
+        "from the database. Put JSON.stringify() of it into the map, and parse that."_s.arg(
+            isLiteral ? u"The variable \"%1\""_s.arg(key) : u"A variable"_s));
+}
+
 } // namespace
 
 bool checkShareable(Host &host, const QString &key, JSValueConst value)
@@ -198,8 +215,11 @@ std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
 
 JSValue mapValueToScript(Host &host, const Value &value, const QString &key)
 {
-    if (const StoredObject *stored = StoredObject::in(value))
+    if (const StoredObject *stored = StoredObject::in(value)) {
+        if (ScriptContainer::in(stored->content()))
+            warnOfStoredContainer(host.run(), key);
         return mapValueToScript(host, stored->data(), key);
+    }
 
     const ScriptContainer *container = ScriptContainer::in(LiveObject::dataOf(value));
     if (container && container->wholeNumbers() == WholeNumbers::Integers && host.run())

@@ -176,6 +176,11 @@ const prepare = (prototype) => {
     named.set('Date', base.Date);
 };
 const share = (handle, value) => {
+    const hasAdditions = (value instanceof Date || value instanceof Response)
+        && Object.keys(value).some((key) => !responseFields.includes(key));
+    if (hasAdditions)
+        kit.warnOnce(
+            'Other scripts do not see the properties that were added to a date or a Response.');
     prepare(Object.getPrototypeOf(value));
     handle.publish(value);
     new Attached(value, handle);
