@@ -273,4 +273,34 @@ def properties_of_a_shared_date_are_reported(box):
             expect(preview(box, file, "a", "b").stderr.count(b"do not see the properties"), count)
 
 
+@check
+def catching_does_not_hide_what_only_java_has(box):
+    connect = "DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', '%s', '', '')"
+    calls = {
+        "java.lang.Class.forName('java.util.BitSet')": True,
+        "java.lang.Class.forName('com.example.Optional')": False,
+        "java.security.MessageDigest.getInstance('MD2')": True,
+        "new java.lang.String('a').getBytes('x-Johab')": True,
+        "java.nio.charset.Charset.forName('x-Johab')": True,
+        "new java.lang.String('a').getBytes('UNICODE UTF-8')": False,
+        "java.lang.Integer.parseInt('x')": False,
+        connect % "jdbc:sqlite::memory:?date_class=text": True,
+        connect % "jdbc:sqlite::memory:": False,
+    }
+    box.serve(box.channel("c", step="try { eval(String(msg)); } catch (e) {}"))
+    box.send_all("c", calls)
+    found = ["warnings" in each["connectorMessages"][0] for each in box.engine.messages("c")]
+    expect(dict(zip(calls, found)), calls)
+
+
+@check
+def a_java_thread_does_not_hide_an_unsupported_call(box):
+    step = """var thread = new java.lang.Thread(function() {
+        try { new AlertSender(String(msg)); } catch (e) {} });
+        thread.start(); thread.join();"""
+    box.serve(box.channel("c", step=step))
+    box.send_all("c", ["other", "c"])
+    expect(["in a Java thread" in str(each) for each in box.engine.messages("c")], [True, False])
+
+
 sys.exit(main(__doc__))

@@ -476,8 +476,14 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
         if (!checkAccess(context, connection->accessKind(), address.url))
             return JS_EXCEPTION;
         if (const Result<void> opened = withRealmUnlocked([&] { return connection->open(); });
-            !opened)
+            !opened) {
+            // A script that copes with an outage would hide this for good, although OIE's driver
+            // may accept the settings.
+            const auto &warn = Host::of(context).run()->context->warn;
+            if (opened.error().code == ErrorCode::Invalid && warn)
+                warn(u"The settings of a database connection were not accepted."_s);
             return sqlException(context, opened.error());
+        }
     }
     const JSValue object = JS_NewObjectClass(context, int(connectionClass()));
     if (JS_IsException(object))

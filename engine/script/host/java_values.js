@@ -89,7 +89,17 @@ const javaClassOf = (name) => {
 // A Java exception as the error that a script catches.
 const javaExceptionOf = (throwable) =>
     define(new Error(String(throwable)), {name: 'JavaException', javaException: throwable});
+// Java knows more charsets and algorithms, so a script that catches these exceptions may go another
+// way than in OIE. No charset of Java has a name such as HL7's "8859/1".
+const warnOfUnknownName = (className, message) => {
+    if (className === 'java.security.NoSuchAlgorithmException')
+        native.warn('An algorithm is unknown. If Java has it, set Java to JVM.');
+    else if (/\.Unsupported(Encoding|Charset)Exception$/.test(className)
+             && /^\w[\w+:.-]*$/.test(message))
+        native.warn('A charset is unknown. If Java has it, set Java to JVM.');
+};
 const javaException = (className, message) => {
+    warnOfUnknownName(className, message);
     const error = new Error(className + ': ' + message);
     return define(error,
                   {name: 'JavaException', javaException: new JavaThrowable(className, message)});

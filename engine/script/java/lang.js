@@ -599,6 +599,8 @@ class Class {
     static construct = null;
     static forName(name) {
         const type = java.use(String(name));
+        if (!type && kit.native.isStandardClass(String(name)))
+            kit.native.warn('Class.forName() did not find a class that OIE has. Set Java to JVM.');
         return type ? kit.javaClassOf(String(name))
                     : fail('java.lang.ClassNotFoundException', String(name));
     }

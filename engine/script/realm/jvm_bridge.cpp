@@ -376,7 +376,14 @@ private:
         Host &host = caller.realm->host();
         host.switchScope(caller.control);
         const auto back = qScopeGuard([&] { host.switchScope(RunControl::current()); });
-        return reply(*caller.realm);
+        const std::optional<jobject> result = reply(*caller.realm);
+
+        // Another thread's call cannot fail the run, and Java may swallow its exception.
+        const RunControl *own = RunControl::current();
+        const HostRun *run = host.run();
+        if (own != caller.control && own->unsupportedCall() && run && run->context->warn)
+            run->context->warn(u"A function in a Java thread made a call that is not supported."_s);
+        return result;
     }
 
     std::optional<jobject> reply(ScriptRealm &realm) const
