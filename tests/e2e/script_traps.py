@@ -303,4 +303,14 @@ def a_java_thread_does_not_hide_an_unsupported_call(box):
     expect(["in a Java thread" in str(each) for each in box.engine.messages("c")], [True, False])
 
 
+@check
+def matches_beyond_the_default_limit_are_reported(box):
+    rows = "".join(f"k{number},v\n" for number in range(1001))
+    box.run("lookup", "import", "-", "--table", "T", stdin=rows.encode())
+    box.serve(box.channel("c", step="eval('LookupHelper.getMatching(\"T\", ' + msg + ')');"))
+    box.send_all("c", ["'k'", "'k1'", "'k', 1000"])
+    found = ["only the first" in str(each) for each in box.engine.messages("c")]
+    expect(found, [True, False, False])
+
+
 sys.exit(main(__doc__))
