@@ -87,6 +87,7 @@ millrace_add_module(millrace_channel
         validation/name_check.cpp
         validation/problem_report.cpp
         validation/setting_check.cpp
+        validation/stale_helpers.cpp
         validation/template_index.cpp
         validation/variable_uses.cpp
         wait_graph.cpp

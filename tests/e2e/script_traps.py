@@ -313,4 +313,37 @@ def matches_beyond_the_default_limit_are_reported(box):
     expect(found, [True, False, False])
 
 
+def channels_with(box, phrase, files):
+    lines = [line for line in problems(box, *files).splitlines() if phrase in line]
+    return sorted(int(json.loads(line)["channel"]) for line in lines)
+
+
+@check
+def a_helper_that_keeps_the_first_message_is_reported(box):
+    define = "String.prototype.tag = function(%s) { return %s; };"
+    guard = "if (!String.prototype.tag) "
+    steps = [
+        "var id = String(msg);" + guard + define % ("", "id"),
+        "var a = msg, id; id = a + 1; function f() { return id; }" + guard + define % ("", "f()"),
+        "let id = msg; String.prototype.tag = String.prototype.tag || function() { return id; };",
+        "var id = msg;"
+        + guard
+        + "Object.defineProperty(String.prototype, 'tag', {value: () => id});",
+        "var id = msg;" + define % ("", "id"),
+        "var id = msg;" + guard + define % ("id", "id || msg"),
+        "var id = msg; if (String(id)) " + define % ("", "id"),
+        "var id = msg, no = '';" + guard + define % ("", "no + ({id: msg}).id"),
+        "id = msg;" + guard + define % ("", "id"),
+    ]
+    files = [
+        box.channel(str(number), step=step + "msg = 'got ' + ''.tag();")
+        for number, step in enumerate(steps)
+    ]
+    stale = [
+        n for n, file in enumerate(files) if b"got b" not in preview(box, file, "a", "b").stdout
+    ]
+    expect(stale, [0, 1, 2, 3])
+    expect(channels_with(box, "defined only once", files), stale)
+
+
 sys.exit(main(__doc__))

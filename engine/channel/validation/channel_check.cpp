@@ -9,6 +9,7 @@
 #include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
+#include "engine/channel/validation/stale_helpers.h"
 #include "engine/model/channel_dependencies.h"
 #include "engine/model/problem_subject.h"
 #include "engine/script/analysis/script_check.h"
@@ -612,6 +613,10 @@ std::vector<ChannelProblem> checkTemplatesAndGlobalScripts(const ChannelServices
         }
     }
     report.merge(checkNamesInGlobalScripts(services, validation));
+
+    std::vector<ChannelScript> all = globalScriptsOf(services.globalScripts);
+    std::ranges::transform(services.codeTemplates, std::back_inserter(all), scriptOfTemplate);
+    report.merge(checkStaleHelpers(all));
     return report.take();
 }
 

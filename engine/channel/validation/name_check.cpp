@@ -9,6 +9,7 @@
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
+#include "engine/channel/validation/stale_helpers.h"
 #include "engine/channel/validation/template_index.h"
 #include "engine/channel/validation/variable_uses.h"
 #include "engine/model/problem_subject.h"
@@ -218,9 +219,11 @@ public:
     std::vector<ChannelProblem> check()
     {
         collectSharedCode();
-        for (const ChannelScript &script :
-             scriptsOfChannel(m_config, m_services.connectors, m_services.scriptLimits.access))
+        const std::vector<ChannelScript> scripts = scriptsOfChannel(m_config, m_services.connectors,
+                                                                    m_services.scriptLimits.access);
+        for (const ChannelScript &script : scripts)
             collectOf(script);
+        m_report.merge(checkStaleHelpers(scripts));
         if (const std::optional<ChannelScript> batch = batchScriptOf(m_config)) {
             declare({u"reader"_s}, {CodeContext::Batch});
             collectOf(*batch);
