@@ -9,6 +9,8 @@
 #include "engine/template/template_tools.h"
 #include "engine/text/java/java_regex.h"
 
+#include <QSet>
+
 namespace millrace {
 
 namespace {
@@ -45,7 +47,11 @@ public:
     {
         walk(tree.statements);
         for (const TemplateMacro &macro : tree.macros)
-            walk(*macro.body);
+            walkMacro(macro);
+        for (const auto &[result, collection] : m_additions) {
+            if (!m_read.contains(result))
+                noteLostChange(collection);
+        }
         return m_found;
     }
 
@@ -58,21 +64,84 @@ private:
             m_found = text;
     }
 
+    void noteLostChange(const QByteArray &name)
+    {
+        note(u"unlike in OIE, a change to the list or map $%1 does not reach the variable map or "
+             "the collection that holds it. Make the change in a transformer"_s.arg(
+                 QString::fromUtf8(name)));
+    }
+
+    // A template gets copies of the variables, and a collection gets copies of what is added to it.
+    bool hasOtherCopy(const QByteArray &name) const
+    {
+        return !m_assigned.contains(name) || m_inserted.contains(name);
+    }
+
+    void checkChange(const QByteArray &name, const TemplateStep &step)
+    {
+        static const QByteArrayList changing{"put", "putAll", "addAll", "remove", "clear"};
+        static const QByteArrayList inserting{"put", "add", "set"};
+        if (step.kind != TemplateStep::Kind::Method)
+            return;
+        if (changing.contains(step.name) && hasOtherCopy(name))
+            noteLostChange(name);
+        if (inserting.contains(step.name) && !step.arguments.empty())
+            noteInserted(step.arguments.back());
+    }
+
+    void noteInserted(const TemplateExpression &value)
+    {
+        if (value.kind == TemplateExpression::Kind::Reference && value.reference.steps.empty())
+            m_inserted.insert(value.reference.root);
+    }
+
+    // BigDecimal has add() too. That of a list is known by a result that nothing prints or keeps.
+    void checkAddition(const TemplateReference &call, const QByteArray &result)
+    {
+        if (!call.steps.empty() && call.steps.back().name == "add" && hasOtherCopy(call.root))
+            m_additions.emplace_back(result, call.root);
+    }
+
+    void checkAssignment(const TemplateReference &target, const TemplateExpression &value)
+    {
+        if (target.steps.empty()) {
+            checkAddition(value.reference, target.root);
+            m_inserted.remove(target.root);
+            return;
+        }
+        if (hasOtherCopy(target.root))
+            noteLostChange(target.root);
+        noteInserted(value);
+    }
+
+    void walkMacro(const TemplateMacro &macro)
+    {
+        for (const TemplateParameter &parameter : macro.parameters)
+            m_assigned << parameter.name;
+        walk(*macro.body);
+    }
+
     // The parser limits the nesting, and so the recursion.
     void walk(const TemplateBlock &block)
     {
         for (const TemplateStatement &statement : block) {
             if (statement.kind == TemplateStatement::Kind::Include)
                 note(u"#include and #parse are not supported. Put the text into the template"_s);
+            if (statement.kind == TemplateStatement::Kind::Set)
+                checkAssignment(statement.target, statement.arguments.front());
             if (statement.kind != TemplateStatement::Kind::Reference)
                 m_assigned << statement.target.root;
+            else
+                m_read.insert(statement.target.root);
             if (statement.backslashes % 2 == 0)
                 walk(statement.target);
             for (const TemplateExpression &argument : statement.arguments)
                 walk(argument);
             for (const TemplateBranch &branch : statement.branches) {
-                if (branch.condition)
+                if (branch.condition) {
+                    checkAddition(branch.condition->reference, "#if");
                     walk(*branch.condition);
+                }
                 walk(branch.block);
             }
             if (statement.block)
@@ -82,6 +151,7 @@ private:
 
     void walk(const TemplateExpression &expression)
     {
+        m_read.insert(expression.reference.root);
         walk(expression.reference);
         if (expression.block)
             walk(*expression.block);
@@ -96,6 +166,7 @@ private:
             for (const TemplateExpression &argument : step.arguments)
                 walk(argument);
             checkPattern(step);
+            checkChange(reference.root, step);
             // Most values are text. A property of an unknown value may be any key of a map.
             const bool isKnown = !receiver.isNull();
             if (step.kind == TemplateStep::Kind::Index
@@ -160,6 +231,9 @@ private:
     }
 
     QByteArrayList m_assigned;
+    QSet<QByteArray> m_read;
+    QSet<QByteArray> m_inserted; // The variables whose values have been added to a collection.
+    std::vector<std::pair<QByteArray, QByteArray>> m_additions; // The result and object of add().
     QString m_found;
 };
 

@@ -346,4 +346,18 @@ def a_helper_that_keeps_the_first_message_is_reported(box):
     expect(channels_with(box, "defined only once", files), stale)
 
 
+@check
+def a_template_that_changes_a_copy_is_reported(box):
+    templates = [
+        "$!seen.put('a', 1)",
+        "#set($seen.a = 1)",
+        "#set($ignored = $list.add(1))",
+        "#set($m = {})#set($l = [])$!m.put('a', $l)#if($l.add(1))#end$m",
+        "#set($m = {})#set($l = [])#if($l.add(1))#end$!m.put('a', $l)$m",
+        "#set($sum = $price.add($tax))$sum $price.add($tax)",
+    ]
+    files = [box.channel(str(n), None, writer(text)) for n, text in enumerate(templates)]
+    expect(channels_with(box, "does not reach", files), [0, 1, 2, 3])
+
+
 sys.exit(main(__doc__))
