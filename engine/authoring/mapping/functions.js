@@ -1347,6 +1347,9 @@ Mapping.segments = function(structure) {
     };
 };
 
+// The escape sequences that have been read, by what a change of case makes of them.
+Mapping.spellings = Object.create(null);
+
 // HL7 v2. Text is unescaped when it is read and escaped when it is written. Fields and components
 // are created in the order of their numbers, because OIE writes them in the order of the XML.
 Mapping.hl7 = function(structure) {
@@ -1444,6 +1447,15 @@ Mapping.hl7 = function(structure) {
         });
         return parts;
     }
+    // Upper case and Lower case also reach formatting such as \H\ and \.sp\, which must keep its case.
+    function noteSpelling(sequence) {
+        var known = Mapping.spellings;
+        if (/^([HN]|\.[a-z]{2}[ +\d-]*|[XCMZ]\w+)$/.test(sequence)) {
+            known[sequence.toUpperCase()] = known[sequence.toUpperCase()] || sequence;
+            known[sequence.toLowerCase()] = known[sequence.toLowerCase()] || sequence;
+        }
+        known[sequence] = sequence;
+    }
     // Returns the value of the content of a field, if `depth` is 1, or of a part.
     // Without a depth, it is plain text.
     function textOf(content, marks, depth) {
@@ -1454,6 +1466,7 @@ Mapping.hl7 = function(structure) {
                 .join(depth === 1 ? '\ufdd1' : '\ufdd2').replace(/[\ufdd1\ufdd2]+$/, '');
         }
         return decode(content, marks, Mapping.stringOf, function(sequence) {
+            noteSpelling(sequence);
             return depth ? '\ufdd3' + sequence + '\ufdd3' : marks.charAt(3) + sequence + marks.charAt(3);
         });
     }
@@ -1462,7 +1475,8 @@ Mapping.hl7 = function(structure) {
     function contentFor(text, marks, depth) {
         var parts = text.split(depth === 1 ? '\ufdd1' : '\ufdd2');
         if (text === '' || depth > 2 || (depth === 2 && parts.length === 1)) {
-            return text.replace(/^\ufdd0+|\ufdd0+$/g, '').split('\ufdd3').map(function(piece) {
+            return text.replace(/^\ufdd0+|\ufdd0+$/g, '').split('\ufdd3').map(function(piece, n) {
+                piece = (n % 2 === 1 && Mapping.spellings[piece]) || piece;
                 return encode(Mapping.plain(piece.replace(/\ufdd0/g, '\n')), marks);
             }).join(marks.charAt(3));
         }
@@ -1529,11 +1543,20 @@ Mapping.hl7 = function(structure) {
     }
     //end
 
+    //if scripts
+    var topName; // The segment with which the path that is being read has just begun.
+    //end
     var format = Mapping.paths({
         // The fields of several patients must not be mixed.
         isUnique: function(name) { return name === 'PID' || name === 'PV1'; },
         skipsBlank: function(name) { return depthOf(name) > 0; },
         list: function(node, name, creates) {
+    //if scripts
+            // A script may have reordered the segments before a path such as OBR[1]/OBX.
+            if (name.length === 3 && topName === e4x.nameOf(node))
+                segments().forget();
+            topName = name.length === 3 && !creates && e4x.isRoot(node) ? name : undefined;
+    //end
             if (name.length === 3)
                 return e4x.isRoot(node) ? e4x.named(node, name) : segments().list(node, name);
             var isOwnFirstPart = !creates && name.slice(-2) === '.1' && depthOf(name) > 1

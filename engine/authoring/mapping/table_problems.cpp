@@ -133,7 +133,7 @@ bool hasUncheckedHeader(const PropertyTree &transformer, const Table &table)
 {
     const PropertyTree *properties = transformer.child("inboundProperties");
     return properties && !table.inbound.columnNames.isEmpty()
-        && properties->number("batchProperties/batchSkipRecords", 0) == 1
+        && properties->number("batchProperties/batchSkipRecords", 0) > 0
         && properties->trimmed("batchProperties/splitType") != u"JavaScript"
         && !fitsColumnNames(recordedHeader(*properties), table.inbound.columnNames);
 }
@@ -150,6 +150,7 @@ public:
     {
         const PropertyTree *steps = transformer.child("elements");
         checkHeader(transformer);
+        checkHeaderOfScript(transformer);
         if (!hasTableSteps(steps))
             return;
         const Table table = readTable(transformer,
@@ -161,6 +162,7 @@ public:
                           "header and skips it. %1"_s.arg(splitAdvice()));
         }
         checkColumns(table);
+        checkRuleColumns(table);
         const std::vector<size_t> order = scriptElementOrder(*steps);
         for (const size_t at : order) {
             const PropertyTree &step = steps->children[at];
@@ -236,6 +238,38 @@ private:
             report(
                 ProblemSeverity::Warning, uncheckedHeaderField,
                 u"the header of a batch is not compared with the one that the Column names were made for, so moved columns go unnoticed. Record the header in the editor."_s);
+        }
+    }
+
+    void checkHeaderOfScript(const PropertyTree &transformer)
+    {
+        const PropertyTree *properties = transformer.child("inboundProperties");
+        if (properties && arrivalAt(m_connector) == Arrival::Split
+            && properties->trimmed("batchProperties/splitType") == u"JavaScript"
+            && !recordedHeader(*properties).isEmpty()) {
+            report(ProblemSeverity::Warning, {},
+                   u"with a split by JavaScript, the header of a batch is not compared, so moved "
+                   "columns go unnoticed. Check it in the batch script, and delete the comment in "
+                   "its first line."_s);
+        }
+    }
+
+    // The table follows a column that has moved, so nothing else would show that a rule does not.
+    void checkRuleColumns(const Table &table)
+    {
+        const PropertyTree *rules = m_connector.find("filter/elements");
+        if (!rules || !table.inbound.hasHeader || m_part != ProblemPart::Transformer)
+            return;
+
+        const auto readsCell = [](const PropertyTree &rule) {
+            return rule.flag("enabled", true) && rule.value("field").contains("['row']");
+        };
+        if (std::ranges::any_of(rules->children, readsCell)) {
+            report(
+                ProblemSeverity::Warning, {},
+                u"the table finds columns by their titles, but the filter by their positions, so "
+                "it tests the wrong value if one moves. Use a condition of a loop, or \"One "
+                "message for each row\"."_s);
         }
     }
 

@@ -65,7 +65,7 @@ Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QStrin
     DelimitedBatchRule rule;
     rule.reading = std::move(reading);
     rule.headerRecords = properties.number("batchProperties/batchSkipRecords", 0);
-    if (rule.headerRecords == 1)
+    if (rule.headerRecords > 0)
         rule.titles = recordedHeader(properties);
     if (splitType == QLatin1String("Record"))
         return rule;
@@ -88,6 +88,42 @@ Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QStrin
         return rule;
     }
     return batchPropertyError("splitType", u"\"%1\" is not known"_s.arg(splitType));
+}
+
+QStringList cellsOfLine(QByteArrayView line, const DelimitedFormat &format)
+{
+    constexpr qsizetype maxCells =
+        20'000; // No header has more, and a sender must not fill the memory.
+    QStringList cells;
+    DelimitedReader reader(line, format);
+    for (bool continues = true; continues && cells.size() < maxCells;) {
+        QByteArrayView value;
+        continues = reader.nextColumn(value);
+        cells << QString::fromUtf8(value);
+    }
+    return cells;
+}
+
+// Of several header records at the start of `text`, the one with the most titles counts.
+HeaderVerdict verdictOfHeaderRecords(QByteArrayView text, const DelimitedBatchRule &rule)
+{
+    const QByteArray &delimiter = rule.reading.format.recordDelimiter;
+    HeaderVerdict verdict;
+    qsizetype mostFound = -1;
+    for (qint64 left = rule.headerRecords; left > 0; --left) {
+        const qsizetype length = text.indexOf(delimiter);
+        if (length < 0)
+            break;
+
+        const QStringList cells = cellsOfLine(text.first(length + delimiter.size()),
+                                              rule.reading.format);
+        if (const HeaderComparison header(rule.titles, cells); header.found > mostFound) {
+            mostFound = header.found;
+            verdict = {header.warning(), {}, cells.size() > rule.titles.size() ? cells.size() : 0};
+        }
+        text = text.sliced(length + delimiter.size());
+    }
+    return verdict;
 }
 
 } // namespace
@@ -114,6 +150,12 @@ Result<void> DelimitedSplitter::readTo(qsizetype size)
 
 Result<void> DelimitedSplitter::skipHeader()
 {
+    if (!m_rule->titles.isEmpty()) {
+        constexpr qsizetype comparedBytes = 65'536;
+        RETURN_IF_ERROR(readTo(comparedBytes));
+        m_verdict = verdictOfHeaderRecords(rest(), *m_rule);
+    }
+
     const QByteArray &delimiter = m_rule->reading.format.recordDelimiter;
     for (qint64 left = m_rule->headerRecords; left > 0;) {
         RETURN_IF_ERROR(readTo(delimiter.size()));
@@ -180,16 +222,7 @@ Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekFilledRecord()
 
 QStringList DelimitedSplitter::cellsOf(const BatchRecord &record) const
 {
-    constexpr qsizetype maxCells =
-        20'000; // No header has more, and a sender must not fill the memory.
-    QStringList cells;
-    DelimitedReader reader(rest().first(record.length), m_rule->reading.format);
-    for (bool continues = true; continues && cells.size() < maxCells;) {
-        QByteArrayView value;
-        continues = reader.nextColumn(value);
-        cells << QString::fromUtf8(value);
-    }
-    return cells;
+    return cellsOfLine(rest().first(record.length), m_rule->reading.format);
 }
 
 // Consumes the first record. Returns it if it may have data, and otherwise an empty text.
@@ -243,7 +276,7 @@ Result<void> DelimitedSplitter::skipRepeatedHeaders()
 Result<std::optional<QByteArray>> DelimitedSplitter::next()
 {
     const bool isFirst = !std::exchange(m_headerSkipped, true);
-    const bool readsHeader = !m_rule->titles.isEmpty();
+    const bool readsHeader = !m_rule->titles.isEmpty() && m_rule->headerRecords == 1;
     m_verdict.error.clear();
     if (isFirst && readsHeader) {
         ASSIGN_OR_RETURN(const QByteArray line, readHeader());

@@ -338,6 +338,38 @@ private Q_SLOTS:
         QVERIFY(checkTables(channel).empty());
         QCOMPARE(split("mrn,last name,größe\n1\n"), "1");
         QCOMPARE(split("mrn,größe,last name\n1\n"), "1?");
+
+        older.set("inboundProperties/batchProperties/batchSkipRecords", "3");
+        QCOMPARE(split("Export\nmrn,last name,größe\n\n1\n2\n"), "1 2");
+        QCOMPARE(split("Export\nmrn,größe,last name\n,cm,\n1\n2\n"), "1? 2?");
+        QCOMPARE(split("1\n2\n3\n4\n"), "4?");
+        older.set("inboundProperties/batchProperties/splitType", "JavaScript");
+        QVERIFY(checkTables(channel).at(0).text.contains(u"split by JavaScript"));
+    }
+
+    void reportsRulesThatDoNotFollowTitles()
+    {
+        start("DELIMITED", "JSON", u"{}"_s);
+        table.inbound.hasHeader = true;
+        drop(copy("row[0]/mrn", "id"));
+        need(writeTable(transformer, table));
+        PropertyTree channel = inChannel();
+        QVERIFY(checkTables(channel).empty());
+        channel.set("sourceConnector/filter/elements/rule/field", "msg['row'][1]['column2']");
+        QVERIFY(checkTables(channel).at(0).text.contains(u"by their positions"));
+    }
+
+    void keepsTheCaseOfFormatting()
+    {
+        const auto convert = [this](Conversion::Kind kind) {
+            start("HL7V2", "HL7V2", header + u"NTE|1\r"_s);
+            Assignment assignment = copy("NTE/NTE.3", "NTE/NTE.3");
+            assignment.conversions = {{kind}};
+            table.rows = {{assignment}};
+            return run(header + uR"(NTE|1||\H\Hi\N\\.sp2\n)"_s).section(u'|', -1).trimmed();
+        };
+        QCOMPARE(convert(Conversion::Kind::UpperCase), uR"(\H\HI\N\\.sp2\N)"_s);
+        QCOMPARE(convert(Conversion::Kind::LowerCase), uR"(\H\hi\N\\.sp2\n)"_s);
     }
 
     void warnsOfWhatItCannotConvert()
