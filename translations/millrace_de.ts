@@ -19990,8 +19990,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Neu verarbeiten</translation>
     </message>
     <message>
-        <source>The server sends each ticked message to the destinations at which it has failed, or to all if it has failed at the source. After a timeout, a receiver may have it already.</source>
-        <translation>Der Server sendet jede angekreuzte Nachricht an die Ziele, bei denen sie fehlgeschlagen ist, oder an alle, wenn sie in der Quelle fehlgeschlagen ist. Nach einer Zeitüberschreitung kann ein Empfänger sie schon haben.</translation>
+        <source>The server sends each ticked message to the destinations at which it has failed, or to all if it has failed at the source. After a timeout, or if the server has pruned a copy that someone else has sent, a receiver may have it already.</source>
+        <translation>Der Server sendet jede angekreuzte Nachricht an die Ziele, bei denen sie fehlgeschlagen ist, oder an alle, wenn sie in der Quelle fehlgeschlagen ist. Nach einer Zeitüberschreitung, oder wenn der Server eine von anderen gesendete Kopie gelöscht hat, kann ein Empfänger sie schon haben.</translation>
     </message>
 </context>
 <context>

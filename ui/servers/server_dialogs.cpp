@@ -236,7 +236,8 @@ void openReprocessDialog(const QString &server, const std::vector<ServerFailure>
         ServerDialogs::tr("Reprocess on %1").arg(server),
         ServerDialogs::tr("The server sends each ticked message to the destinations at which it "
                           "has failed, or to all if it has failed at the source. After a timeout, "
-                          "a receiver may have it already."),
+                          "or if the server has pruned a copy that someone else has sent, a "
+                          "receiver may have it already."),
         body, ServerDialogs::tr("Reprocess"), parent, [ticked, chosen] { chosen(ticked()); });
     button->setEnabled(false);
     QObject::connect(list, &QListWidget::itemChanged, button, [button, all, list, ticked] {

@@ -433,6 +433,9 @@ void addOieCommands(CommandList &list)
     for (const OieAction &action : oieActions)
         actions += "\n  " + QByteArray(action.usage).leftJustified(18) + action.help;
     actions += "\n\n" + QByteArray(oieRollbackEffects);
+    actions += "\n\nreprocess sends a message that has failed at the source to all destinations.\n"
+               "After a timeout, or if the server has pruned a copy that someone else has sent,\n"
+               "a receiver may have it already.";
     list.add(Topic::Channel, "oie", workWithOie, "Work with the channels of an OIE server",
              {" ACTION [SERVER]", 1, 2})
         .option("--url", "URL", "add, set: the address, such as https://host:8443")
