@@ -373,4 +373,18 @@ def mapping_functions_follow_a_script_that_reorders_segments(box):
     assert "a then b" in found, found
 
 
+@check
+def members_that_the_message_lacks_are_reported(box):
+    templates = [
+        "${message.id}",
+        "$!message.type",
+        "#set($v = $message.getVersion())$v",
+        "${message.encodedData} $message.raw.content $message.getMessageContent('RAW')",
+        "#foreach($message in $list)$message.id#end",
+    ]
+    files = [box.channel(str(n), None, writer(text)) for n, text in enumerate(templates)]
+    files.append(box.channel("9", None, writer(templates[0]), "$c('message', {id: 1});"))
+    expect(channels_with(box, "$message has no", files), [0, 1, 2])
+
+
 sys.exit(main(__doc__))

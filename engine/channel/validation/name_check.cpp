@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/channel/spi/template_values.h"
 #include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
@@ -18,6 +19,9 @@
 #include "engine/script/script_reference.h"
 #include "engine/script/step_generator.h"
 #include "engine/settings/property_values.h"
+#include "engine/template/template_methods.h"
+
+#include <QRegularExpression>
 
 namespace millrace {
 
@@ -196,6 +200,33 @@ bool maySetVariable(const PropertyTree &tree, const QByteArray &name)
         tree.children, [&](const PropertyTree &child) { return maySetVariable(child, name); });
 }
 
+// Returns the properties and getters that a setting or its entries ask of $message in vain.
+QStringList unknownMembersOfMessage(const PropertyTree &setting)
+{
+    QStringList unknown;
+    for (const PropertyTree &child : setting.children)
+        unknown += unknownMembersOfMessage(child);
+
+    // A template can have its own $message, as in #foreach($message in $list).
+    static const QRegularExpression own(
+        uR"(#\{?(?:set|foreach|macro)\b[\s}(\w$]*\$\{?message[\s})=])"_s);
+    static const QRegularExpression member(uR"((?<!\\)\$!?\{?message\.(\w++)(\(\)|(?!\()))"_s);
+    const QString text = QString::fromUtf8(setting.text);
+    if (!text.contains(member) || text.contains(own))
+        return unknown;
+
+    const ConnectorMessage anyMessage;
+    const TemplateValue message = messageTemplateValue(anyMessage, {});
+    for (const QRegularExpressionMatch &match : member.globalMatch(text)) {
+        const QByteArray name = match.captured(1).toUtf8();
+        const TemplateCall call = match.captured(2).isEmpty() ? readProperty(message, name)
+                                                              : callMethod(message, name, {});
+        if (call.outcome == TemplateCall::Outcome::NoSuchMethod)
+            unknown << match.captured(1) + match.captured(2);
+    }
+    return unknown;
+}
+
 class NameChecker
 {
 public:
@@ -370,9 +401,24 @@ private:
                 collectTexts(*property, isForStart ? In::ConfigurationMap : In::AllMaps,
                              isForStart || isPassword ? Braces::Required : Braces::Optional,
                              piece.uses);
+                if (!isPassword && isInUse(spec, *type, connector->properties))
+                    checkMessageMembers(*property, piece);
                 m_pieces.push_back(std::move(piece));
             }
         }
+    }
+
+    void checkMessageMembers(const PropertyTree &setting, const Piece &piece)
+    {
+        QStringList unknown = unknownMembersOfMessage(setting);
+        if (unknown.isEmpty() || m_names.put.contains(u"message"_s))
+            return;
+
+        unknown.removeDuplicates();
+        m_report.warning(ProblemKind::Property, piece.location, piece.where,
+                         u"$message has no %1, so no value is inserted. For its ID, type, source "
+                         "and version, use ${message.messageId}, ${mirth_type}, ${mirth_source} "
+                         "and ${mirth_version}."_s.arg(unknown.join(u" or "_s)));
     }
 
     enum class Braces { Required, Optional };
