@@ -520,9 +520,10 @@ def shows_progress(binary, folder):
         (folder / "copy", ("restore", folder / "backup"), "Restoring"),
     ):
         text = on_terminal(binary, top, *arguments, stream="stderr")
-        if arguments[0] == "backup":  # Its warning must come after the progress has been erased.
+        warnings = {"backup": "the backup contains its key", "restore": "starting this workspace"}
+        if arguments[0] in warnings:  # They must come after the progress has been erased.
             text, warning = text.split("millrace: warning: ")
-            assert warning.startswith("the backup contains its key"), warning
+            assert warning.startswith(warnings[arguments[0]]), warning
         assert re.search(expected, text) and text.endswith(erase + "\r") and "\n" not in text, repr(
             text
         )

@@ -54,6 +54,9 @@ ExitCode restore(const CommandLine &line)
         printError(u"the backup was restored, but the workspace can't be opened"_s);
         return failed(engine.error());
     }
+    printError(u"warning: starting this workspace sends the messages that were queued at the time "
+               "of the backup, even if they have been delivered since"_s,
+               LogLevel::Warning);
     return printBackupReport(line, report);
 }
 
