@@ -300,7 +300,7 @@ def a_repair_warns_of_newer_messages_for_the_same_patient(box):
     box.run("reprocess", "--channel", "out", "--id", 3, "--resend")
     plan = repair(box, "--dry-run")[0]
     expect((plan["keyColumn"], plan["outdated"], plan["messages"]), ("MRN", 1, 4))
-    expect(repair(box, "--dry-run", "--key-column", "")[0]["outdated"], 0)
+    expect(repair(box, "--dry-run", "--key-column", "")[0]["outdated"], None)
     box.run("reprocess", "--channel", "out", "--all", "--key-column", "WARD", code=1)
 
     peer.received = []
