@@ -2,6 +2,7 @@
 #include "engine/broker/selector.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/base/nesting.h"
 
 #include <QDateTime>
@@ -527,7 +528,11 @@ Result<Selector> Selector::parse(const QString &text)
 bool Selector::matches(const AmqpMessage &message) const
 {
     qint64 likeSteps = maxLikeSteps;
-    return !m_root || evaluate(*m_root, message, likeSteps) == Operand(true);
+    const bool isSelected = !m_root || evaluate(*m_root, message, likeSteps) == Operand(true);
+    if (!isSelected && likeSteps < 0)
+        Log::warning("broker", u"A selector has skipped a message, because LIKE took too long"_s,
+                     {});
+    return isSelected;
 }
 
 } // namespace millrace::broker
