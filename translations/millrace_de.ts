@@ -1760,8 +1760,8 @@
         <translation>Wie viele wartende Nachrichten im Speicher gehalten werden; 0 nimmt den Standard der Engine.</translation>
     </message>
     <message>
-        <source>The number of queued messages sent concurrently.</source>
-        <translation>Wie viele wartende Nachrichten gleichzeitig gesendet werden.</translation>
+        <source>The number of queued messages sent concurrently. Above 1, message order is not guaranteed.</source>
+        <translation>Wie viele wartende Nachrichten gleichzeitig gesendet werden. Bei mehr als 1 ist die Reihenfolge nicht garantiert.</translation>
     </message>
     <message>
         <source>How messages are delimited in the byte stream.</source>

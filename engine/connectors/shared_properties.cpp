@@ -410,7 +410,8 @@ std::vector<PropertySpec> destinationConnectorSpecs(const DestinationDefaults &d
          .kind = PropertyKind::Number,
          .defaultValue = "1",
          .label = SpecText::tr("Queue threads"),
-         .help = SpecText::tr("The number of queued messages sent concurrently."),
+         .help = SpecText::tr("The number of queued messages sent concurrently. Above 1, message "
+                              "order is not guaranteed."),
          .shownWhenKey = queueKey,
          .shownWhenValues = {"true"},
          .validate = numberBetween(1, maxConnectorThreads),

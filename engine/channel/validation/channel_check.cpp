@@ -400,6 +400,40 @@ void checkQueuesForOutages(const ChannelConfig &config, const ConnectorRegistry 
     }
 }
 
+void checkDiscardedAttachments(const ChannelConfig &config, ProblemReport &report)
+{
+    const QString &handler = config.attachmentHandler.type;
+    const bool areStored = config.storeAttachments
+        && StorageSettings::forMode(config.storageMode).storeAttachments;
+    if (areStored || handler.isEmpty() || handler == u"None")
+        return;
+
+    report.warning(
+        ProblemKind::Attachments, {{}, ProblemPart::Attachments}, {},
+        u"Attachments are extracted but not stored, so messages are sent without them. "_s
+            + (config.storeAttachments ? u"Choose another storage mode to keep them."_s
+                                       : u"Turn on Store attachments to keep them."_s));
+}
+
+// Whoever assigns messages to threads relies on their order.
+void checkQueueOrder(const ChannelConfig &config, ProblemReport &report)
+{
+    for (const ConnectorConfig &destination : config.destinations) {
+        const auto queue = DestinationSettings::from(destination.properties);
+        const bool assignsThreads = queue.queueEnabled && queue.threadCount > 1
+            && !queue.threadAssignmentVariable.isEmpty();
+        if (!destination.enabled || !assignsThreads || !queue.rotate)
+            continue;
+
+        report.warning(ProblemKind::Property,
+                       {destination.metaDataId, ProblemPart::Properties,
+                        u"destinationConnectorProperties/rotate"_s},
+                       describeConnector(destination),
+                       u"a failed message is overtaken even by those with the same value of the "
+                       "thread assignment variable. Turn off Rotate queue to keep their order."_s);
+    }
+}
+
 // The source queue changes the response, so only the user can decide to turn it on.
 void checkSourceQueue(const ChannelConfig &config, const ConnectorRegistry &connectors,
                       ProblemReport &report)
@@ -587,6 +621,8 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
         checkQueuesForOutages(config, services.connectors, outside);
     checkContentTypes(config, outside);
     checkSourceQueue(config, services.connectors, outside);
+    checkQueueOrder(config, outside);
+    checkDiscardedAttachments(config, outside);
     checkUnreadScripts(config, services, outside);
     for (std::vector<ChannelProblem> more :
          {checkChannelConflicts(config, services.connectors, validation), outside.take(),

@@ -196,6 +196,11 @@ ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> 
         if (mode == ConnectorMode::Destination) { // It would fail each message.
             for (SettingProblem &problem : problems)
                 problem.severity = ProblemSeverity::Error;
+        } else if (properties.flag("topic", false) && !properties.flag("durableTopic", false)) {
+            problems.push_back(
+                {ProblemSeverity::Warning, "durableTopic",
+                 u"it is off, so the channel misses what is published while it is "
+                 "stopped, redeployed or disconnected. Turn it on, or use a queue."_s});
         }
         return problems;
     };
