@@ -93,8 +93,10 @@ Result<OutputNames::Choice> OutputNames::choose(const OutgoingMessage &message,
     const Timestamp received = message.message->receivedDate;
     const bool isFromTime = m_followsTime
         || (showsTime(choice.name, received) && !showsTime(inputName, received));
-    RETURN_IF_ERROR(isFromTime ? warnIfTimeRepeats(message, folder, choice)
-                               : warnIfBatchRepeats(message, folder, choice));
+    // Messages that are not stored all have the same ID.
+    const bool hasStuckId = !message.isStored && m_pattern.toLower().contains("messageid");
+    RETURN_IF_ERROR(isFromTime || hasStuckId ? warnIfTimeRepeats(message, folder, choice)
+                                             : warnIfBatchRepeats(message, folder, choice));
     return choice;
 }
 

@@ -852,6 +852,15 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
         return;
     const QByteArray path = file.path();
     const Result<FileEntry> current = m_files->entryAt(path);
+    const bool hasGrown = current && current->state.identity == file.state.identity
+        && current->state.size > file.state.size;
+    if (hasGrown) {
+        failed(file,
+               u"it has grown since it was read, and will be read again from its start, so its "
+               "messages may be incomplete or repeated. Raise the file age, or let the sender "
+               "rename a file when it is complete"_s);
+        return;
+    }
     if (current ? current->state != file.state : current.error().code == ErrorCode::NotFound) {
         Log::info(
             fileLogger, u"A file was changed after it was read, and is left for the next poll"_s,
