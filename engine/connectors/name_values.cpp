@@ -74,9 +74,20 @@ HttpHeaders nameValues(const ConnectorContext &context, const OutgoingMessage &m
                        const TableKeys &keys)
 {
     const PropertyTree &properties = *message.properties;
-    if (properties.flag(keys.usesVariable, false))
-        return nameValues(context.variable(*message.message, properties.trimmed(keys.variable)));
-    return nameValues(properties.find(keys.table));
+    if (!properties.flag(keys.usesVariable, false))
+        return nameValues(properties.find(keys.table));
+
+    const QString name = properties.trimmed(keys.variable);
+    const Value map = context.variable(*message.message, name);
+    const QString warning =
+        u"The variable for the %1 is not set to a map, so they are left out."_s.arg(
+            QString::fromLatin1(keys.table));
+    // This never fails the message, since a later attempt may find the map again after a restart.
+    if (membersOfMap(map) || name.isEmpty())
+        message.message->warnings.removeAll(warning);
+    else
+        message.message->addWarning(warning);
+    return nameValues(map);
 }
 
 Result<void> checkHeaders(const HttpHeaders &headers, HeaderOrigin origin)

@@ -24,6 +24,7 @@ struct TableKeys
 };
 
 /// Returns the table or the map variable, whichever the properties of `message` select.
+/// Stores a warning if the variable holds no map.
 HttpHeaders nameValues(const ConnectorContext &context, const OutgoingMessage &message,
                        const TableKeys &keys);
 
