@@ -9,6 +9,7 @@
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/script_splitter.h"
 #include "engine/channel/spi/decoded_text.h"
+#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/datatype/delimited/delimited_batch.h"
 #include "engine/events/event_bus.h"
 #include "engine/text/byte_order_mark.h"
@@ -280,6 +281,8 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         auto following = splitter.next();
         if (!following || !*following) // That run has no message of its own.
             envelope.warnings += unstored.warnings;
+        if (!following && place.inputId.isEmpty()) // With an ID, the batch would resume here.
+            envelope.warnings += duplicateWarning(DuplicateCause::BrokenBatch);
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
         if (place.isLast && options.errorAtEnd) {

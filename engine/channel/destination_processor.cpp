@@ -15,6 +15,7 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/channel/spi/file_warning.h"
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/store_outage.h"
@@ -49,6 +50,28 @@ QString normalizeStatus(Response &response, bool queueEnabled)
 bool mayRepeat(const Response &response)
 {
     return response.status != MessageStatus::Sent && response.retry != SendRetry::Never;
+}
+
+bool isBeingRepaired(const ConnectorMessage &message)
+{
+    return !runOf(message).takenOver.empty() || !runOf(message).restarted.empty();
+}
+
+// Returns whether the attempt that has just ended may have given the receiver a second copy, which
+// the user does not know of yet. `earlier` is the result of the attempts before it.
+bool mayHaveDuplicated(const ConnectorMessage &message, SendResult earlier,
+                       const DestinationSettings &settings)
+{
+    if (earlier < SendResult::MayHaveArrived)
+        return false;
+    if (message.sendAttempts > 1)
+        return true;
+
+    // The doubt is from a repair, whose plan has asked, or from a crash. A crash puts the whole
+    // backlog of an unordered queue in doubt, which one event reports instead.
+    const bool isUnordered = settings.rotate
+        || (settings.threadCount > 1 && !settings.threadAssignmentVariable.isEmpty());
+    return !isBeingRepaired(message) && !(isUnordered && message.status == MessageStatus::Queued);
 }
 
 constexpr auto unsetCredentialWarning = "A variable in a credential is not set"_L1;
@@ -662,6 +685,9 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
     if (ignored)
         m_message.addDoubt(Doubt::IgnoredNack);
     m_message.sendResult = std::max(earlier, ignored.value_or(response.sendResult()));
+    if (response.status == MessageStatus::Sent && mayHaveDuplicated(m_message, earlier, m_settings)
+        && !m_destination.connector().discards(properties))
+        m_message.addWarning(duplicateWarning(DuplicateCause::SentAgain));
 
     normalizeStatus(response, m_settings.queueEnabled);
     if (response.status == MessageStatus::Sent && hasUndecodableBytes(response.message))
@@ -1016,9 +1042,7 @@ void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQu
 {
     // A repaired message joins the end of the queue. A message that recovery has found PENDING
     // already has a position there.
-    const bool isRepair = !runOf(m_message).takenOver.empty()
-        || !runOf(m_message).restarted.empty();
-    if (isRepair && !m_message.queuePlace) {
+    if (isBeingRepaired(m_message) && !m_message.queuePlace) {
         m_message.queuePlace = m_destination.queue()->buffer().reservePlaceAtEnd(
             m_message.messageId);
         batch.storeQueuePlace(m_message);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/message_warnings.h"
 
+#include "engine/channel/spi/duplicate_warning.h"
+
 namespace millrace {
 
 namespace {
@@ -53,9 +55,14 @@ Result<void> checkWarnings(const QStringList &warnings, WarningPolicy policy)
 {
     if (warnings.isEmpty() || policy == WarningPolicy::Deliver)
         return {};
+
+    QStringList reasons = warnings;
+    reasons.removeIf([](const QString &each) { return each.startsWith(duplicateWarningLeadIn); });
+    if (reasons.isEmpty())
+        return {};
     return Error{ErrorCode::Invalid,
                  u"Not sent, because warnings are errors (warningsAsErrors): "_s
-                     + warnings.join(u' ')};
+                     + reasons.join(u' ')};
 }
 
 bool LoggedWarnings::admit(MetaDataId connector, const QString &warning)

@@ -4,9 +4,12 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/counted_attempt.h"
+#include "engine/channel/late_warnings.h"
 #include "engine/channel/message_processor.h"
+#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/channel/store_outage.h"
 #include "engine/channel/unfinished_message.h"
+#include "engine/model/run_record.h"
 
 #include <algorithm>
 #include <deque>
@@ -156,12 +159,14 @@ private:
     // unfinished.
     void recover(MessageId id)
     {
+        std::shared_ptr<LateWarnings> warnings; // Stored once the message is finished.
         Result<void> done;
         if (id == m_received.id()) {
             --m_receivedLeft;
             ConnectorMessage received = m_received.take();
             if (!canBeFinished(received))
                 return markInterrupted(id);
+            warnings = warnOfUnconfirmedInput(received);
             done = attempt(received, [&](MessageProcessor &path) {
                 return path.process(std::move(received));
             });
@@ -170,6 +175,8 @@ private:
         } else if (!message->connectorMessages.empty()) {
             if (!canBeFinished(message->connectorMessages.front()))
                 return markInterrupted(id);
+            if (id == m_unfinished.id())
+                warnings = warnOfUnconfirmedInput(message->connectorMessages.front());
             done = attempt(message->connectorMessages.front(), [&](MessageProcessor &path) {
                 return id == m_unfinished.id() ? path.resume(*message)
                                                : path.finishPending(*message);
@@ -180,6 +187,24 @@ private:
             ++m_recovered;
         else
             logUnrecovered(id, done.error());
+    }
+
+    // Without a source queue, the reply or the removal of the input comes last. So the sender or
+    // the reader will offer the message again. A batch can resume, or has been answered early.
+    std::shared_ptr<LateWarnings> warnOfUnconfirmedInput(const ConnectorMessage &source) const
+    {
+        const bool isOwnInput = !source.sourceMap.contains(MapKey::batchId)
+            && !source.sourceMap.contains(MapKey::reprocessed) && runOf(source).restarted.empty();
+        if (!m_compiled.sourceSettings.respondAfterProcessing || !isOwnInput
+            || !source.damage.isEmpty())
+            return {};
+
+        std::shared_ptr<LateWarnings> warnings = m_compiled.lateWarnings->of(source.messageId);
+        warnings->add({m_compiled.store,
+                       storageToFinish(m_compiled, source),
+                       {m_compiled.config.id, source.messageId, sourceMetaDataId},
+                       duplicateWarning(DuplicateCause::Recovered)});
+        return warnings;
     }
 
     // The rows decide, because the storage mode may have been changed since they were stored.

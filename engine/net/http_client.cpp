@@ -202,6 +202,17 @@ struct ResponseCollector
     Result<void> sinkResult = {};
     HttpResponse response = {};
     bool isTooLarge = false;
+    bool awaitsAnswer = false;
+    bool wasRepeated = false;
+
+    // libcurl calls this before each request, also one that it repeats by itself.
+    static int onRequest(void *target, char *, char *, int, int)
+    {
+        auto &self = *static_cast<ResponseCollector *>(target);
+        self.transfer.noteActivity();
+        self.wasRepeated |= std::exchange(self.awaitsAnswer, true);
+        return CURL_PREREQFUNC_OK;
+    }
 
     static size_t onBody(char *data, size_t, size_t size, void *target)
     {
@@ -233,6 +244,7 @@ struct ResponseCollector
     {
         if (line.startsWith("HTTP/")) { // Any earlier lines belonged to an interim response.
             response.statusLine = line;
+            awaitsAnswer &= transfer.responseCode() == 0; // A proxy's tunnel gives no code.
             response.headers.clear();
         } else if (const qsizetype colon = line.indexOf(':'); colon > 0) {
             response.headers.emplace_back(line.left(colon).trimmed(),
@@ -355,7 +367,7 @@ HttpClient::~HttpClient() = default;
 Result<HttpResponse> HttpClient::send(HttpRequest request, const Cancellation &cancellation)
 {
     m_initialResponse = m_latestHead = {};
-    m_wasConnected = false;
+    m_wasConnected = m_wasRepeated = false;
     if (!isHttpToken(request.method)) {
         return fail(HttpFailure::InvalidRequest,
                     {ErrorCode::Invalid,
@@ -417,9 +429,13 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     transfer.set(CURLOPT_WRITEDATA, &collector);
     transfer.set(CURLOPT_HEADERFUNCTION, &ResponseCollector::onHeader);
     transfer.set(CURLOPT_HEADERDATA, &collector);
+    transfer.set(CURLOPT_PREREQFUNCTION, &ResponseCollector::onRequest);
+    transfer.set(CURLOPT_PREREQDATA, &collector);
 
     const Result<void> done = transfer.perform(cancellation);
     m_wasConnected = m_wasConnected || transfer.wasConnected();
+    m_wasRepeated |= collector.wasRepeated
+        && (request.method == "POST" || request.method == "PATCH");
     m_latestHead = {};
     // An early status says nothing about a request that was not sent completely.
     if (!collector.response.statusLine.isEmpty() && feeder.position == feeder.body.size()

@@ -114,6 +114,9 @@ public:
     const HttpResponse &initialResponse() const { return m_initialResponse; }
     /// Returns whether the most recent send() had a connection, so that it may have sent something.
     bool wasConnected() const { return m_wasConnected; }
+    /// Returns whether the most recent send() has repeated a POST or PATCH, because a connection
+    /// that was kept open ended without an answer. The server may have acted on both.
+    bool wasRepeated() const { return m_wasRepeated; }
 
 private:
     Result<HttpResponse> sendAuthenticated(const HttpRequest &request,
@@ -126,6 +129,7 @@ private:
     HttpResponse m_latestHead; ///< Of the last call of sendOnce().
     HttpResponse m_initialResponse;
     bool m_wasConnected = false;
+    bool m_wasRepeated = false;
 };
 
 /// Keeps idle clients so that their connections are reused. Thread-safe.

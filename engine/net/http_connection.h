@@ -30,6 +30,7 @@ private:
     Result<void> respond(const HttpReply &reply) override;
     Result<void> respond(const HttpReply &reply, ByteSource &content, qint64 size) override;
     void refuse(const HttpRefusal &refusal) override;
+    bool hasClientClosed() const override { return m_socket.hasPeerClosed(); }
     Result<qsizetype> read(char *buffer, qsizetype size) override;
 
     bool waitForRequest();

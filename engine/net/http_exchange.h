@@ -71,6 +71,8 @@ public:
     /// Responds with an error status and one line of text, and reports the failure to the owner of
     /// the server. The reason is sent to the client only if its code is Invalid.
     virtual void refuse(const HttpRefusal &refusal) = 0;
+    /// Returns whether the client has closed or reset its side of the connection.
+    virtual bool hasClientClosed() const = 0;
 };
 
 /// Like HttpExchange::readBody(), but also removes the Content-Encoding, and reserves the memory

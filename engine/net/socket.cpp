@@ -451,6 +451,12 @@ void Socket::finishReceiving()
     ::shutdown(m_fd.get(), SHUT_RD);
 }
 
+bool Socket::hasPeerClosed() const
+{
+    pollfd closed{m_fd.get(), POLLRDHUP, 0};
+    return ::poll(&closed, 1, 0) == 1;
+}
+
 SocketAddress Socket::localAddress() const
 {
     sockaddr_storage storage = {};

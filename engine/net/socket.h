@@ -110,6 +110,9 @@ public:
     /// Makes receive() return Closed once the pending input has been read. May be called from any
     /// thread.
     void finishReceiving();
+    /// Returns whether the peer has closed or reset the connection, even if some input is still
+    /// unread. This is also true after finishReceiving().
+    bool hasPeerClosed() const;
 
     /// Returns the non-blocking descriptor, for a library that does its own reading and writing.
     int descriptor() const { return m_fd.get(); }

@@ -20,8 +20,7 @@ constexpr std::chrono::milliseconds timeToClose{250};
 // Returns whether the peer has closed or reset the connection, even if some input is still unread.
 bool hasPeerClosed(TcpConnection &connection)
 {
-    pollfd closed{connection.socket().descriptor(), POLLRDHUP, 0};
-    return !connection.wasReplaced() && ::poll(&closed, 1, 0) == 1;
+    return !connection.wasReplaced() && connection.socket().hasPeerClosed();
 }
 
 } // namespace

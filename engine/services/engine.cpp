@@ -140,7 +140,7 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
 // No commit precedes a send to say that it has begun. So whatever a running queue may have been
 // sending when the process ended may have arrived.
 void markInterruptedSends(const ChannelRepository &channels, const DeploymentRecord &record,
-                          SqlMessageStore &store)
+                          SqlMessageStore &store, EventBus &events)
 {
     for (const ChannelId &id : channels.ids()) {
         const auto deployed = record.versions().find(id);
@@ -153,6 +153,18 @@ void markInterruptedSends(const ChannelRepository &channels, const DeploymentRec
                 continue;
             const bool isInOrder = !queue.rotate
                 && (queue.threadCount == 1 || queue.threadAssignmentVariable.isEmpty());
+            const auto hasMessages = [&] {
+                const auto extent = store.openReader()->queueExtent(id, destination.metaDataId,
+                                                                    MessageStatus::Queued);
+                return !extent || extent->count > 0;
+            };
+            if (!isInOrder && hasMessages()) {
+                const Error risk{ErrorCode::Stopped, u"Each of its threads may repeat a message"_s};
+                events.publish(auditEvent(u"Queue interrupted"_s, risk,
+                                          {{u"channel"_s, (*deployed)->channel.name},
+                                           {u"connector"_s, destination.name}}));
+            }
+
             const Result<void> marked = store.markPossiblySent(
                 id, destination.metaDataId,
                 isInOrder ? queue.threadCount : std::numeric_limits<qint64>::max());
@@ -511,7 +523,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         if (hasCrashed || isTakeover) {
             components->attempts.setCrashTime(QDateTime::currentMSecsSinceEpoch());
             markInterruptedSends(components->repository, components->deploymentRecord,
-                                 *components->store);
+                                 *components->store, components->events);
         }
         components->reprocessing.reportInterrupted(components->events);
         if (!damaged.isEmpty()) {

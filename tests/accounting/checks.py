@@ -36,9 +36,11 @@ class Audit:
     """Follows each message from its sender to the peers, and stops where it first goes wrong.
 
     `told` is the sender's record, `requests` has each peer's, and `stored` each channel's messages.
+    `unanswered` has the peer and ID of each message that was read but not answered in an outage.
     """
 
-    def __init__(self, model, told, requests, stored):
+    def __init__(self, model, told, requests, stored, unanswered):
+        self.unanswered = unanswered
         self.model, self.told, self.requests, self.stored = model, told, requests, stored
 
     def check(self, entry):
@@ -154,6 +156,8 @@ class Audit:
     def _warnings(self, destination, number, outcome, sent):
         for row in sent:
             warnings = row.warnings(number)
+            if (destination.name, row.id) in self.unanswered:
+                warnings = [each for each in warnings if not each.startswith("Possible duplicate")]
             if outcome.is_doubtful and not warnings:
                 yield (
                     Rule.ROUTE if outcome.rule is Rule.ROUTE else Rule.WARNING

@@ -118,6 +118,9 @@ class NetworkPeer(socketserver.ThreadingTCPServer):
         self.port = self.server_address[1]
         self.url = f"http://127.0.0.1:{self.port}/in"
         self.requests, self.taken_ebms_ids, self.is_down = [], set(), False
+        self.unanswered = (
+            set()
+        )  # The IDs of the messages that it has read and hung up on while down.
         self.holds, self.has_refused_credential = {}, False
         threading.Thread(target=self.serve_forever, args=(0.1,), daemon=True).start()
 
@@ -128,6 +131,8 @@ class NetworkPeer(socketserver.ThreadingTCPServer):
     def receive(self, content):
         message_id = id_in(content)
         if self.is_down:
+            if self.destination.transport is Transport.TCP:
+                self.unanswered.add(message_id)
             return Request(message_id, content, Answer.UNAVAILABLE)
         answers = self.destination.answers_to(message_id)
         attempts = sum(each.id == message_id for each in self.requests)

@@ -37,10 +37,15 @@ class Trial:
                 self.workspace.prune()
         stored = {name: list(rows.values()) for name, rows in self.seen.items()}
         requests = {name: peer.requests for name, peer in self.workspace.peers.items()}
+        unanswered = {
+            (name, each)
+            for name, peer in self.workspace.peers.items()
+            for each in getattr(peer, "unanswered", ())
+        }
         violations = list(
-            checks.Audit(self.model, self.workspace.sender.told, requests, stored).check(
-                self.scenario.entry
-            )
+            checks.Audit(
+                self.model, self.workspace.sender.told, requests, stored, unanswered
+            ).check(self.scenario.entry)
         )
         self.findings += violations
         for channel in self.channels:

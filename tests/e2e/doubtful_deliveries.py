@@ -394,7 +394,8 @@ def a_doubtful_response_does_not_end_retries(box):
     make_strict(box)
     box.send("out", b"a")
     until(lambda: outcomes(box, "out")[0][0] in ("SENT", "ERROR"), "the second attempt")
-    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 1)], 2))
+    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 2)], 2))
+    assert "Possible duplicate" in warnings_of(box, "out")[0][1]
 
 
 @check

@@ -187,7 +187,7 @@ def warns_of_a_fragment_that_it_cannot_read(box, server):
     box.wait_for("writer", sent=2)
     expect(
         (server.get("out/a"), outcomes(box, "writer")),
-        (b"olda=a=123a=4", [("SENT", 1), ("SENT", 0)]),
+        (b"olda=a=123a=4", [("SENT", 2), ("SENT", 0)]),  # It is also a possible duplicate.
     )
     offset = "an unknown offset" if "SIZE" in server.unsupported else "offset 3"
     assert f"at {offset}. File: /out/a" in str(box.engine.messages("writer")[0])

@@ -5,6 +5,7 @@
 #include "engine/channel/spi/decoded_text.h"
 #include "engine/connectors/http_authenticator.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/connectors/waiting_sender.h"
 #include "engine/net/in_flight_budget.h"
 
 namespace millrace {
@@ -159,6 +160,17 @@ ValueMap sourceMapOf(const HttpRequestHead &request, const HttpHeaders &paramete
     return map;
 }
 
+// Text in ISO-8859-1 that has other characters than ASCII is hardly ever valid UTF-8.
+bool isUndeclaredUtf8(const HttpRequestHead &request, const QByteArray &body)
+{
+    const HttpContentType type = HttpContentType::of(request.headers);
+    const bool hasOwnEncoding = !type.parameters.value("charset").isEmpty()
+        || type.mimeType.endsWith("json") || type.mimeType.endsWith("xml")
+        || type.mimeType.startsWith("multipart/") || hasFormBody(request);
+    return !hasOwnEncoding && std::ranges::any_of(body, [](uchar c) { return c > 127; })
+        && body.isValidUtf8();
+}
+
 } // namespace
 
 ConnectorType HttpListener::descriptor()
@@ -297,7 +309,18 @@ void HttpListener::receive(HttpExchange &exchange, const HttpHeaders &parameters
     if (message->form != ContentForm::Binary)
         charset = HttpContentType::of(request.headers)
                       .charset(message->content == *body ? Charset() : latin1);
-    const auto answer = [&](const DispatchResult &result) { deliver(exchange, result); };
+    // If MSH-18 names UTF-8, there is a warning already.
+    if (!m_content.binaryTypes.contains(HttpContentType::of(request.headers).mimeType)
+        && isUndeclaredUtf8(request, *body) && decodingWarnings(message->content, latin1).isEmpty())
+        message->warnings += u"The body looks like UTF-8, but was read as ISO-8859-1, because its "
+                             "Content-Type names no charset."_s;
+
+    const WaitingSender sender([&exchange] { return exchange.hasClientClosed(); });
+    const auto answer = [&](const DispatchResult &result) {
+        if (request.method != "GET" && request.method != "HEAD")
+            sender.warnIfGone(result);
+        deliver(exchange, result);
+    };
     auto unanswered = dispatchDecoded(context(), std::move(*message), charset, {answer});
     if (!unanswered)
         return;

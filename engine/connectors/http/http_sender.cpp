@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/decoded_text.h"
+#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/connectors/gateway_response.h"
 #include "engine/connectors/http/http_oauth.h"
 #include "engine/connectors/http/http_request_builder.h"
@@ -472,14 +473,19 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     context().connectionChanged(ConnectionState::Sending, endpoint());
     if (m_oAuth)
         return sendWithToken(std::move(*request), message, stop);
-    return outcomeOf(*request, exchange(*request, stop), message);
+    return outcomeOf(*request, exchange(*request, *message.message, stop), message);
 }
 
-HttpSender::Exchange HttpSender::exchange(const HttpRequest &request, const std::stop_token &stop)
+HttpSender::Exchange HttpSender::exchange(const HttpRequest &request, ConnectorMessage &message,
+                                          const std::stop_token &stop)
 {
     std::unique_ptr<HttpClient> client = m_clients.take();
     Result<HttpResponse> answer = client->send(request, {.token = stop});
     Exchange exchanged{std::move(answer), client->initialResponse(), sendResultOfFailure(*client)};
+    if (client->wasRepeated()) {
+        message.addWarning(duplicateWarning(DuplicateCause::SentAgain));
+        exchanged.resultOfFailure = std::max(exchanged.resultOfFailure, SendResult::MayHaveArrived);
+    }
     m_clients.put(std::move(client)); // Also after a failure, because it holds the cookies.
     return exchanged;
 }
@@ -505,7 +511,7 @@ Response HttpSender::sendWithToken(HttpRequest request, const OutgoingMessage &m
 
         removeHeader(request.headers, "Authorization");
         request.headers.emplace_back("Authorization", "Bearer " + *token);
-        Exchange exchanged = exchange(request, stop);
+        Exchange exchanged = exchange(request, *message.message, stop);
         sentTokens << *token;
         for (const QByteArray &each : std::as_const(sentTokens)) {
             maskEchoedToken(exchanged.initial, each);

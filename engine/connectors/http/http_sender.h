@@ -42,7 +42,8 @@ private:
         HttpResponse initial; ///< See HttpClient::initialResponse().
         SendResult resultOfFailure;
     };
-    Exchange exchange(const HttpRequest &request, const std::stop_token &stop);
+    Exchange exchange(const HttpRequest &request, ConnectorMessage &message,
+                      const std::stop_token &stop);
     Response sendWithToken(HttpRequest request, const OutgoingMessage &message,
                            const std::stop_token &stop);
     Response outcomeOf(const HttpRequest &request, Exchange exchanged,

@@ -7,6 +7,7 @@
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/connectors/jms/jms_descriptor.h"
 #include "engine/connectors/shared_properties.h"
 
@@ -148,6 +149,7 @@ Result<void> JmsListener::subscribe(const std::stop_token &stop)
     ASSIGN_OR_RETURN(const auto receiver, client->openReceiver(m_settings.receiver, stop));
     m_client = std::move(client);
     m_receiver = receiver;
+    m_hasAcknowledged = false;
     m_lastError.clear();
     context().connectionChanged(ConnectionState::Connected, endpoint());
     return {};
@@ -175,6 +177,7 @@ bool JmsListener::receiveOne(const std::stop_token &stop)
         return false;
     if (!settled)
         return failed(settled.error());
+    m_hasAcknowledged = true;
     m_lastError.clear();
     context().connectionChanged(ConnectionState::Idle, {});
     return true;
@@ -205,6 +208,13 @@ Result<void> JmsListener::store(const QByteArray &encoded)
     if (message.bodyKind == AmqpMessage::BodyKind::Binary || !message.body.isValidUtf8())
         raw.form = ContentForm::Binary;
     raw.outputDurability = Durability::Durable;
+
+    // After a crash, the embedded broker flags up to a thousand messages. But it confirms each
+    // acknowledgment, so this listener can have had only the first.
+    const bool isKnownToBeNew = m_options.url.isEmpty() && m_hasAcknowledged;
+    if (message.header.deliveryCount > 0 && !isKnownToBeNew)
+        raw.warnings += duplicateWarning(DuplicateCause::Redelivered);
+
     // A batch that comes back continues after the messages that the channel has taken.
     const bool isBatch = context().splitting() != Splitting::Off;
     const QString inputId = isBatch ? batchIdOf(message) : QString();

@@ -47,6 +47,7 @@ private:
     amqp::ClientOptions m_options;
     std::unique_ptr<amqp::Client> m_client;
     amqp::Client::LinkId m_receiver = 0;
+    bool m_hasAcknowledged = false; ///< On this connection.
     QString m_lastError;
     std::jthread m_thread;
 };

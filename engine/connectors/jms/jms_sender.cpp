@@ -3,6 +3,7 @@
 
 #include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
+#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/connectors/jms/jms_descriptor.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
@@ -138,6 +139,8 @@ Response JmsSender::send(const OutgoingMessage &message, std::stop_token stop)
         return failure(isFaultOfMessage(outcome) ? MessageStatus::Error : MessageStatus::Queued,
                        std::max(first, sendResultOfOutcome(outcome)), outcome.error);
     }
+    if (first == SendResult::MayHaveArrived)
+        message.message->addWarning(duplicateWarning(DuplicateCause::SentAgain));
     context().connectionChanged(ConnectionState::Idle, {});
     Response response;
     response.status = MessageStatus::Sent;

@@ -12,10 +12,10 @@
 #include "engine/connectors/tcp/tcp_settings.h"
 #include "engine/connectors/tcp_connect.h"
 #include "engine/connectors/tls_properties.h"
+#include "engine/connectors/waiting_sender.h"
 #include "engine/net/in_flight_budget.h"
 
 #include <limits>
-#include <poll.h>
 
 namespace millrace {
 
@@ -303,11 +303,7 @@ public:
     }
 
     // Such a peer cannot learn that the listener has stopped, so what it has sent is still read.
-    bool hasPeerClosed() const
-    {
-        pollfd closed{socket.descriptor(), POLLRDHUP, 0};
-        return ::poll(&closed, 1, 0) == 1;
-    }
+    bool hasPeerClosed() const { return socket.hasPeerClosed(); }
 
     // Returns the error of a message that has just ended, if an attacker may have shortened it.
     QString cutOffError() const
@@ -315,6 +311,11 @@ public:
         if (!reader.endsWithConnection() || !socket.wasCutOff())
             return {};
         return u"The message may be incomplete: TLS ended without its closing message."_s;
+    }
+
+    void expectReply()
+    {
+        waiting.emplace([this] { return hasPeerClosed(); });
     }
 
     // A sender may be idle for any time, so it is never replaced.
@@ -333,6 +334,7 @@ public:
     Result<void> reserved; // A failure ends the connection.
     qint64 batchBytes = 0; // Taken from `reader`, but not yet processed.
     QByteArray buffer;
+    std::optional<WaitingSender> waiting; // For the reply to the current frame.
     bool warnedOfIgnoredBytes = false;
     bool reportedIgnoredBytes = false;
     bool isSender = false;
@@ -583,6 +585,7 @@ RawMessage TcpListener::envelope(const Connection &connection) const
 TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray content)
 {
     connection.markAsSender();
+    connection.expectReply();
     RawMessage message = envelope(connection);
     connection.reserved = connection.memory.admit(content.size());
     std::optional<Charset> charset;
@@ -619,9 +622,11 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
 TcpListener::Next TcpListener::handleBatch(Connection &connection)
 {
     connection.markAsSender(); // Its first messages would be repeated if the frame were cut.
+    connection.expectReply();
     FrameSource frame(connection.reader, [&] {
         const SocketOutcome outcome = receiveDespiteStop(connection);
         connection.batchBytes += connection.lastReceived;
+        connection.expectReply();
         return outcome;
     });
     Utf8Source text(frame, m_charset);
@@ -658,6 +663,8 @@ TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchRes
 {
     if (!result.response)
         return Next::Read;
+    if (m_settings.replyOn != TcpListenerSettings::ReplyOn::NewConnection)
+        connection.waiting->warnIfGone(result);
     const QString error = reply(connection, result.response->message);
     if (!error.isEmpty())
         failed(connection.peer.text(), error);

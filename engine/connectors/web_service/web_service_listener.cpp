@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/connectors/waiting_sender.h"
 #include "engine/connectors/web_service/default_service.h"
 #include "engine/net/http_content.h"
 #include "engine/net/in_flight_budget.h"
@@ -145,7 +146,9 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
 
     RawMessage message;
     message.content = std::move(*content);
+    const WaitingSender sender([&exchange] { return exchange.hasClientClosed(); });
     const auto answer = [&](const DispatchResult &result) {
+        sender.warnIfGone(result);
         const Result<void> sent = exchange.respond(
             utf8Reply(200, mediaType, default_service::reply(m_version, result.response)));
         result.delivered(sent ? QString() : sent.error().message);

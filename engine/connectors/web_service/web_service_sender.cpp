@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/connectors/attachment_entries.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/gateway_response.h"
@@ -288,8 +289,9 @@ bool mayHaveAccepted(int statusCode)
 }
 
 Response soapResponse(const QByteArray &url, const HttpResponse &answer,
-                      const PropertyTree &settings)
+                      const OutgoingMessage &message)
 {
+    const PropertyTree &settings = *message.properties;
     const Result<SoapEnvelope> envelope = SoapEnvelope::read({answer.headers, answer.body});
     Response response;
     if (const XmlElement *fault = envelope ? envelope->fault() : nullptr) {
@@ -313,6 +315,9 @@ Response soapResponse(const QByteArray &url, const HttpResponse &answer,
         response.statusMessage = u"Invoked two way operation successfully."_s;
         response.message = R"(<?xml version="1.0" encoding="UTF-8" standalone="no"?>)"
             + envelope->root().toXml();
+        if (envelope->hasOtherParts())
+            message.message->addWarning(u"The response has attachments that its envelope does not "
+                                        "include. They are not kept."_s);
     }
     if (response.status != MessageStatus::Queued || !mayHaveAccepted(answer.statusCode))
         return response;
@@ -418,6 +423,7 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
             ? withoutRetry(failure)
             : failure;
     }
+    const bool wasRepeated = http->wasRepeated();
     m_clients.put(std::move(http));
     const Budget::Suspension suspension; // The message is delivered, even if the channel halts now.
 
@@ -426,7 +432,13 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
     advice.refusesMessage &= !isTableUnset(context(), message,
                                            {"headers", "isUseHeadersVariable", "headersVariable"});
     message.advise(advice);
-    return soapResponse(client.addressOf(*port), *answer, *message.properties);
+
+    Response response = soapResponse(client.addressOf(*port), *answer, message);
+    if (wasRepeated) {
+        message.message->addWarning(duplicateWarning(DuplicateCause::SentAgain));
+        response.failure = std::max(response.failure, SendResult::MayHaveArrived);
+    }
+    return response;
 }
 
 Result<WsdlPort> WebServiceSender::findPort(const SoapClient &client, const PropertyTree &settings)

@@ -328,7 +328,9 @@ void TestDestinationQueue::aQueueThatTriesAgainWarnsOnce()
     Peer peer;
     QueueHarness h;
     peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
-        return peer.attempts().size() == 4 ? PipelineHarness::sent() : Peer::down();
+        Response unreached = Peer::down();
+        unreached.failure = SendResult::NotSent;
+        return peer.attempts().size() == 4 ? PipelineHarness::sent() : unreached;
     };
     h.addQueue(peer);
     QVERIFY(h.deploy());

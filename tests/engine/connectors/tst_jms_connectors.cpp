@@ -187,6 +187,30 @@ private Q_SLOTS:
         QCOMPARE(rawOf(*pipeline, 2), "YWJj\r\n");
     }
 
+    void listenerWarnsOfARedelivery()
+    {
+        for (const char *text : {"1", "2"})
+            m_broker->put(queue("again"), textMessage(text));
+        Waitable<int> started;
+        Waitable<bool> mayFinish;
+        const auto pipeline = listening("destinationName=again",
+                                        [&](const OutgoingMessage &, std::stop_token) {
+                                            ++started;
+                                            mayFinish.waitFor(true);
+                                            return PipelineHarness::sent();
+                                        });
+        QVERIFY(pipeline->deploy());
+        QVERIFY(started.waitFor(1));
+        m_broker->server->goOffline();
+        m_broker->server->goOnline();
+        mayFinish = true;
+
+        QVERIFY(started.waitFor(3));
+        QCOMPARE(rawOf(*pipeline, 2), "1");
+        for (const MessageId id : {1, 2, 3})
+            QCOMPARE(pipeline->load(id).connectorMessages.front().warnings.size(), id == 2 ? 1 : 0);
+    }
+
     void listenerFinishesItsMessageWhenStopped()
     {
         for (const char *text : {"1", "2"})
