@@ -10,6 +10,7 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <atomic>
 #include <limits>
 #include <variant>
 
@@ -55,6 +56,7 @@ struct Selector::Node
     Operand value = {}; ///< Of a literal, or the name of an identifier.
     std::u32string pattern = {};
     int depth = 1;
+    mutable bool hasWarned = false; // Of the root. Accessed atomically.
 };
 
 namespace {
@@ -529,7 +531,7 @@ bool Selector::matches(const AmqpMessage &message) const
 {
     qint64 likeSteps = maxLikeSteps;
     const bool isSelected = !m_root || evaluate(*m_root, message, likeSteps) == Operand(true);
-    if (!isSelected && likeSteps < 0)
+    if (!isSelected && likeSteps < 0 && !std::atomic_ref(m_root->hasWarned).exchange(true))
         Log::warning("broker", u"A selector has skipped a message, because LIKE took too long"_s,
                      {});
     return isSelected;

@@ -2,6 +2,7 @@
 #include "engine/connectors/name_values.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/script_array.h"
@@ -79,14 +80,16 @@ HttpHeaders nameValues(const ConnectorContext &context, const OutgoingMessage &m
 
     const QString name = properties.trimmed(keys.variable);
     const Value map = context.variable(*message.message, name);
-    const QString warning =
-        u"The variable for the %1 is not set to a map, so they are left out."_s.arg(
-            QString::fromLatin1(keys.table));
-    // This never fails the message, since a later attempt may find the map again after a restart.
-    if (membersOfMap(map) || name.isEmpty())
-        message.message->warnings.removeAll(warning);
-    else
-        message.message->addWarning(warning);
+    const QString table = QString::fromLatin1(keys.table);
+    // A script may set the variable only for some messages.
+    if (map.isNull() && !name.isEmpty()) {
+        Log::warning("connector", u"The %1 variable is not set"_s.arg(table),
+                     {{"channel", context.channelName()},
+                      {"message", QString::number(message.message->messageId)}});
+    } else if (!map.isNull() && !membersOfMap(map)) {
+        message.message->addWarning(
+            u"The variable for the %1 is not a map, so they are left out."_s.arg(table));
+    }
     return nameValues(map);
 }
 

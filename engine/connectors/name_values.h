@@ -24,7 +24,7 @@ struct TableKeys
 };
 
 /// Returns the table or the map variable, whichever the properties of `message` select.
-/// Stores a warning if the variable holds no map.
+/// Stores a warning if the variable holds something other than a map.
 HttpHeaders nameValues(const ConnectorContext &context, const OutgoingMessage &message,
                        const TableKeys &keys);
 

@@ -75,7 +75,7 @@ def a_retry_after_a_lost_answer_warns(box):
         box.send_all(name, "abc")
         box.wait_for(name, sent=3)
         expect(b"".join(peer.received), b"aabbc")
-        expect(warned(box, name, "sent again"), [1])
+        expect(warned(box, name, "was retried"), [1])
 
 
 @check
@@ -85,7 +85,7 @@ def a_repetition_by_the_http_client_warns(box):
         box.serve(box.channel(name, destination=sender(peer)))
         box.send_all(name, "abcd")
         expect(len(peer.received), 6)
-        expect(warned(box, name, "sent again"), [2, 4])
+        expect(warned(box, name, "was retried"), [2, 4])
         expect(
             box.engine.messages(name)[3]["connectorMessages"][1]["sendResult"], "may-have-arrived"
         )
@@ -121,7 +121,7 @@ def a_crash_marks_only_the_messages_in_flight(box):
     box.send("direct", b"b")
     for name in variants:
         box.wait_for(name, sent=2)
-    expect([warned(box, name, "sent again") for name in variants], [[1], [1], []])
+    expect([warned(box, name, "was retried") for name in variants], [[1], [1], []])
     expect([warned(box, name, "was interrupted", 0) for name in variants], [[1], [], []])
     expect(box.output("events").count("may repeat a message"), 1)
 
@@ -178,7 +178,7 @@ def a_file_that_grows_while_it_is_processed_is_reported(box):
     )
     box.wait_for("in", received=2)
     box.engine.stop()
-    expect((box.data / "millrace.log").read_text().count("A file failed"), 1)
+    expect((box.data / "millrace.log").read_text().count("A file has grown"), 1)
 
 
 @check
@@ -220,7 +220,7 @@ def parameters_that_are_left_out_warn(box):
               if (msg != 'unset') $c('p', values[msg]);"""
     box.serve(box.channel("out", destination=sender, step=step))
     box.send_all("out", ["unset", "text", "object", "empty", "java"])
-    expect(outcomes(box, "out"), [("SENT", 1)] * 2 + [("SENT", 0)] * 3)
+    expect(outcomes(box, "out"), [("SENT", 0), ("SENT", 1)] + [("SENT", 0)] * 3)
 
 
 @check

@@ -22,7 +22,7 @@ inline QString duplicateWarning(DuplicateCause cause)
     const QString leadIn = duplicateWarningLeadIn;
     switch (cause) {
     case DuplicateCause::SentAgain:
-        return leadIn + u"the message was sent again after an attempt that may have arrived."_s;
+        return leadIn + u"the send was retried after an attempt that may have arrived."_s;
     case DuplicateCause::Recovered:
         return leadIn + u"the message was interrupted before the source had confirmed it."_s;
     case DuplicateCause::Redelivered:

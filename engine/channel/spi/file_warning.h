@@ -4,6 +4,8 @@
 /// \file
 /// A file name or control ID can identify a patient, so a warning is logged without it.
 
+#include "engine/channel/spi/duplicate_warning.h"
+
 #include <QString>
 
 namespace millrace {
@@ -21,7 +23,8 @@ inline constexpr QLatin1String replacedFileWarning("The message replaces a file 
 /// Returns whether `warning` stays true when the message is rendered and sent again.
 inline bool outlastsAttempt(const QString &warning)
 {
-    return warning.startsWith(interruptedWriteWarning) || warning.startsWith(replacedFileWarning);
+    return warning.startsWith(interruptedWriteWarning) || warning.startsWith(replacedFileWarning)
+        || warning.startsWith(duplicateWarningLeadIn);
 }
 
 /// Returns the part of `warning` that may be logged.

@@ -855,10 +855,11 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
     const bool hasGrown = current && current->state.identity == file.state.identity
         && current->state.size > file.state.size;
     if (hasGrown) {
-        failed(file,
-               u"it has grown since it was read, and will be read again from its start, so its "
-               "messages may be incomplete or repeated. Raise the file age, or let the sender "
-               "rename a file when it is complete"_s);
+        Log::warning(
+            fileLogger,
+            u"A file has grown or was overwritten after it was read. It is read again from "
+            "its start, which can repeat messages. Raise the file age"_s,
+            {{"channel", context().channelName()}, Log::confidential("file", fileNameText(path))});
         return;
     }
     if (current ? current->state != file.state : current.error().code == ErrorCode::NotFound) {

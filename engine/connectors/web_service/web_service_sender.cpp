@@ -416,9 +416,11 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
     if (!answer) {
         // The client may still have the state of an earlier request if this one was never made.
         const bool wasAttempted = answer.error().code != ErrorCode::Invalid;
-        const Response failure = invocationFailure(
+        Response failure = invocationFailure(
             MessageStatus::Queued, wasAttempted ? sendResultOfFailure(*http) : SendResult::NotSent,
             answer.error().message);
+        if (wasAttempted && http->wasRepeated())
+            failure.failure = std::max(failure.failure, SendResult::MayHaveArrived);
         return wasAttempted && mayHaveAccepted(http->initialResponse().statusCode)
             ? withoutRetry(failure)
             : failure;
