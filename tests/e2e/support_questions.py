@@ -210,4 +210,15 @@ def no_cell_is_a_formula(box):
     expect([row["$.v"].replace("'", "") for row in search(box, "", "$.v")[0]], values)
 
 
+@check
+def a_listing_ends_although_messages_keep_arriving(box):
+    box.serve(box.channel("c"))
+    box.send_all("c", ["x " * 100_000])  # This fills the pipe, so that the command waits.
+    for stored, options in enumerate([(), ("--query", "x")], 1):
+        listing = box.spawn("messages", "--channel", "c", *options)
+        listing.stdout.peek()
+        box.send_all("c", ["x"])
+        expect(len(listing.stdout.readlines()), stored)
+
+
 sys.exit(main(__doc__))

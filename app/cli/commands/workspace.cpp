@@ -191,11 +191,17 @@ Result<void> warnOfUnmatchedValues(const EngineServices &services,
 
 enum class Listed { All, Matches };
 
-// Prints messages in ascending order, one page at a time to bound memory use.
+// Prints messages in ascending order, one page at a time to bound memory use. The listing ends with
+// the page that has the newest message of its start, or it would never end on a busy channel.
 Result<void> printMessages(const EngineAccess &engine, const EngineServices &services,
                            MessageQuery query, Listed listed, Listing &listing)
 {
     const ChannelId &channel = query.channelId;
+    MessageQuery noMessages;
+    noMessages.channelId = channel;
+    noMessages.before = 1;
+    ASSIGN_OR_RETURN(const MessagePage start, services.messages.findMessages(noMessages).result());
+
     for (qint64 damaged = 0;;) {
         const auto ids = listed == Listed::Matches
             ? matchingIds(services, query)
@@ -205,7 +211,8 @@ Result<void> printMessages(const EngineAccess &engine, const EngineServices &ser
         for (const MessageId id : *ids)
             RETURN_IF_ERROR(
                 countIfDamaged(printMessage(engine, services, channel, id, listing), damaged));
-        if (ids->empty())
+
+        if (listed == Listed::Matches || ids->empty() || ids->back() >= start.newestId)
             return failIfDamaged(damaged);
         query.since = ids->back() + 1;
     }
