@@ -18,6 +18,7 @@ using namespace wire;
 
 constexpr std::chrono::milliseconds tickInterval{100};
 constexpr size_t maxConnections = 1000;
+constexpr int maxAcceptsPerTurn = 64;
 
 bool isLoopback(const SocketAddress &bound)
 {
@@ -50,7 +51,8 @@ private:
     void serviceConnections();
     void waitForInput();
     wire::Connection *findReplaceable() const;
-    void accept(Socket &listener);
+    bool canAccept() const;
+    bool acceptOne();
     void checkPassword(qint64 key, const QString &user, const QString &password);
     void closeAll();
 
@@ -232,8 +234,7 @@ void EventLoop::serviceConnections()
 void EventLoop::waitForInput()
 {
     // Further clients wait in the system's queue. poll() ignores negative descriptors.
-    const bool accepts = m_listener && !m_isAcceptingPaused
-        && (m_connections.size() < maxConnections || findReplaceable());
+    const bool accepts = canAccept();
     std::vector<pollfd> descriptors;
     descriptors.reserve(m_connections.size() + 2);
     qint64 timeout =
@@ -253,8 +254,18 @@ void EventLoop::waitForInput()
         if (const short events = (descriptor++)->revents)
             connection->handleReadiness(events);
     }
-    if (m_listener && descriptors.back().revents != 0)
-        accept(*m_listener);
+
+    // Peers that flood make each turn of the loop slow. If a turn accepted only one client, a new
+    // one would wait for as many turns as there are clients before it.
+    bool isPending = descriptors.back().revents != 0;
+    for (int count = 0; isPending && count < maxAcceptsPerTurn && canAccept(); ++count)
+        isPending = acceptOne();
+}
+
+bool EventLoop::canAccept() const
+{
+    return m_listener && !m_isAcceptingPaused
+        && (m_connections.size() < maxConnections || findReplaceable());
 }
 
 wire::Connection *EventLoop::findReplaceable() const
@@ -267,13 +278,14 @@ wire::Connection *EventLoop::findReplaceable() const
     return nullptr;
 }
 
-void EventLoop::accept(Socket &listener)
+// Returns false if no client is waiting, or it cannot be accepted.
+bool EventLoop::acceptOne()
 {
-    Result<Socket> socket = listener.acceptPending();
+    Result<Socket> socket = m_listener->acceptPending();
     if (!socket) {
         // Without free descriptors, the listener would stay ready and the loop would spin.
         m_isAcceptingPaused = socket.error().code != ErrorCode::NotFound;
-        return;
+        return false;
     }
     if (auto *replaced = m_connections.size() >= maxConnections ? findReplaceable() : nullptr) {
         replaced->close({"amqp:resource-limit-exceeded", u"a new connection replaced this one"_s},
@@ -285,6 +297,7 @@ void EventLoop::accept(Socket &listener)
         options.checkPassword = std::bind_front(&EventLoop::checkPassword, this, key);
     m_connections[key] = std::make_shared<wire::Connection>(*m_broker, std::move(*socket),
                                                             std::move(options));
+    return true;
 }
 
 void EventLoop::checkPassword(qint64 key, const QString &user, const QString &password)
