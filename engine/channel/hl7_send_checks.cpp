@@ -11,6 +11,18 @@ namespace millrace {
 
 namespace {
 
+// In "${result}<END>", the template's own text is a line if the value ends with a line break.
+// Returns `content` without that line. In "NTE|1||${note} (lab)", the same would break a segment.
+QByteArray withoutTrailer(const QByteArray &content, const QByteArray &contentTemplate)
+{
+    static const QRegularExpression lastLine(
+        uR"((?:^|[\r\n])(?:\$!?\{[^}]*\})+([^$|^\r\n]+\s*)\z)"_s);
+    const QByteArray trailer =
+        lastLine.match(QString::fromUtf8(contentTemplate)).captured(1).toUtf8();
+    const bool isOwnLine = content.endsWith('\r' + trailer) || content.endsWith('\n' + trailer);
+    return isOwnLine ? content.chopped(trailer.size()) : content;
+}
+
 // Returns the first warning about a setting or its entries.
 QString checkSegmentsIn(const PropertyTree &setting, const FilterTransformer &transformer)
 {
@@ -68,8 +80,14 @@ QString checkOutgoingSegments(const CompiledChannel &compiled, const StorageSett
     for (const QByteArray &key : destination.properties().contentKeys()) {
         const PropertyTree *setting = properties.find(key);
         QString warning = setting ? checkSegmentsIn(*setting, transformer) : QString();
-        if (!warning.isEmpty() && hasLineOfOtherText(destination.config().properties.value(key)))
+        if (warning.isEmpty())
+            continue;
+
+        const QByteArray contentTemplate = destination.config().properties.value(key);
+        if (hasLineOfOtherText(contentTemplate))
             warning = strayComponentWarning(setting->text);
+        else if (setting->children.empty())
+            warning = transformer.checkSegments(withoutTrailer(setting->text, contentTemplate));
         if (!warning.isEmpty() && !hadBrokenSegment(compiled, storage, transformer, message))
             return warning;
     }

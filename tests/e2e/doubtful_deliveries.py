@@ -124,12 +124,16 @@ def a_broken_segment_warns_once(box):
         "variable": (writer("${message.encodedData}${v}"), "$c('v', 'no\\ngrowth');"),
         "attachment": (encoded, f"msg = msg + {attach}.getAttachmentId();"),
         "separator": (writer("${message.encodedData}\n-----\n"), "1;"),
+        "trailer": (writer("${v}<END>"), "$c('v', msg + '\\r');"),
+        "before_trailer": (writer("${v}<END>"), "$c('v', msg + 'no\\rgrowth\\r');"),
+        "rest_of_segment": (writer("${v}|F"), "$c('v', msg + '\\r');"),
     }
     box.serve(*(box.channel(name, None, *rest) for name, rest in channels.items()))
     for name in channels:
         box.send_all(name, ["MSH|^~\\&\rOBX|", "MSH|^~\\&\rbroken before\rOBX|"])
         first, second = warnings_of(box, name)
-        expect(["Line 3 of the HL7" in text for text in first], [True] * (name != "separator"))
+        is_broken = name not in ("separator", "trailer")
+        expect(["Line 3 of the HL7" in text for text in first], [True] * is_broken)
         expect(second, [])
 
 
