@@ -6,6 +6,8 @@
 
 #include <QRegularExpression>
 
+#include <limits>
+
 namespace millrace::oie {
 namespace {
 
@@ -31,6 +33,25 @@ QStringList erasedColumns(const PropertyTree &from, const PropertyTree &to)
             sentences +=
                 u"Deploying erases the metadata column %1 in all messages on the server, because it is removed, renamed or given another type. Its values cannot be restored."_s
                     .arg(column.key());
+    }
+    return sentences;
+}
+
+QStringList earlierPruning(const PropertyTree &from, const PropertyTree &to)
+{
+    if (from.children.empty())
+        return {}; // A new channel has no messages to lose.
+
+    constexpr qint64 forever = std::numeric_limits<qint64>::max();
+    QStringList sentences;
+    for (const auto &[key, what] : {std::pair("pruneMetaDataDays", u"messages"_s),
+                                    std::pair("pruneContentDays", u"content"_s)}) {
+        const QByteArray path = QByteArray("exportData/metadata/pruningSettings/").append(key);
+        const qint64 days = to.number(path, forever);
+        if (days < from.number(path, forever))
+            sentences +=
+                u"The server's Data Pruner will remove this channel's %1 earlier than before (days to keep: %2). That needs no deployment, and what is removed cannot be restored."_s
+                    .arg(what, QString::number(days));
     }
     return sentences;
 }
@@ -137,7 +158,8 @@ QStringList consequencesOf(const Replacement &replacement, const ChannelStatus &
     if (!replacement.to.isEmpty()) {
         const PropertyTree from = channelOrNothing(replacement.from);
         const PropertyTree to = channelOrNothing(replacement.to);
-        sentences = affectedQueues(from, to, status) + erasedColumns(from, to);
+        sentences = affectedQueues(from, to, status) + erasedColumns(from, to)
+            + earlierPruning(from, to);
         if (replacement.ranOtherVersion && status.deployed != 0)
             sentences +=
                 u"The server was running an earlier version than its saved one. Deploying also applies the changes between these, which cannot be shown, and a rollback cannot bring the earlier version back."_s;

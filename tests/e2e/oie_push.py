@@ -366,7 +366,8 @@ def what_cannot_be_undone_needs_consent(box):
     box.do("pull")
     box.oie.call("POST", box.path + "/connector/1/_stop")
     box.edit_here("properties/metaDataColumns/metaDataColumn/name", "PATIENT")
-    warnings = "erases the metadata column MRN", "earlier version"
+    box.edit_here(".//pruneMetaDataDays", "3")
+    warnings = "erases the metadata column MRN", "earlier version", "days to keep: 3"
     said = box.do("push", "--yes")
     assert all(each in said for each in warnings), said
     said = box.do("deploy", code=1)
