@@ -10,7 +10,7 @@ import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import check, expect, main
+from harness import check, expect, main, until
 
 DEPTH = 100_000
 # The text before, around and after the nested part, for each recursive rule of the grammar.
@@ -198,13 +198,19 @@ def serve_java(box):
 def an_abandoned_java_call_is_named_by_its_line(box):
     # Nothing interrupts the system call that opens a pipe without a writer.
     os.mkfifo(pipe := box.folder / "pipe")
-    wait = f"new java.io.FileInputStream('{pipe}');"
+    wait = "new java.io.FileInputStream(String(msg));"
     box.run("settings", "--set", "scriptSeconds=2")
     box.run("import", box.channel("java", step=f"var first;\nvar second;\n{wait}"))
     box.run("java", "--channel", "java", "--mode", "jvm")
     engine = box.serve(options=["--deploy-all"])
-    box.spawn("send", "--channel", "java", *box.files(["x"])).wait(60)
-    error = engine.messages("java")[0]["connectorMessages"][0]["errors"]["processing"]
+
+    def error_of_opening(path):
+        box.spawn("send", "--channel", "java", *box.files([str(path)])).wait(60)
+        return engine.messages("java")[-1]["connectorMessages"][0]["errors"]["processing"]
+
+    # On a busy machine, loading the classes can use up the time limit before the call begins.
+    until(lambda: not error_of_opening(os.devnull), "the JVM to load its classes")
+    error = error_of_opening(pipe)
     assert "was abandoned" in error and "step 1, line 3" in error, error
 
 
