@@ -64,14 +64,20 @@ needed=$(needed_targets "$@")
 mapfile -t targets < <(printf %s "$needed")
 [ ${#targets[@]} = 0 ] || configure_and_build "$preset" "${targets[@]}"
 
-# Many tests mostly wait for a peer, a timer or the disk. Under a sanitizer, they need their core.
-jobs=$(nproc)
-[[ $preset == ?san ]] || jobs=$((jobs + 4))
+# Many tests mostly wait for a peer, a timer or the disk, so several share a core. The timeout only
+# serves to end one that hangs. Under a sanitizer and in the nightly suite, they have far more work.
+jobs=$(($(nproc) + 4))
+timeout=1500
+if [[ $preset == ?san || ${MILLRACE_NIGHTLY:-} == 1 ]]; then
+    jobs=$(nproc)
+    timeout=3600
+fi
 say "Testing"
 mkdir -p "$logs"
 touch "$logs/started"
 status=0
-ctest --preset "$preset" --parallel "${CTEST_PARALLEL_LEVEL:-$jobs}" --no-tests=error "$@" || status=$?
+ctest --preset "$preset" --parallel "${CTEST_PARALLEL_LEVEL:-$jobs}" --timeout $timeout \
+    --no-tests=error "$@" || status=$?
 
 # CTest keeps the list of an earlier run if nothing has failed in this one.
 if [ "$logs/LastTestsFailed.log" -nt "$logs/started" ]; then

@@ -23,7 +23,7 @@ set(MILLRACE_QUICK_TESTS
     tst_citations tst_command_line tst_connector_names tst_includes tst_privacy_rules
     tst_root_documents)
 
-# These start first, so that the run does not end with one of them alone, and have more time.
+# These start first, so that the run does not end with one of them alone.
 set(MILLRACE_LONG_TESTS
     accounting as4_command attach bad_input bystander cases_prepost_metadata cases_resp_d2
     cases_resp_dest_completed

@@ -3,8 +3,7 @@
 # millrace_add_test(<name> [LABEL <label>] COMMAND <argument>... [NEEDS <target>...])
 #
 # Adds a CTest entry that runs without a display, in a fixed locale and time zone, as
-# tests/schedule.cmake specifies. CTest enforces the timeout in place of Qt Test. It only serves to
-# end a test that hangs, and is generous because several tests share each core.
+# tests/schedule.cmake specifies. CTest enforces the timeout of packaging/test.sh in place of Qt Test.
 #
 # For this test, packaging/test.sh builds the targets that COMMAND names, and those of NEEDS.
 function(millrace_add_test name)
@@ -27,11 +26,10 @@ function(millrace_add_test name)
     add_test(NAME ${name} COMMAND ${ARG_COMMAND})
     set_property(GLOBAL APPEND PROPERTY MILLRACE_TEST_NAMES ${name})
     set_tests_properties(${name} PROPERTIES
-        TIMEOUT 900
         LABELS "${ARG_LABEL}"
         ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=3600000;LC_ALL=C.UTF-8;TZ=UTC")
     if(name IN_LIST MILLRACE_LONG_TESTS)
-        set_tests_properties(${name} PROPERTIES TIMEOUT 1500 COST 1000)
+        set_tests_properties(${name} PROPERTIES COST 1000)
     endif()
 endfunction()
 
