@@ -249,12 +249,13 @@ def an_object_that_has_become_text_is_reported(box):
     def channel(script):
         settings = {"script": script, "queueEnabled": True}
         destination = "JavaScript Writer", "JavaScriptDispatcher", settings
-        step = "$c('p', {id: 7}); $c('unread', []); $c('x', <a><b>1</b></a>);"
+        step = "$c('p', {id: 7}); $c('old', []); $c('gone', []); $c('x', <a><b>1</b></a>);"
         return box.channel("c", None, destination, step)
 
     box.serve(channel("return QUEUED;"))
     box.send("c", b"read back")
-    box.serve(channel("return 'id ' + $c('p').id + $c('x').b;"))
+    harmless = "channelMap.keySet(); String(channelMap); $c('old', 1); channelMap.remove('gone');"
+    box.serve(channel(harmless + "return 'id ' + $c('p').id + $c('x').b;"))
     box.wait_for("c", sent=1)
     box.send("c", b"in memory")
     box.wait_for("c", sent=2)

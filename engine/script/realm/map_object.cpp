@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/model/stored_object.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"
@@ -133,6 +134,15 @@ public:
         return result;
     }
 
+    // Like get(), but does not warn that an object has become text. A script that replaces, removes
+    // or lists variables has not asked for that object.
+    JSValue getQuietly(const QString &key)
+    {
+        const Value value = m_store.plain ? m_store.plain->value(key) : Value();
+        const StoredObject *stored = StoredObject::in(value);
+        return stored ? mapValueToScript(m_host, stored->data(), key) : get(key);
+    }
+
     // Implements get() for scripts. As in OIE, the channel map falls back on the source map.
     JSValue lookUp(const QString &key)
     {
@@ -167,7 +177,7 @@ public:
         if (!converted)
             return JS_EXCEPTION;
         // As in OIE, the global maps do not return the previous value.
-        js::Owned previous(m_context, m_store.shared ? JS_UNDEFINED : get(key));
+        js::Owned previous(m_context, m_store.shared ? JS_UNDEFINED : getQuietly(key));
         if (!store(key, *converted))
             return js::throwExhausted(m_context);
         dropLive(key);
@@ -179,7 +189,7 @@ public:
     {
         if (!isWritable())
             return throwJava(m_context, "java.lang.UnsupportedOperationException", {});
-        js::Owned previous(m_context, m_store.shared ? JS_UNDEFINED : get(key));
+        js::Owned previous(m_context, m_store.shared ? JS_UNDEFINED : getQuietly(key));
         dropLive(key);
         if (m_store.shared)
             sharedValues().remove(key);
@@ -456,7 +466,7 @@ JSValue mapEntries(JSContext *context, JSValueConst self, int, JSValueConst *)
     for (const QString &key : keys) {
         const JSValue name = newJavaBox(context, JavaKind::String, js::newString(context, key));
         JS_DefinePropertyValueUint32(context, array, index++, name, JS_PROP_C_W_E);
-        JS_DefinePropertyValueUint32(context, array, index++, map.get(key), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, array, index++, map.getQuietly(key), JS_PROP_C_W_E);
     }
     return array.release();
 }
