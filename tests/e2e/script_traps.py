@@ -278,7 +278,7 @@ def properties_of_a_shared_date_are_reported(box):
 def catching_does_not_hide_what_only_java_has(box):
     connect = "DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', '%s', '', '')"
     calls = {
-        "java.lang.Class.forName('java.util.BitSet')": True,
+        "java.lang.Class.forName('java.util.BitSet')": False,
         "java.lang.Class.forName('com.example.Optional')": False,
         "java.security.MessageDigest.getInstance('MD2')": True,
         "new java.lang.String('a').getBytes('x-Johab')": True,
@@ -292,6 +292,10 @@ def catching_does_not_hide_what_only_java_has(box):
     box.send_all("c", calls)
     found = ["warnings" in each["connectorMessages"][0] for each in box.engine.messages("c")]
     expect(dict(zip(calls, found)), calls)
+
+    file = box.channel("c", step="try { java.lang.Class.forName(msg); } catch (e) {}")
+    for name, count in ("java.util.BitSet", 1), ("com.example.Optional", 0):
+        expect(preview(box, file, name, name).stderr.count(b"did not find a class"), count)
 
 
 @check

@@ -600,7 +600,7 @@ class Class {
     static forName(name) {
         const type = java.use(String(name));
         if (!type && kit.native.isStandardClass(String(name)))
-            kit.native.warn('Class.forName() did not find a class that OIE has. Set Java to JVM.');
+            kit.warnOnce('Class.forName() did not find a class. If OIE has it, set Java to JVM.');
         return type ? kit.javaClassOf(String(name))
                     : fail('java.lang.ClassNotFoundException', String(name));
     }
