@@ -43,12 +43,15 @@ QStringList earlierPruning(const PropertyTree &from, const PropertyTree &to)
         return {}; // A new channel has no messages to lose.
 
     constexpr qint64 forever = std::numeric_limits<qint64>::max();
+    qint64 daysBefore = forever;
     QStringList sentences;
     for (const auto &[key, what] : {std::pair("pruneMetaDataDays", u"messages"_s),
                                     std::pair("pruneContentDays", u"content"_s)}) {
         const QByteArray path = QByteArray("exportData/metadata/pruningSettings/").append(key);
         const qint64 days = to.number(path, forever);
-        if (days < from.number(path, forever))
+        // Content has never outlasted its message.
+        daysBefore = std::min(daysBefore, from.number(path, forever));
+        if (days < daysBefore)
             sentences +=
                 u"The server's Data Pruner will remove this channel's %1 earlier than before (days to keep: %2). That needs no deployment, and what is removed cannot be restored."_s
                     .arg(what, QString::number(days));
