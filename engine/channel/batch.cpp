@@ -9,9 +9,9 @@
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/script_splitter.h"
 #include "engine/channel/spi/decoded_text.h"
-#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/datatype/delimited/delimited_batch.h"
 #include "engine/events/event_bus.h"
+#include "engine/model/duplicate_warning.h"
 #include "engine/text/byte_order_mark.h"
 
 #include <QDateTime>

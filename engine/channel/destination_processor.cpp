@@ -15,10 +15,10 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/script_contexts.h"
-#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/channel/spi/file_warning.h"
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/store_outage.h"
+#include "engine/model/duplicate_warning.h"
 #include "engine/model/run_record.h"
 
 #include <QDateTime>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/message_warnings.h"
 
-#include "engine/channel/spi/duplicate_warning.h"
+#include "engine/model/duplicate_warning.h"
 
 namespace millrace {
 
@@ -57,7 +57,10 @@ Result<void> checkWarnings(const QStringList &warnings, WarningPolicy policy)
         return {};
 
     QStringList reasons = warnings;
-    reasons.removeIf([](const QString &each) { return each.startsWith(duplicateWarningLeadIn); });
+    reasons.removeIf([](const QString &each) {
+        return each.startsWith(duplicateWarningLeadIn)
+            || each == scriptWarning(duplicateWarning(DuplicateCause::SentAgain));
+    });
     if (reasons.isEmpty())
         return {};
     return Error{ErrorCode::Invalid,

@@ -6,9 +6,9 @@
 #include "engine/channel/counted_attempt.h"
 #include "engine/channel/late_warnings.h"
 #include "engine/channel/message_processor.h"
-#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/channel/store_outage.h"
 #include "engine/channel/unfinished_message.h"
+#include "engine/model/duplicate_warning.h"
 #include "engine/model/run_record.h"
 
 #include <algorithm>

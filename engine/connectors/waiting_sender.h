@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/dispatch_result.h"
-#include "engine/channel/spi/duplicate_warning.h"
+#include "engine/model/duplicate_warning.h"
 
 #include <chrono>
 

@@ -38,7 +38,7 @@ class InTurn(socketserver.StreamRequestHandler):
 
     def handle(self):
         answer = KEPT_OPEN
-        while answer == KEPT_OPEN and self.rfile.readline():
+        while b"keep-alive" in answer and self.rfile.readline():
             body = self.rfile.read(int(http.client.parse_headers(self.rfile)["Content-Length"]))
             answer = self.server.answer.pop(0)
             self.server.received.append(body)
@@ -89,6 +89,20 @@ def a_repetition_by_the_http_client_warns(box):
         expect(
             box.engine.messages(name)[3]["connectorMessages"][1]["sendResult"], "may-have-arrived"
         )
+
+
+@check
+def a_repetition_in_a_script_warns(box):
+    make_strict(box)
+    moved = reply(307, b"", "Location: /next").replace(b"close", b"keep-alive")
+    peer = Peer(box, InTurn, [moved, OK, moved, b"", OK])
+    step = f"""var call = new java.net.URL('http://127.0.0.1:{peer.port}/').openConnection();
+        call.setDoOutput(true); call.getOutputStream().write(65); call.getResponseCode();"""
+    box.serve(box.channel("script", step=step))
+    box.send_all("script", "ab")
+    box.wait_for("script", sent=2)
+    expect(len(peer.received), 5)
+    expect(warned(box, "script", "was retried", connector=0), [2])
 
 
 @check

@@ -4,7 +4,7 @@
 /// \file
 /// A file name or control ID can identify a patient, so a warning is logged without it.
 
-#include "engine/channel/spi/duplicate_warning.h"
+#include "engine/model/duplicate_warning.h"
 
 #include <QString>
 

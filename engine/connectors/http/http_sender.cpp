@@ -3,7 +3,6 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/decoded_text.h"
-#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/connectors/gateway_response.h"
 #include "engine/connectors/http/http_oauth.h"
 #include "engine/connectors/http/http_request_builder.h"
@@ -16,6 +15,7 @@
 #include "engine/connectors/tcp_connect.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/model/credentials.h"
+#include "engine/model/duplicate_warning.h"
 #include "engine/model/multi_map.h"
 #include "engine/net/mime.h"
 

@@ -7,9 +7,9 @@
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
-#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/connectors/jms/jms_descriptor.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/model/duplicate_warning.h"
 
 #include <QCryptographicHash>
 

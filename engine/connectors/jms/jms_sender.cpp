@@ -3,10 +3,10 @@
 
 #include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
-#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/connectors/jms/jms_descriptor.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/model/duplicate_warning.h"
 
 #include <QDateTime>
 #include <QUuid>

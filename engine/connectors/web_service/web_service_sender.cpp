@@ -3,7 +3,6 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/channel/spi/duplicate_warning.h"
 #include "engine/connectors/attachment_entries.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/gateway_response.h"
@@ -14,6 +13,7 @@
 #include "engine/connectors/tls_properties.h"
 #include "engine/connectors/web_service/web_service_actions.h"
 #include "engine/model/credentials.h"
+#include "engine/model/duplicate_warning.h"
 #include "engine/net/http_content.h"
 #include "engine/text/deflate.h"
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Connects Apache HttpClient (http.js) and java.net.HttpURLConnection (net.js) to HttpClient.
 #include "engine/base/literals.h"
+#include "engine/model/duplicate_warning.h"
 #include "engine/model/preview.h"
 #include "engine/net/http_client.h"
 #include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
+#include "engine/script/realm/host.h"
 #include "engine/script/realm/run_control.h"
 
 #include <algorithm>
@@ -82,6 +84,11 @@ std::optional<CallAnswer> sendRequest(JSContext *context, HttpRequest request, Q
     HttpClient client;
     const Result<HttpResponse> response = withRealmUnlocked(
         [&] { return client.send(std::move(request), {.poll = RunControl::shouldStop}); });
+
+    const HostRun *run = Host::of(context).run();
+    if (client.wasRepeated() && run && run->context && run->context->warn)
+        run->context->warn(duplicateWarning(DuplicateCause::SentAgain));
+
     if (!response && response.error().code == ErrorCode::Stopped) {
         JS_ThrowInternalError(context, "interrupted");
         return std::nullopt;
