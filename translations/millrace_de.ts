@@ -17638,6 +17638,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Diese Nachrichten auflisten, bis zu %1 eines Kanals</translation>
     </message>
     <message>
+        <source>Not checked: whether newer messages for the same patient have been delivered since.</source>
+        <translation>Nicht geprüft: ob inzwischen neuere Nachrichten zum selben Patienten zugestellt wurden.</translation>
+    </message>
+    <message>
         <source>Left out where a newer message with the same %2 has been delivered since: %1.</source>
         <translation>Ausgelassen, weil inzwischen eine neuere Nachricht mit gleichem Wert in %2 zugestellt wurde: %1.</translation>
     </message>

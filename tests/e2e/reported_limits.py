@@ -106,6 +106,16 @@ def a_repetition_in_a_script_warns(box):
 
 
 @check
+def a_repair_says_that_it_has_not_looked_for_newer_messages(box):
+    peer = Peer(box, InTurn, [reply(503), OK])
+    box.serve(box.channel("out", destination=http_sender(peer)))
+    box.send_all("out", "a")
+    for has_work in True, False:
+        said = box.run("reprocess", "--channel", "out", "--all").stderr
+        expect(b"were not checked" in said, has_work)
+
+
+@check
 def a_login_at_the_proxy_is_no_repetition(box):
     peer = Peer(box, InTurn, [reply(407, b"", 'Proxy-Authenticate: Basic realm="a"'), OK])
     proxy = {"useProxyServer": True, "proxyAddress": "127.0.0.1", "proxyPort": peer.port}

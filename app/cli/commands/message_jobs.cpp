@@ -416,6 +416,12 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
              + u" has been delivered since; "_s
              + (sendsOutdated ? u"--leave-out-outdated would leave them out"_s
                               : u"they are left out"_s));
+    if (plan.keyColumn.isEmpty() && !request.keyColumn) {
+        warn(plan.messages,
+             u"%1 messages were not checked for later deliveries for the same patient"_s
+                 + (request.isRepair() ? u"; --key-column names the column to compare"_s
+                                       : QString()));
+    }
     warn(plan.lackingMaps,
          u"for %1 messages, later destinations of a chain will not see the "
          "responses and maps of skipped ones, which are not stored"_s);

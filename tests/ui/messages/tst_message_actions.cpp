@@ -453,6 +453,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QCOMPARE(
         find<QLabel>("outdatedWarning")->text(),
         u"For 2 of the chosen messages, a newer one with the same MRN has been delivered since."_s);
+    QVERIFY(find<QLabel>("newerUnchecked")->isHidden());
     ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
     QCOMPARE(startAfter("leaveOutOutdated"), u"Repair 1 message"_s);
     QCOMPARE(startAfter("leaveOutOutdated"), u"Repair 3 messages"_s);

@@ -155,6 +155,13 @@ RepairChoices::RepairChoices(const JobScope &scope, QWidget *parent)
                           createRemark(m_dropped, u"Dropped"_s, nullptr),
                           createRemark(m_uncompared, u"Uncompared"_s, nullptr)})
         grid->addWidget(wide, row++, Box, 1, Rest + 1);
+
+    m_newerUnchecked = new ColorLabel(
+        tr("Not checked: whether newer messages for the same patient have been delivered since."),
+        Token::Text2);
+    m_newerUnchecked->setObjectName(u"newerUnchecked"_s);
+    grid->addWidget(m_newerUnchecked, row, Box, 1, Rest + 1);
+
     m_uncompared.text->setToolTip(
         tr("Their output is not stored, they are unfinished, or a script "
            "needs files, the network or Java, or sends with shared code that has changed."));
@@ -253,6 +260,9 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
         group.showCount();
     }
     showPossiblyReplaced(plans);
+    m_newerUnchecked->setHidden(std::ranges::none_of(plans, [](const ReprocessPlan &plan) {
+        return plan.messages > 0 && plan.keyColumn.isEmpty();
+    }));
 
     QStringList columns;
     for (const ReprocessPlan &plan : plans) {

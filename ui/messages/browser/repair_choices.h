@@ -99,6 +99,7 @@ private:
     QMap<QString, qint64> m_fieldCounts; ///< How many messages differ in each field.
     QStringList m_fieldNames; ///< Those of `m_fields`, the most frequent first.
     std::vector<QCheckBox *> m_fields;
+    QLabel *m_newerUnchecked = nullptr;
     QLabel *m_moreFields = nullptr;
     QWidget *m_fieldRow = nullptr;
 };
