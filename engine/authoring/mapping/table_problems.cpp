@@ -178,6 +178,7 @@ public:
             }
         }
         checkOutdatedRows(table);
+        checkCaseRows(table, *steps);
     }
 
 private:
@@ -290,6 +291,31 @@ private:
         reportRows(
             u"rows from version 1.2 can join several values into one, such as two identifiers"_s,
             joining);
+    }
+
+    void checkCaseRows(const Table &table, const PropertyTree &steps)
+    {
+        const auto forgetsSpelling = [](const PropertyTree &step) {
+            return isFunctionsStep(step) && !step.value("script").contains("Mapping.spellings");
+        };
+        const bool staysHl7 = table.inbound.kind == Format::Kind::Hl7
+            && (table.isInPlace || table.outbound.kind == Format::Kind::Hl7);
+        if (!staysHl7 || std::ranges::none_of(steps.children, forgetsSpelling))
+            return;
+
+        const auto changesCase = [](const Conversion &conversion) {
+            return conversion.kind == Conversion::Kind::UpperCase
+                || conversion.kind == Conversion::Kind::LowerCase;
+        };
+        QStringList targets;
+        visitGeneratedRows(table.rows, [&](const Row &row) {
+            const auto *assignment = std::get_if<Assignment>(&row.content);
+            if (assignment && row.isEnabled
+                && std::ranges::any_of(assignment->conversions, changesCase))
+                targets << targetText(*assignment, table);
+        });
+        reportRows(u"Upper case and Lower case from an earlier version can damage HL7 formatting"_s,
+                   targets);
     }
 
     void reportRows(const QString &danger, QStringList targets)

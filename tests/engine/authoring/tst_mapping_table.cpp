@@ -243,6 +243,21 @@ private Q_SLOTS:
         QVERIFY(run(uR"([{"mrn":"1"},{"allergy":"a"}])"_s).endsWith(u"a later one was taken."));
     }
 
+    void reportsAChangeOfCaseWithOldFunctions()
+    {
+        start("HL7V2", "HL7V2", header);
+        Assignment upper = copy("PID/PID.8", "PID/PID.8");
+        upper.conversions = {Conversion{Conversion::Kind::UpperCase}};
+        table.rows = {{upper}};
+        need(writeTable(transformer, table));
+        QVERIFY(checkTables(inChannel()).empty());
+
+        steps().front() = functionsOfVersion1("var Mapping = {};");
+        QVERIFY(checkTables(inChannel()).at(0).text.contains(u"damage HL7 formatting"));
+        need(updateTable(transformer, {}));
+        QVERIFY(checkTables(inChannel()).empty());
+    }
+
     void updatesRowsOfVersion2OnlyOnRequest()
     {
         start("HL7V2", "JSON", u"{}"_s);
