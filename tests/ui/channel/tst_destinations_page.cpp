@@ -191,8 +191,11 @@ private Q_SLOTS:
             properties.set("remoteAddress", "pharmacy.example.org");
             properties.set("destinationConnectorProperties/queueEnabled", "true");
         }));
-        QVERIFY(isInSight(u"storageSlider"_s));
+        QVERIFY(window().run(u"file.save"_s));
+
+        QVERIFY(window().open(u"channel"_s, {u"summary"_s}));
         keepScreen(*window(), u"example-summary"_s);
+        QVERIFY(isInSight(u"storageSlider"_s));
 
         QVERIFY(window().open(u"channel"_s, {u"destinations"_s, QString::number(id)}));
         QVERIFY(isInSight(u"destinationTable"_s));
