@@ -175,7 +175,8 @@ def a_routed_failure_is_repaired_where_it_happened(box):
     plan = repair(box, "--dry-run", name="in")[0]
     expect((plan["messages"], plan["laterChannels"][0]["messages"]), (1, 3))
     result, warnings = repair(box, name="in")
-    expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 3))
+    expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 5))
+    expect(warnings.count("not checked for later deliveries"), 2)  # One for each channel.
     assert '3 messages have failed in "out"' in warnings and "1 messages have ended in" in warnings
     assert "a destination's scripts run again for 3 messages" in warnings  # "out" has changed.
     for name in "in", "out":

@@ -91,8 +91,10 @@ private Q_SLOTS:
         f.context.services.lookups = &m_lookups;
         f.context.warn = [&warnings](const QString &text) { warnings << text; };
         QCOMPARE(f.transformed({"msg = '>' + LookupHelper." + call}, "x"), u'>' + expected);
-        QCOMPARE(warnings.filter(u"no lookup table \"Gone\""_s), warnings);
-        QCOMPARE(warnings.size(), qsizetype(call.contains("Gone")));
+        const bool isCut = call.startsWith("getMatching('Big'");
+        const QString reason = isCut ? u"only the first"_s : u"no lookup table \"Gone\""_s;
+        QCOMPARE(warnings.filter(reason), warnings);
+        QCOMPARE(warnings.size(), qsizetype(isCut || call.contains("Gone")));
     }
 
     void writingFailsEvenIfCaught()
