@@ -18,6 +18,7 @@ from database_checks import (
     reconnects,
     register,
     rows,
+    selected,
     verifies_tls,
     without_jvm,
 )
@@ -69,6 +70,7 @@ def binds_the_times_that_it_read(box, db):
         box.send(name + "-script", b"x")
     box.engine.stop()
     expect(db.sql("SELECT done FROM v"), ["63"] * 4)
+    expect((box.data / "serve.log").read_text().count("did not convert a DATETIME"), 1)
     expect(
         [list(rows(box, name)[0].values()) for name in urls],
         [
@@ -77,6 +79,12 @@ def binds_the_times_that_it_read(box, db):
             ["2026-01-01 21:04:05.123456", "2026-01-01 21:04:05.0"],
         ],
     )
+
+
+def binds_a_local_time(box, db):
+    local = "java.time.LocalDateTime.parse('2026-01-02T03:04')"
+    db.url += "?serverTimezone=Europe/Berlin"
+    selected(box, db, [("SELECT ?", local, "2026-01-02 03:04:00")])
 
 
 def refuses_plain_text_and_local_files(box, db):
@@ -106,6 +114,7 @@ register(
     calls_routines,
     formats_values_like_jdbc,
     binds_the_times_that_it_read,
+    binds_a_local_time,
     refuses_plain_text_and_local_files,
 )
 

@@ -119,6 +119,36 @@ def binds_dates(box, db):
     )
 
 
+def binds_days_and_local_times(box, db):
+    day, text = "java.sql.Date.valueOf('2026-07-02')", "'2026-07-02T03:04'"
+    local = f"java.time.LocalDateTime.parse({text})"
+    cases = [
+        ("SELECT ?::text", day, "2026-07-02 -04"),
+        ("SELECT ?::date", day, "2026-07-02"),
+        ("SELECT ?::timestamp", day, "2026-07-02 00:00:00.0"),
+        ("SELECT ?::timestamptz", day, "2026-07-02 00:00:00.0"),
+        ("SELECT ?::text", local, "2026-07-02 03:04:00"),
+        ("SELECT DATE '2026-07-02' < ?", local, "true"),
+        ("SELECT ?::text", f"new java.lang.String({text})", "2026-07-02T03:04"),
+    ]
+    with mock.patch.dict(os.environ, TZ="America/New_York"):
+        selected(box, db, cases)
+
+
+def warns_once_of_money_and_bits(box, db):
+    step = f"""var c = java.sql.DriverManager.getConnection('{db.url}', 'lab', '{PASSWORD}');
+        var first = (value) => {{ var r = c.createStatement().executeQuery('SELECT ' + value); r.next(); return r; }};
+        first('1.5::money').getString(1);
+        first('1::bit').getString(1);
+        first('1.5').getString(1);
+        c.close();"""
+    with without_jvm():
+        box.serve(box.channel("c", step=step))
+    for _ in range(2):
+        box.send("c", b"x")
+    expect((box.data / "serve.log").read_text().count("MONEY or BIT(1)"), 2)
+
+
 def chooses_parameter_types(box, db):
     db.sql(
         "CREATE TABLE v (id INTEGER PRIMARY KEY, mrn TEXT, dose REAL, due DATE);"
@@ -177,6 +207,8 @@ register(
     commits_several_statements_together,
     keeps_types,
     binds_dates,
+    binds_days_and_local_times,
+    warns_once_of_money_and_bits,
     chooses_parameter_types,
     binds_numbers_as_numbers,
     calls_routines,

@@ -17,6 +17,7 @@
 
 #include <QDeadlineTimer>
 #include <QRegularExpression>
+#include <QTimeZone>
 
 #include <algorithm>
 
@@ -46,6 +47,7 @@ public:
     {
         return isFileDatabase(m_address.url) ? AccessKind::Files : AccessKind::Network;
     }
+    QString databaseName() const { return m_address.url.section(u':', 1, 1); }
     SideEffect sideEffect() const { return sideEffectOf(m_address.url); }
 
     // A preview that skips writes leaves this to use(), since it may never need the database.
@@ -155,6 +157,44 @@ std::chrono::seconds timeoutOf(JSContext *context, JSValueConst value)
     return std::chrono::seconds(seconds);
 }
 
+// As a Value, a java.sql.Date loses its time and a LocalDateTime its type. This restores them
+// where the JDBC driver of `database` uses them. Returns nothing if an exception is pending.
+std::optional<Value> sqlParameterFromScript(JSContext *context, JSValueConst item,
+                                            const QString &database)
+{
+    if (JS_IsUndefined(item))
+        return Value();
+    std::optional<Value> value = valueFromScript(Host::of(context), item);
+    if (!value || !JS_IsObject(item))
+        return value;
+
+    const SqlDateValue *date = SqlDateValue::in(*value);
+    if (database == "sqlite"_L1 && date && date->kind() == SqlDateValue::Kind::Date) {
+        const js::OwnedAtom getTime(context, "getTime");
+        const js::Owned result(context, JS_Invoke(context, item, getTime, 0, nullptr));
+        int64_t time = 0;
+        if (result.isException() || JS_ToInt64(context, &time, result) < 0)
+            return std::nullopt;
+        return time == date->date().time ? *value : Value(DateValue{time});
+    }
+
+    static const QRegularExpression localDateTime(uR"(\A\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?\z)"_s);
+    const bool bindsTimestamp = database == "postgresql"_L1 || database == "mysql"_L1
+        || database == "mariadb"_L1;
+    const QString *text = value->get<QString>();
+    if (!bindsTimestamp || !text || !text->contains(localDateTime))
+        return value;
+
+    // A Java string can have the same text.
+    const js::Owned method(context, JS_GetPropertyStr(context, item, "toLocalTime"));
+    if (method.isException())
+        return std::nullopt;
+    if (!JS_IsFunction(context, method))
+        return value;
+    const bool hasSeconds = text->count(u':') == 2;
+    return SqlDateValue::of(hasSeconds ? *text : QString(*text + ":00"_L1));
+}
+
 // An SQL statement with its optional parameters and timeout.
 struct Statement
 {
@@ -180,12 +220,13 @@ std::optional<Statement> statement(JSContext *context, JSValueConst self, int ar
         JS_ThrowTypeError(context, "the parameters of a statement must be a list");
         return std::nullopt;
     }
+    const QString database = result.database->databaseName();
     // One at a time, because a byte[] inside a list would become a list of numbers.
     for (uint32_t i = 0; i < count; ++i) {
         const js::Owned item(context, JS_GetPropertyUint32(context, argv[1], i));
-        const std::optional<Value> value = item.isException() ? std::nullopt
-            : JS_IsUndefined(item)                            ? Value()
-                                   : valueFromScript(Host::of(context), item);
+        const std::optional<Value> value = item.isException()
+            ? std::nullopt
+            : sqlParameterFromScript(context, item, database);
         if (!value)
             return std::nullopt;
         Budget::charge(qint64(sizeof(Value)));
@@ -450,6 +491,32 @@ JSValue jdbcSettings(JSContext *context, JSValueConst, int, JSValueConst *argv)
                          textsToScript(context, jdbcSecrets(url, *properties))});
 }
 
+// Returns whether `address` gives a MySQL server another time zone than the local one.
+bool namesAnotherTimeZone(const ScriptDatabases::Address &address)
+{
+    static const QRegularExpression setting(
+        uR"([?&](?:serverTimezone|connectionTimeZone)=([^&]+))"_s);
+    if (!address.url.startsWith("jdbc:mysql:"_L1))
+        return false;
+
+    QByteArray id = QByteArray::fromPercentEncoding(
+        setting.match(address.url).captured(1).toUtf8());
+    for (const auto &[name, value] : address.properties) {
+        if (name == "serverTimezone"_L1 || name == "connectionTimeZone"_L1)
+            id = value.toUtf8();
+    }
+    if (id.isEmpty() || id == "LOCAL")
+        return false;
+
+    // A zone has several names, so the offsets of both seasons are compared.
+    const QTimeZone zone(id);
+    const auto differsAt = [&zone](const QDateTime &time) {
+        return zone.offsetFromUtc(time) != time.offsetFromUtc();
+    };
+    const int year = QDate::currentDate().year();
+    return differsAt(QDate(year, 1, 1).startOfDay()) || differsAt(QDate(year, 7, 1).startOfDay());
+}
+
 // connectDatabase(driver, url, user, password, flat properties)
 JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -491,9 +558,11 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     std::vector<std::weak_ptr<void>> &made = Host::of(context).run()->connections;
     std::erase_if(made, [](const std::weak_ptr<void> &each) { return each.expired(); });
     made.push_back(connection->whileOpen());
-    JS_SetOpaque(object, connection.release());
     JS_DefinePropertyValueStr(context, object, "database",
-                              js::newString(context, address.url.section(u':', 1, 1)), 0);
+                              js::newString(context, connection->databaseName()), 0);
+    JS_SetOpaque(object, connection.release());
+    JS_DefinePropertyValueStr(context, object, "hasOwnZone",
+                              JS_NewBool(context, namesAnotherTimeZone(address)), 0);
     const bool callsProcedures = address.url.contains("escapeSyntaxCallMode=call"_L1)
         || std::ranges::any_of(address.properties, [](const auto &property) {
                                      return property.first == "escapeSyntaxCallMode"_L1

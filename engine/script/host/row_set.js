@@ -314,11 +314,18 @@ class Cursor {
     at = -1; // The current row: -1 before the first, the row count after the last.
     insertion = null; // The insert row, while that is the current one.
     hasDeleted = false; // If false, no row needs to be skipped.
+    hasWarned = false;
     wasNull = false;
     isClosed = false;
     settings = {};
-    constructor(columns, rows, isCached, database) {
-        Object.assign(this, {columns, rows, isCached, database});
+    constructor(columns, rows, isCached, database, hasOwnZone) {
+        Object.assign(this, {columns, rows, isCached, database, hasOwnZone});
+    }
+    // kit.warnOnce() alone would take a stack trace for each row.
+    warnOnce(text) {
+        if (!this.hasWarned)
+            kit.warnOnce(text);
+        this.hasWarned = true;
     }
     isVisible(row) { return !row.isDeleted || this.settings.ShowDeleted === true; }
     isOnRow() { return !this.insertion && this.at >= 0 && this.at < this.rows.length; }
@@ -449,10 +456,30 @@ for (const [type, [convert, ifNull = null]] of Object.entries(getters)) {
     };
 }
 
-const {getString} = reading;
-reading.getString = reading.getNString = (c, column) =>
-    (c.isCached || c.read(column) === null ? getString(c, column)
-                                           : javaString(driverTextOf(c.read(column), c.database)));
+// A result does not have the types of its columns, so these look like a double and a BOOLEAN.
+const mayBeMoneyOrBit = (value) => kindOfJava(value) === 'Boolean'
+    || (kindOfJava(value) === 'Double' && Number(value.valueOf().toFixed(2)) === value.valueOf());
+const {getString, getTimestamp} = reading;
+reading.getString = reading.getNString = (c, column) => {
+    if (c.isCached || c.read(column) === null)
+        return getString(c, column);
+
+    const value = c.read(column);
+    if (c.database === 'postgresql' && mayBeMoneyOrBit(value)) {
+        c.warnOnce('If getString() reads a MONEY or BIT(1) column here, cast that to text. ' +
+                   'It gives 1.5 and t, where OIE gives $1.50 and 1.');
+    }
+    return javaString(driverTextOf(value, c.database));
+};
+reading.getTimestamp = (c, column, calendar) => {
+    const value = c.read(column);
+    const isDateTime = value instanceof Literal && value.text.includes('T');
+    if (c.hasOwnZone && isDateTime && calendar === undefined) {
+        c.warnOnce("getTimestamp() did not convert a DATETIME from the server's time zone. " +
+                   'Use getObject(), or set treatMysqlDatetimeAsTimestamp=true.');
+    }
+    return getTimestamp(c, column, calendar);
+};
 
 const rowSetOf = (c, rows, at = -1) => {
     const made = new RowSet();
@@ -552,15 +579,16 @@ for (const [names, value] of fixedSettings) {
 
 class ResultSet {
     #cursor;
-    // Takes a result of database_natives.cpp, and the name of the database in its URL.
-    constructor([columns, rows] = [[], []], database = '') {
+    // Takes a result of database_natives.cpp, and the properties of its connection.
+    constructor([columns, rows] = [[], []], {database = '', hasOwnZone = false} = {}) {
         for (const row of rows) {
             for (let i = 0; i < row.length; ++i) {
                 if (Array.isArray(row[i]))
                     row[i] = new Literal(...row[i]);
             }
         }
-        this.#cursor = new Cursor(columns, rows.map(newRow), new.target === RowSet, database);
+        this.#cursor =
+            new Cursor(columns, rows.map(newRow), new.target === RowSet, database, hasOwnZone);
     }
     static cursorOf(result) { return result.#cursor; }
 }

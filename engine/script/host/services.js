@@ -148,7 +148,11 @@ class DatabaseConnection {
         this.#connection =
             (mayUseJdbc && kit.jdbc().connect(...settings)) || native.connectDatabase(...settings);
     }
-    #rowSet(result) { return this.#connection.isReal ? result : new (kit.rowSet().RowSet)(result); }
+    #rowSet(result) {
+        return this.#connection.isReal
+            ? result
+            : new (kit.rowSet().RowSet)(result, {hasOwnZone: this.#connection.hasOwnZone});
+    }
     #run(method, statement, parameters) {
         warnOfDivision(this.#address, String(statement), parameters);
         return this.#connection[method](String(statement), parameters);

@@ -53,10 +53,7 @@ const converters = new kit.builtIns.Map([
     [[Types.BIGINT], (value) => javaLong(java.long(value))],
     [[Types.FLOAT, Types.REAL, Types.DOUBLE], Number],
     [[Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR, Types.CLOB], text],
-    [
-        [Types.DATE],
-        (value) => (JavaDate.is(value) ? SqlDate.valueOf(format('yyyy-MM-dd', value)) : value)
-    ],
+    [[Types.DATE], (value) => (JavaDate.is(value) ? new SqlDate(value.getTime()) : value)],
     [
         [Types.TIME],
         (value) => (JavaDate.is(value) && value[kit.javaTag] !== 'java.sql.Time'
@@ -122,7 +119,7 @@ class Statement {
     query_(sql, parameters) {
         const [columns, rows] = this.#connection.query(String(sql), parameters, this.#timeout);
         return new (kit.rowSet().ResultSet)([columns, rows.slice(0, this.#maxRows || undefined)],
-                                            this.#connection.database);
+                                            this.#connection);
     }
     update_(sql, parameters, keys) {
         if (!keys && !this.#keys)

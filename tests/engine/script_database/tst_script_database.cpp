@@ -297,12 +297,12 @@ private Q_SLOTS:
             "return [b.length(), b.getBytes(2, 5).join(' '), b.getBinaryStream().read(), "
             "t.getSubString(1, t.length()), t.getCharacterStream().read()].join();",
             "3,66 67,65,text,116");
-        row("date without time",
+        row("a date keeps its time",
             "var p = c.prepareStatement('SELECT ?, ?'), t = "
             "java.sql.Timestamp.valueOf('2026-01-02 03:04:05').getTime();"
             "p.setDate(1, new java.sql.Date(t)); p.setTime(2, new java.util.Date(t)); var r = "
             "p.executeQuery(); r.next(); return r.getString(1) + ',' + r.getString(2);",
-            "1767312000000,03:04:05");
+            "1767323045000,03:04:05");
         row("dates are milliseconds",
             "var p = c.prepareStatement('SELECT ?, ?'); p.setObject(2, new java.util.Date(120));"
             "p.setTimestamp(1, java.sql.Timestamp.valueOf('2026-01-02 03:04:05.123999'));"
