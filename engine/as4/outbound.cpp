@@ -4,6 +4,9 @@
 #include "engine/as4/receipts.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/db/writer_pool.h"
+#include "engine/store/handovers.h"
+#include "engine/store/schema.h"
 #include "engine/store/spool/spool.h"
 
 #include <variant>
@@ -49,6 +52,69 @@ UserMessage userMessageOf(const Submission &submission, const Profile &profile, 
 bool haveSameDigests(const std::vector<Reference> &a, const std::vector<Reference> &b)
 {
     return std::ranges::equal(a, b, {}, &Reference::digest, &Reference::digest);
+}
+
+// Returns the message of `transfer` and its resent copies if the transfer does not know its
+// destination, as in version 1.1. Otherwise a resend resolves it, and the result is empty.
+Result<std::set<MessageId>> messagesThatMayRepeat(SqlConnection &connection,
+                                                  const Transfer &transfer)
+{
+    std::set<MessageId> ids;
+    ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, transfer.channelId));
+    if (!local)
+        return ids;
+
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"WITH RECURSIVE copies(id) AS (SELECT coalesce(m.original_id, e.message_id)"
+            " FROM path_entry e LEFT JOIN d_m%1 m ON m.id = e.message_id"
+            " WHERE e.kind = ? AND e.reference = ? AND e.metadata_id IS NULL"
+            " UNION SELECT m.id FROM copies c JOIN d_m%1 m ON m.original_id = c.id)"
+            " SELECT id FROM copies"_s.arg(*local),
+            {int(Continuation::Kind::Transfer), QString::number(transfer.id)}));
+    while (rows.next())
+        ids.insert(rows.value(0).toLongLong());
+    return ids;
+}
+
+// Maps each of `failed`, which is sorted by ID, to a later transfer that may have replaced it.
+Result<std::map<TransferId, TransferId>> possibleReplacements(WriterPool &writers,
+                                                              const TransferStore &store,
+                                                              const std::vector<Transfer> &failed)
+{
+    std::map<std::pair<QString, MessageId>, std::vector<const Transfer *>> byMessage;
+    RETURN_IF_ERROR(writers.read([&](SqlConnection &connection) -> Result<void> {
+        for (const Transfer &transfer : failed) {
+            ASSIGN_OR_RETURN(const auto ids, messagesThatMayRepeat(connection, transfer));
+            for (const MessageId id : ids)
+                byMessage[{transfer.channelId, id}].push_back(&transfer);
+        }
+        return {};
+    }));
+
+    std::map<TransferId, TransferId> replacements;
+    if (byMessage.empty())
+        return replacements;
+
+    for (TransferQuery query{.direction = Direction::Outbound};;) {
+        ASSIGN_OR_RETURN(const std::vector<Transfer> page, store.transfers(query));
+        if (page.empty() || page.front().id <= failed.front().id)
+            return replacements;
+
+        query.before = page.back().id;
+        for (const Transfer &later : page) {
+            const auto found = byMessage.find({later.channelId, later.channelMessageId});
+            if (found == byMessage.end())
+                continue;
+            for (const Transfer *earlier : found->second) {
+                const bool isOfAnotherSender = later.channelMessageId == earlier->channelMessageId
+                    && later.profile != earlier->profile;
+                if (later.id > earlier->id && !isOfAnotherSender)
+                    replacements.emplace(earlier->id, later.id);
+            }
+        }
+    }
 }
 
 } // namespace
@@ -146,12 +212,23 @@ Result<qint64> Outbound::resubmitFailed(const QString &profile)
         return each.error == canceledTransferError || resolved.contains(each.id);
     });
     std::ranges::sort(failed, {}, &Transfer::id);
+    ASSIGN_OR_RETURN(const auto replacements,
+                     possibleReplacements(m_options.writers, m_table.store(), failed));
+    const auto restartUnlessReplaced = [&](TransferId id) -> Result<void> {
+        if (!replacements.contains(id))
+            return restart(id, Resubmission::SameMessageId);
+        return Error{ErrorCode::Invalid,
+                     u"Its message may have been sent again as transfer %1. Remove transfer %2, "
+                     "or resubmit it by its ID"_s.arg(replacements.at(id))
+                         .arg(id)};
+    };
+
     qint64 count = 0;
     std::map<QString, Error> problems; // By profile.
     for (const Transfer &transfer : failed) {
         if (problems.contains(transfer.profile))
             continue;
-        if (const Result<void> started = restart(transfer.id, Resubmission::SameMessageId))
+        if (const Result<void> started = restartUnlessReplaced(transfer.id))
             ++count;
         else
             problems.emplace(

@@ -188,8 +188,8 @@ def a_failed_transfer_is_the_outcome_of_its_message(box):
     expect((failed(), unresolved()), ([], 0))
 
 
-@check
-def a_transfer_of_version_1_1_is_resolved_by_a_resend_to_the_as4_sender(box):
+def with_failures_of_version_1_1(box, second):
+    """Returns a sender with two of them. Its channel gains the destination of the file `second`."""
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT, "push", action="Wrong")
     with mock.patch.dict(REMOVES_ATTACHMENTS, clear=True):
@@ -204,12 +204,28 @@ def a_transfer_of_version_1_1_is_resolved_by_a_resend_to_the_as4_sender(box):
         expect(database.execute("UPDATE path_entry SET metadata_id = NULL").rowcount, 2)
     file = box.folder / "out.xml"
     channel = ET.parse(file).getroot()
-    other = ET.parse(box.channel("other")).find("destinationConnectors/connector")
+    other = ET.parse(second).find("destinationConnectors/connector")
     apply_settings(other, {"metaDataId": 2, "name": "other"})
     channel.find("destinationConnectors").append(other)
     apply_settings(channel, {"nextMetaDataId": 3})
     file.write_bytes(ET.tostring(channel))
     box.serve(file)
+    return sender
+
+
+@check
+def a_transfer_of_version_1_1_is_held_after_a_resend_to_one_of_two_senders(box):
+    sender = with_failures_of_version_1_1(box, box.folder / "out.xml")
+    sender.run("reprocess", "--channel", "out", "--id", 1, "--resend", "--destination", 1)
+    sender.run("as4", "resubmit-failed", code=1)
+    expect([each["id"] for each in sender.transfers("state=failed")], [1, 2])
+    sender.run("as4", "remove", 1)
+    expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 1}])
+
+
+@check
+def a_transfer_of_version_1_1_is_resolved_by_a_resend_to_the_as4_sender(box):
+    sender = with_failures_of_version_1_1(box, box.channel("other"))
     for each in 1, 2:
         sender.run("reprocess", "--channel", "out", "--id", each, "--resend", "--destination", each)
     expect([each["outcome"] for each in box.engine.messages("out")][1], "failed")
