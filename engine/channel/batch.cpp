@@ -237,6 +237,14 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         return first.error();
     BatchPosition &place = envelope.batch.emplace(*first);
     answer.messageId = place.firstId.value_or(0);
+    if (place.firstId && options.onErrorResponse && sendsResponses(compiled.sourceSettings)) {
+        Log::warning("channel",
+                     u"The error in response action ignores the messages before the interruption"_s,
+                     {{"channel", compiled.config.name},
+                      {"message", QString::number(*place.firstId)},
+                      {"count", QString::number(place.sequenceId - 1)}});
+    }
+
     // A peer takes the only reply as a receipt for the whole batch, so all must be stored first.
     std::optional<DispatchResult> reply;
     const auto fail = [&reply](const Error &error) {

@@ -770,7 +770,9 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     options.inputId = inputId;
     options.charset = m_charset;
     options.fileBytes = file.state.size;
-    options.onErrorResponse = [&hasErrorResponse] { hasErrorResponse = true; };
+    // One bad message is no reason to delete a file that would otherwise be kept.
+    if (m_settings.errorResponse && m_settings.errorResponse->action == FileAction::Move)
+        options.onErrorResponse = [&hasErrorResponse] { hasErrorResponse = true; };
     const Result<DispatchResult> result = context().dispatchStream(std::move(envelope), text,
                                                                    options);
     if (bytes.error())
@@ -781,9 +783,7 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
         Log::warning(fileLogger, u"A file contained no message"_s,
                      {{"channel", context().channelName()},
                       Log::confidential("file", fileNameText(file.path()))});
-    // One bad message is no reason to delete a file that would otherwise be kept.
-    if (hasErrorResponse && m_settings.errorResponse
-        && m_settings.errorResponse->action == FileAction::Move)
+    if (hasErrorResponse)
         return &*m_settings.errorResponse;
     return &m_settings.afterProcessing;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "tests/support/batch_sources.h"
 #include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
@@ -287,6 +288,26 @@ private Q_SLOTS:
         QCOMPARE(replies.load(), 2);
         QCOMPARE(b.order(), input.contains('y') ? "1 2 3 x y" : "1 2 3 x");
         QCOMPARE(b.h.load(4).connectorMessages.front().warnings.size(), warnings);
+    }
+
+    void aResumedBatchSaysThatEarlierResponsesAreIgnored()
+    {
+        const auto warnings = [] {
+            return std::ranges::count_if(Log::after(0), [](const LogEntry &entry) {
+                return entry.text.contains("before the interruption"_L1);
+            });
+        };
+        const QByteArray first = "MSH|^~\\&|1\r";
+        const StreamOptions watching{.inputId = u"file"_s, .onErrorResponse = [] {}};
+        BatchChannel b;
+        QVERIFY(b.h.deploy());
+        QVERIFY(b.dispatch(first, watching));
+        QVERIFY(b.dispatch(first, {.inputId = watching.inputId}));
+        QCOMPARE(warnings(), 0);
+
+        QVERIFY(b.dispatch(first + "MSH|^~\\&|2\rMSH|^~\\&|3\r", watching));
+        QCOMPARE(b.order(), "1 2 3");
+        QCOMPARE(warnings(), 1);
     }
 
     void theRestOfABatchDoesNotDelayTheNextStart()
