@@ -5,7 +5,6 @@
 
 #include <cctype>
 #include <cstring>
-#include <limits>
 #include <string_view>
 #include <utility>
 
@@ -42,10 +41,9 @@ bool isOnlyPadding(QByteArrayView bytes)
     return std::ranges::all_of(bytes, isHeaderPadding);
 }
 
-// Scanning stays linear because a delimiter ends any padding. If it does not, a bound is needed.
-qsizetype maxHeaderPadding(const FrameFormat &format)
+qsizetype leadingPaddingSize(QByteArrayView bytes)
 {
-    return isOnlyPadding(format.start) ? 256 : std::numeric_limits<qsizetype>::max();
+    return std::ranges::find_if_not(bytes, isHeaderPadding) - bytes.begin();
 }
 
 constexpr qsizetype headerNameSize = 3;
@@ -71,11 +69,10 @@ bool startsWithDelimiters(std::string_view text)
 }
 
 // Looks for a header at the start of `bytes`, after any byte order mark and white space.
-HeaderMatch matchHeader(QByteArrayView bytes, qsizetype maxPadding)
+HeaderMatch matchHeader(QByteArrayView bytes)
 {
     std::string_view text(bytes.data(), size_t(bytes.size()));
-    const std::string_view head = text.substr(0, size_t(maxPadding));
-    text.remove_prefix(size_t(std::ranges::find_if_not(head, isHeaderPadding) - head.begin()));
+    text.remove_prefix(size_t(leadingPaddingSize(bytes)));
     if (text.size() > 1 && text[1] != 'S' && text[1] != 'H') // Rules out most content cheaply.
         return HeaderMatch::None;
     for (const char *each : {"MSH", "BHS", "FHS"}) {
@@ -95,9 +92,15 @@ qsizetype findInnerFrame(const FrameFormat &format, QByteArrayView content, qsiz
 {
     if (format.start.isEmpty() || format.end.isEmpty())
         return -1;
+    const bool isStartPadding = isOnlyPadding(format.start);
     for (; (from = find(content, format.start, from)) >= 0; ++from) {
-        if (matchHeader(content.sliced(from + format.start.size()), maxHeaderPadding(format))
-            >= least)
+        // All start bytes in one run of padding lead to the same header. Only the last count,
+        // since trying each would take quadratic time.
+        if (isStartPadding) {
+            const QByteArrayView rest = content.sliced(from);
+            from += rest.first(leadingPaddingSize(rest)).lastIndexOf(format.start);
+        }
+        if (matchHeader(content.sliced(from + format.start.size())) >= least)
             return from;
     }
     return -1;
@@ -139,10 +142,8 @@ qsizetype FrameReader::settledSize() const
 
     // An incomplete header lies in the last few bytes, and only padding leads back to its frame.
     const qsizetype header = size - headerNameSize - qsizetype(delimiterCount);
-    const qsizetype maxPadding = maxHeaderPadding(m_format);
     qsizetype padding = header;
-    while (padding > m_scanned && header - padding < maxPadding
-           && isHeaderPadding(m_buffer[padding - 1]))
+    while (padding > m_scanned && isHeaderPadding(m_buffer[padding - 1]))
         --padding;
     const qsizetype undecided = findInnerFrame(m_format, m_buffer,
                                                std::max(m_scanned, padding - m_format.start.size()),
@@ -153,8 +154,7 @@ qsizetype FrameReader::settledSize() const
 bool FrameReader::awaitsHeaderAt(qsizetype offset) const
 {
     const QByteArrayView rest = QByteArrayView(m_buffer).sliced(offset);
-    return !isOnlyPadding(m_format.start) && rest.startsWith(m_format.start)
-        && isOnlyPadding(rest.sliced(m_format.start.size()));
+    return rest.startsWith(m_format.start) && isOnlyPadding(rest.sliced(m_format.start.size()));
 }
 
 void FrameReader::feed(QByteArrayView bytes)

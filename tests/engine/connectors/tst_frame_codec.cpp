@@ -119,6 +119,25 @@ private Q_SLOTS:
         }
     }
 
+    void paddingDoesNotHideStartBytesThatAreWhiteSpace()
+    {
+        const QByteArray second = QByteArray(70'000, ' ') + "MSH|b";
+        for (const QByteArray &start : QByteArrayList{"\n", "\r\n", "\t\t"}) {
+            const FrameFormat format{.start = start};
+            const QByteArray whole = "MSH|c" + start.repeated(70'000) + "PID|";
+            const QByteArray stream = format.frame("MSH|a" + start.repeated(70'000) + second)
+                + format.frame(whole);
+            for (const int chunk : {1, 5, 1000, 1'000'000}) {
+                FrameReader reader(format, noLimit);
+                QByteArrayList got;
+                for (qsizetype i = 0; i < stream.size(); i += chunk)
+                    got += readAll(reader, stream.mid(i, chunk));
+                QCOMPARE(got, (QByteArrayList{second, whole}));
+                QCOMPARE(reader.takeAbandonedCount(), 1);
+            }
+        }
+    }
+
     void reportsAnAbandonedBatch()
     {
         FrameReader reader({}, noLimit);
