@@ -66,13 +66,15 @@ Result<std::set<MessageId>> messagesThatMayRepeat(SqlConnection &connection,
 
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
-        connection.query(
-            u"WITH RECURSIVE copies(id) AS (SELECT coalesce(m.original_id, e.message_id)"
-            " FROM path_entry e LEFT JOIN d_m%1 m ON m.id = e.message_id"
-            " WHERE e.kind = ? AND e.reference = ? AND e.metadata_id IS NULL"
-            " UNION SELECT m.id FROM copies c JOIN d_m%1 m ON m.original_id = c.id)"
-            " SELECT id FROM copies"_s.arg(*local),
-            {int(Continuation::Kind::Transfer), QString::number(transfer.id)}));
+        connection.query(u"WITH RECURSIVE originals(id) AS (SELECT message_id FROM path_entry"
+                         " WHERE kind = ? AND reference = ? AND metadata_id IS NULL"
+                         " UNION SELECT m.original_id FROM originals o JOIN d_m%1 m ON m.id = o.id"
+                         " WHERE m.original_id IS NOT NULL AND m.import_id IS NULL),"
+                         " copies(id) AS (SELECT id FROM originals"
+                         " UNION SELECT m.id FROM copies c JOIN d_m%1 m ON m.original_id = c.id"
+                         " WHERE m.import_id IS NULL)"
+                         " SELECT id FROM copies"_s.arg(*local),
+                         {int(Continuation::Kind::Transfer), QString::number(transfer.id)}));
     while (rows.next())
         ids.insert(rows.value(0).toLongLong());
     return ids;
@@ -107,9 +109,14 @@ Result<std::map<TransferId, TransferId>> possibleReplacements(WriterPool &writer
             const auto found = byMessage.find({later.channelId, later.channelMessageId});
             if (found == byMessage.end())
                 continue;
+
+            // Two senders can share a profile, and an outage then fails a transfer of each.
+            const bool isOldFailure = std::ranges::count(found->second, later.id, &Transfer::id)
+                > 0;
             for (const Transfer *earlier : found->second) {
                 const bool isOfAnotherSender = later.channelMessageId == earlier->channelMessageId
-                    && later.profile != earlier->profile;
+                    && (later.profile != earlier->profile
+                        || (isOldFailure && later.size != earlier->size));
                 if (later.id > earlier->id && !isOfAnotherSender)
                     replacements.emplace(earlier->id, later.id);
             }
@@ -218,8 +225,9 @@ Result<qint64> Outbound::resubmitFailed(const QString &profile)
         if (!replacements.contains(id))
             return restart(id, Resubmission::SameMessageId);
         return Error{ErrorCode::Invalid,
-                     u"Its message may have been sent again as transfer %1. Remove transfer %2, "
-                     "or resubmit it by its ID"_s.arg(replacements.at(id))
+                     u"Its message may have been sent again as transfer %1. If so, remove "
+                     "transfer %2. If the two are different documents, resubmit it by its ID"_s
+                         .arg(replacements.at(id))
                          .arg(id)};
     };
 

@@ -188,6 +188,24 @@ def a_failed_transfer_is_the_outcome_of_its_message(box):
     expect((failed(), unresolved()), ([], 0))
 
 
+def make_transfers_old(box):
+    """Stops the engine, and removes what version 1.1 did not record of its two failed transfers."""
+    box.engine.stop()
+    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
+        expect(database.execute("UPDATE path_entry SET metadata_id = NULL").rowcount, 2)
+
+
+def with_destination_of(second, file, **settings):
+    """Adds the destination of the channel file `second` to `file`, and returns that."""
+    channel = ET.parse(file).getroot()
+    other = ET.parse(second).find("destinationConnectors/connector")
+    apply_settings(other, {"metaDataId": 2, "name": "other"} | settings)
+    channel.find("destinationConnectors").append(other)
+    apply_settings(channel, {"nextMetaDataId": 3})
+    file.write_bytes(ET.tostring(channel))
+    return file
+
+
 def with_failures_of_version_1_1(box, second):
     """Returns a sender with two of them. Its channel gains the destination of the file `second`."""
     sender, receiver = Partner.pair(box)
@@ -199,17 +217,8 @@ def with_failures_of_version_1_1(box, second):
         drop(sender, digests, 10)
     until(lambda: len(sender.transfers("state=failed")) == 2, "the failures")
     connect(sender, receiver, SPLIT, "push")
-    box.engine.stop()
-    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
-        expect(database.execute("UPDATE path_entry SET metadata_id = NULL").rowcount, 2)
-    file = box.folder / "out.xml"
-    channel = ET.parse(file).getroot()
-    other = ET.parse(second).find("destinationConnectors/connector")
-    apply_settings(other, {"metaDataId": 2, "name": "other"})
-    channel.find("destinationConnectors").append(other)
-    apply_settings(channel, {"nextMetaDataId": 3})
-    file.write_bytes(ET.tostring(channel))
-    box.serve(file)
+    make_transfers_old(box)
+    box.serve(with_destination_of(second, box.folder / "out.xml"))
     return sender
 
 
@@ -221,6 +230,21 @@ def a_transfer_of_version_1_1_is_held_after_a_resend_to_one_of_two_senders(box):
     expect([each["id"] for each in sender.transfers("state=failed")], [1, 2])
     sender.run("as4", "remove", 1)
     expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 1}])
+
+
+@check
+def a_transfer_of_version_1_1_is_not_held_by_another_document_of_its_message(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT, "push", action="Wrong")
+    serve(sender, receiver)
+    file = box.folder / "out.xml"
+    box.serve(with_destination_of(file, file, **{"properties/template": "An invoice. " * 20}))
+    drop(sender, {}, 10)
+    until(lambda: len(sender.transfers("state=failed")) == 2, "the failures")
+    connect(sender, receiver, SPLIT, "push")
+    make_transfers_old(box)
+    box.serve(file)
+    expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 2}])
 
 
 @check
