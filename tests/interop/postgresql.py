@@ -135,6 +135,20 @@ def binds_days_and_local_times(box, db):
         selected(box, db, cases)
 
 
+def binds_a_local_time_as_the_named_type(box, db):
+    step = f"""var c = java.sql.DriverManager.getConnection('{db.url}', 'lab', '{PASSWORD}');
+        var s = c.prepareStatement("SELECT 1 WHERE DATE '2026-07-02' = ?");
+        for (var value of [java.time.LocalDateTime.parse('2026-07-02T03:04'), '2026-07-02']) {{
+            s.setObject(1, value, java.sql.Types.DATE);
+            if (!s.executeQuery().next()) throw 'no row';
+        }}
+        c.close();"""
+    with without_jvm():
+        box.serve(box.channel("c", step=step))
+    box.send("c", b"x")
+    box.wait_for("c", sent=1)
+
+
 def warns_once_of_money_and_bits(box, db):
     step = f"""var c = java.sql.DriverManager.getConnection('{db.url}', 'lab', '{PASSWORD}');
         var first = (value) => {{ var r = c.createStatement().executeQuery('SELECT ' + value); r.next(); return r; }};
@@ -208,6 +222,7 @@ register(
     keeps_types,
     binds_dates,
     binds_days_and_local_times,
+    binds_a_local_time_as_the_named_type,
     warns_once_of_money_and_bits,
     chooses_parameter_types,
     binds_numbers_as_numbers,

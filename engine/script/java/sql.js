@@ -53,7 +53,11 @@ const converters = new kit.builtIns.Map([
     [[Types.BIGINT], (value) => javaLong(java.long(value))],
     [[Types.FLOAT, Types.REAL, Types.DOUBLE], Number],
     [[Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR, Types.CLOB], text],
-    [[Types.DATE], (value) => (JavaDate.is(value) ? new SqlDate(value.getTime()) : value)],
+    [
+        [Types.DATE],
+        (value) =>
+            (JavaDate.is(value) ? new SqlDate(value.getTime()) : value.toLocalDate?.() ?? value)
+    ],
     [
         [Types.TIME],
         (value) => (JavaDate.is(value) && value[kit.javaTag] !== 'java.sql.Time'
