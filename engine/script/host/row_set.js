@@ -483,8 +483,14 @@ reading.getTimestamp = (c, column, calendar) => {
 
 const rowSetOf = (c, rows, at = -1) => {
     const made = new RowSet();
-    Object.assign(cursorOf(made),
-                  {columns: c.columns, rows, at, hasDeleted: true, settings: {...c.settings}});
+    Object.assign(cursorOf(made), {
+        columns: c.columns,
+        hasOwnZone: c.hasOwnZone,
+        rows,
+        at,
+        hasDeleted: true,
+        settings: {...c.settings}
+    });
     return made;
 };
 const copyOf = (c) => rowSetOf(
