@@ -154,7 +154,8 @@ qsizetype FrameReader::settledSize() const
 bool FrameReader::awaitsHeaderAt(qsizetype offset) const
 {
     const QByteArrayView rest = QByteArrayView(m_buffer).sliced(offset);
-    return rest.startsWith(m_format.start) && isOnlyPadding(rest.sliced(m_format.start.size()));
+    return !m_format.start.isEmpty() && rest.startsWith(m_format.start)
+        && isOnlyPadding(rest.sliced(m_format.start.size()));
 }
 
 void FrameReader::feed(QByteArrayView bytes)
