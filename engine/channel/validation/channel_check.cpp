@@ -415,6 +415,25 @@ void checkDiscardedAttachments(const ChannelConfig &config, ProblemReport &repor
                                        : u"Turn on Store attachments to keep them."_s));
 }
 
+// The pruner follows OIE here, so patient data can outlive the period that the channel states.
+void checkRetentionPeriods(const ChannelConfig &config, ProblemReport &report)
+{
+    const std::optional<int> content = config.pruning.contentDays;
+    const std::optional<int> metadata = config.pruning.metadataDays;
+    const bool isContentDueFirst = content && (!metadata || *content < *metadata);
+    const auto warn = [&report](const QString &text) {
+        report.warning(ProblemKind::Storage, {{}, ProblemPart::Storage}, {}, text);
+    };
+
+    if (config.storageMode == StorageMode::Disabled && (content || metadata)) {
+        warn(u"The Data Pruner ignores a channel whose storage is Disabled, so any messages "
+             "from an earlier mode are kept."_s);
+    } else if (config.storageMode == StorageMode::Metadata && isContentDueFirst) {
+        warn(u"The Data Pruner ignores the content period in Metadata mode, so any attachments "
+             "and earlier content are kept as long as the metadata."_s);
+    }
+}
+
 // Whoever assigns messages to threads relies on their order.
 void checkQueueOrder(const ChannelConfig &config, ProblemReport &report)
 {
@@ -621,6 +640,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
         checkQueuesForOutages(config, services.connectors, outside);
     checkContentTypes(config, outside);
     checkSourceQueue(config, services.connectors, outside);
+    checkRetentionPeriods(config, outside);
     checkQueueOrder(config, outside);
     checkDiscardedAttachments(config, outside);
     checkUnreadScripts(config, services, outside);
