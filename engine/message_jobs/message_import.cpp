@@ -61,6 +61,13 @@ qint64 countMissingAttachments(const MessageDocument &document)
     return missing.size();
 }
 
+bool hasRawContent(const Message &message)
+{
+    return std::ranges::any_of(message.connectorMessages, [](const ConnectorMessage &row) {
+        return row.isSource() && row.raw;
+    });
+}
+
 } // namespace
 
 Result<void> MessageImport::begin()
@@ -176,11 +183,11 @@ ImportedMessage MessageImport::originOf(const MessageDocument &document) const
 
 // An ID alone identifies nothing: every server counts from 1, and so does a channel that was
 // deleted and created again.
-bool MessageImport::contains(const MessageDocument &document) const
+const ImportedMessage *MessageImport::find(const MessageDocument &document) const
 {
     const ImportedMessage origin = originOf(document);
     const auto [first, last] = m_known.equal_range(origin.importId);
-    return std::any_of(first, last, [&](const auto &entry) {
+    const auto found = std::find_if(first, last, [&](const auto &entry) {
         const ImportedMessage &known = entry.second;
         // The export of an imported message does not name the channel that it first came from.
         return known.receivedDate == origin.receivedDate
@@ -188,17 +195,60 @@ bool MessageImport::contains(const MessageDocument &document) const
             && (known.serverId == origin.serverId || known.serverId.isEmpty()
                 || origin.serverId.isEmpty());
     });
+    return found == last ? nullptr : &found->second;
+}
+
+bool MessageImport::contains(const MessageDocument &document) const
+{
+    return find(document) != nullptr;
+}
+
+// The pruner archives a message again after it has removed the content, and that archive may have
+// been imported first.
+Result<bool> MessageImport::lacksContentOf(MessageId id, const Message &offered)
+{
+    const StorageSettings storage = StorageSettings::forMode(m_channel.storageMode);
+    if (!storage.enabled || !storage.storeRaw || !hasRawContent(offered))
+        return false;
+
+    if (!m_reader)
+        m_reader = m_store.openReader();
+    Result<Message> stored = m_reader->load(m_channel.id, id);
+    const auto isMissing = [&stored] {
+        return !stored && stored.error().code == ErrorCode::NotFound;
+    };
+    if (isMissing()) { // This run may just have added it.
+        submitLast(Durability::Durable);
+        waitUntilPending(0);
+        stored = m_reader->load(m_channel.id, id);
+    }
+    if (isMissing())
+        return false;
+    RETURN_IF_ERROR(stored);
+    return !hasRawContent(*stored);
 }
 
 Result<void> MessageImport::add(MessageDocument document, const QString &position)
 {
-    if (contains(document)) {
-        ++m_outcome.skipped;
+    if (const ImportedMessage *known = find(document)) {
+        ASSIGN_OR_RETURN(const bool lacksContent, lacksContentOf(known->id, document.message));
+        if (lacksContent) {
+            m_outcome.addFailure(
+                0,
+                position
+                    + u"It is stored without content as message %1. Delete that message, "
+                      "and import this one again."_s.arg(known->id));
+        } else {
+            ++m_outcome.skipped;
+        }
         return {};
     }
-    const ImportedMessage origin = originOf(document);
-    m_known.emplace(origin.importId, origin);
+
     ASSIGN_OR_RETURN(const MessageId id, m_store.nextMessageId(m_channel.id));
+    ImportedMessage origin = originOf(document);
+    origin.id = id;
+    m_known.emplace(origin.importId, origin);
+
     Message &message = document.message;
     message.messageId = id;
     for (ConnectorMessage &row : message.connectorMessages) {

@@ -14,7 +14,8 @@ class QIODevice;
 namespace millrace {
 
 /// One run of importing the messages that Millrace or OIE exported. Each gets a new ID, and keeps
-/// its first one as its import ID. One that was imported before is skipped. Use it on one thread.
+/// its first one as its import ID. One that was imported before is skipped, which is a failure if
+/// the stored copy lacks its content. Use it on one thread.
 class MessageImport
 {
 public:
@@ -47,6 +48,8 @@ private:
     Result<void> readList(QIODevice &input, const QString &name, const QIODevice &file);
     Result<void> store(const QByteArray &record, const QString &position);
     ImportedMessage originOf(const MessageDocument &document) const;
+    const ImportedMessage *find(const MessageDocument &document) const;
+    Result<bool> lacksContentOf(MessageId id, const Message &offered);
     void submitLast(Durability durability);
     void waitUntilPending(size_t count);
 
@@ -54,6 +57,7 @@ private:
     MessageStore &m_store;
     const ArchiveKeys &m_archiveKeys;
     const JobControl &m_control;
+    std::unique_ptr<MessageReader> m_reader;
     DocumentLineReader m_lines;
     JobOutcome m_outcome;
     std::multimap<MessageId, ImportedMessage> m_known; ///< By import ID.

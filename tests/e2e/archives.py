@@ -25,13 +25,13 @@ def run(box, *arguments, code=0):
     return done.stdout + done.stderr
 
 
-def pruned(file):
-    """Makes all messages of a channel due for archiving and pruning."""
+def pruned(file, part="MetaData"):
+    """Makes all messages of a channel, or their "Content", due for archiving and pruning."""
     file.write_text(
         file.read_text().replace(
             "</channel>",
-            """<exportData><metadata><enabled>true</enabled><pruningSettings>
-        <pruneMetaDataDays>0</pruneMetaDataDays><archiveEnabled>true</archiveEnabled>
+            f"""<exportData><metadata><enabled>true</enabled><pruningSettings>
+        <prune{part}Days>0</prune{part}Days><archiveEnabled>true</archiveEnabled>
         </pruningSettings></metadata></exportData></channel>""",
         )
     )
@@ -56,6 +56,38 @@ def an_imported_response_without_a_status_has_that_of_its_connector(box):
         [json.loads(line)["connectorMessages"][1]["response"]["status"] for line in lines],
         ["ERROR"] * 2,
     )
+
+
+@check
+def problems_names_a_retention_period_that_is_ignored(box):
+    ignored = {("DISABLED", "MetaData"), ("DISABLED", "Content"), ("METADATA", "Content")}
+    for mode in "DISABLED", "METADATA", "RAW":
+        for part in "MetaData", "Content":
+            file = pruned(box.channel("a", settings={"messageStorageMode": mode}), part)
+            found = subprocess.run([box.binary, "validate", "--folder", file], capture_output=True)
+            expect(b"The Data Pruner ignores" in found.stdout, (mode, part) in ignored)
+
+
+@check
+def an_import_reports_content_that_it_leaves_out(box):
+    whole, bare = box.folder / "whole", box.folder / "bare"
+    box.serve(pruned(box.channel("a"), "Content"), *map(box.channel, "bcd"))
+    box.send("a", b"text")
+    run(box, "pruner-settings", "--archive", whole)
+    run(box, "prune")
+    run(box, "export-messages", "--channel", "a", "--all", bare)
+
+    report = b"is stored without content as message 1"
+    run(box, "import-messages", "--channel", "b", whole, bare, whole)
+    assert report in run(box, "import-messages", "--channel", "c", bare, whole, code=1)
+    run(box, "import-messages", "--channel", "d", bare)
+    assert report in run(box, "import-messages", "--channel", "d", whole, code=1)
+
+    run(box, "delete-messages", "--channel", "d", "--id", 1)
+    run(box, "import-messages", "--channel", "d", whole)
+    for name in "bd":
+        [message] = box.engine.messages(name)
+        expect(message["connectorMessages"][0]["content"]["raw"]["text"], "text")
 
 
 @check
