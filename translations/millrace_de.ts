@@ -10118,6 +10118,10 @@
         <source>This is not a JavaScript expression.</source>
         <translation>Dies ist kein JavaScript-Ausdruck.</translation>
     </message>
+    <message>
+        <source>A pattern drops the time zone without shifting the time.</source>
+        <translation>Ein Muster verwirft die Zeitzone, ohne die Uhrzeit umzurechnen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DashboardModel</name>

@@ -207,6 +207,8 @@ void askForDate(const ConversionSubject &subject, const Conversion *present, QWi
                                 present ? present->from : usual(subject.source));
     QComboBox *to = addFormat(ConversionTexts::tr("Outbound format"), u"dateTo"_s,
                               present ? present->to : usual(subject.target));
+    dialog->form->addRow(new QLabel(
+        ConversionTexts::tr("A pattern drops the time zone without shifting the time.")));
     auto *error = new ErrorLine(dialog);
     error->setText(
         ConversionTexts::tr("A format is HL7, ISO, ISO date, or a pattern of yyyy, MM, M, "
