@@ -201,6 +201,15 @@ def problems_reports_a_name_that_varies_too_slowly(box):
         assert not is_reported(SECONDS + more), more
 
 
+@check
+def a_dry_run_leaves_no_gap_in_the_counter(box):
+    box.serve(writer(box, "out", "${COUNT}"))
+    box.send_all("out", "ab")
+    box.run("reprocess", "--channel", "out", "--all", "--only-changed", "--dry-run")
+    box.send_all("out", "c")
+    expect(sorted(path.name for path in (box.folder / "out").iterdir()), ["1", "2", "3"])
+
+
 if __name__ == "__main__":
     if os.access("/dev/shm", os.W_OK):  # Only in memory do many messages fit into a millisecond.
         tempfile.tempdir = "/dev/shm"

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/base/log_redirect.h"
 #include "engine/channel/spi/template_values.h"
 #include "engine/template/template_tools.h"
 
@@ -75,8 +76,12 @@ public:
     }
     QByteArray text() const override
     {
+        // A preview, which is what redirects the log, must leave no gap in the numbers that
+        // receivers see.
         static std::atomic<quint64> count{0};
-        const QByteArray next = QByteArray::number(++count);
+        static std::atomic<quint64> previewed{0};
+        const bool isPreview = LogRedirect::receiver() != nullptr;
+        const QByteArray next = QByteArray::number(isPreview ? count + ++previewed : ++count);
         m_serials.insert("COUNT", next);
         return next;
     }
