@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/split_segments.h"
+#include "engine/datatype/delimited/delimited_data_type.h"
 #include "engine/datatype/hl7v2/er7_check.h"
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
 #include "engine/datatype/json/json_numbers.h"
@@ -86,6 +87,16 @@ Hl7v2Properties hl7PropertiesOf(const QString &dataType, const PropertyTree &pro
         return {};
     const Result<Hl7v2Properties> read = Hl7v2Properties::from(properties);
     return read ? *read : Hl7v2Properties();
+}
+
+// OIE reads such text in the same way, so it is no error.
+void warnOfUnclosedQuote(ConnectorMessage &message, const DataType &type, const QByteArray &content)
+{
+    const auto *delimited = dynamic_cast<const DelimitedDataType *>(&type);
+    if (delimited && delimited->hasUnclosedQuote(content)) {
+        message.addWarning(u"A quote is not closed, so the columns or records after it were read "
+                           "as part of one value."_s);
+    }
 }
 
 // Runs the script, and adds the numbers that its calls of JSON.parse() round to `rounded`.
@@ -272,6 +283,9 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
     put(u"mirth_version"_s, metaData.version);
 
     noteReading(message, content);
+    const bool wasSplit = message.isSource() && message.sourceMap.contains(u"batchSequenceId"_s);
+    if (m_active || wasSplit)
+        warnOfUnclosedQuote(message, *m_inbound, content);
     if (!m_active) {
         message.encoded = Content{
             m_inbound->adjustWithoutSerializing(content, *m_outbound).value_or(content),
@@ -446,6 +460,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         return Verdict::Failed;
     };
     noteReading(message, response.message);
+    warnOfUnclosedQuote(message, *m_inbound, response.message);
     auto serialized = m_inbound->serialize(response.message);
     if (!serialized)
         return fail(serializerError(*m_inbound, serialized.error()));

@@ -11,11 +11,12 @@ import sys
 import threading
 import time
 import urllib.request
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from driver import Mllp, reserve_port
-from harness import FAST_POLLING, QUEUED, check, expect, main, until
+from harness import FAST_POLLING, QUEUED, TESTS, check, expect, main, until
 from scripted_peers import (
     ENVELOPE,
     Http,
@@ -296,6 +297,28 @@ def problems_names_attachments_that_are_discarded(box):
             "messageStorageMode": mode,
         }
         expect("sent without them" in problems(box, settings=settings), is_lost)
+
+
+@check
+def an_unclosed_quote_warns_where_the_text_is_parsed(box):
+    case = ET.parse(TESTS / "cases/delimited_batch_delim/channel.xml")
+    kind = case.find("sourceConnector/transformer/inboundProperties").attrib
+    texts = '5,"Bud,x\n6,Roe,y\n', '5,"Bud,x\n6,"Roe",y\n', '5,"a\nb" ,3" nail,"Bud" Roe,""""\r\n'
+    for name, expected in ("script", [1, 2]), ("batch", [1, 2]), ("relay", []):
+        file = box.channel(name, settings={"processBatch": name == "batch"})
+        channel = ET.parse(file)
+        transformer = channel.find("sourceConnector/transformer")
+        if name != "script":
+            transformer.find("elements").clear()
+        for side in "inbound", "outbound":
+            transformer.find(side + "DataType").text = "DELIMITED"
+            transformer.remove(transformer.find(side + "Properties"))
+            ET.SubElement(transformer, side + "Properties", kind)
+        channel.write(file)
+
+        box.serve(file)
+        box.send_all(name, texts)
+        expect(warned(box, name, "quote is not closed", connector=0), expected)
 
 
 @check

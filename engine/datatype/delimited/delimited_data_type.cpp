@@ -59,4 +59,17 @@ Outline DelimitedDataType::outline(const QByteArray &content, ContentDirection d
     return delimitedOutline(content, options, maxNodes);
 }
 
+bool DelimitedDataType::hasUnclosedQuote(const QByteArray &content) const
+{
+    const DelimitedReadOptions &options = m_properties.reading;
+    if (!content.contains(options.format.quoteToken))
+        return false;
+
+    const QByteArray text = withoutByteOrderMark(options.ignoresCr ? withoutCr(content) : content);
+    DelimitedReader reader(text, options.format);
+    for (QByteArrayView value; !reader.atEnd();)
+        reader.nextColumn(value);
+    return reader.hasUnclosedQuote();
+}
+
 } // namespace millrace

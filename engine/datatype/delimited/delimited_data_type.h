@@ -31,6 +31,9 @@ public:
     Outline outline(const QByteArray &content, ContentDirection direction,
                     size_t maxNodes) const override;
 
+    /// Returns DelimitedReader::hasUnclosedQuote() for all of the inbound `content`.
+    bool hasUnclosedQuote(const QByteArray &content) const;
+
 private:
     const DelimitedProperties m_properties;
 };

@@ -69,11 +69,15 @@ QByteArrayView DelimitedReader::quotedValue()
             m_at += m_format.quoteToken.size();
             const qsizetype begin = m_at;
             skipToDelimiter();
-            m_value += m_text.sliced(begin, m_at - begin);
-            break;
+            const QByteArrayView after = m_text.sliced(begin, m_at - begin);
+            if (!after.trimmed().isEmpty() && m_value.contains(m_format.recordDelimiter))
+                m_hasUnclosedQuote = true;
+            m_value += after;
+            return m_value;
         }
         m_value += m_text[m_at++];
     }
+    m_hasUnclosedQuote = true;
     return m_value;
 }
 

@@ -32,6 +32,9 @@ public:
     bool nextColumn(QByteArrayView &value);
     /// Returns the offset just past the last column read, including its quotes or padding.
     qsizetype columnEnd() const { return m_columnEnd; }
+    /// Returns whether a quote that was read is not closed, so that its value has swallowed the
+    /// rest of the text, or all up to a quote that opens a value of a later record.
+    bool hasUnclosedQuote() const { return m_hasUnclosedQuote; }
 
 private:
     bool isAt(QByteArrayView token) const { return m_text.sliced(m_at).startsWith(token); }
@@ -52,6 +55,7 @@ private:
     qsizetype m_columnEnd = 0;
     size_t m_column = 0; ///< The next column of a fixed-width record.
     QByteArray m_value; ///< Storage for a quoted value.
+    bool m_hasUnclosedQuote = false;
 };
 
 /// Returns how many bytes after a record can affect the way it is parsed.
