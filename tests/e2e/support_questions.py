@@ -221,4 +221,13 @@ def a_listing_ends_although_messages_keep_arriving(box):
         expect(len(listing.stdout.readlines()), stored)
 
 
+@check
+def x12_fields_are_found_after_a_byte_order_mark_or_white_space(box):
+    box.serve(box.channel("c"))
+    for prefix in b"", b"\xef\xbb\xbf", b"\r\n":
+        box.send("c", prefix + b"ISA" + b"*LAB " * 15 + b"*:~DTP*472*D8*20260102~")
+    for query in "ISA-6=LAB", "DTP-3<20260103":
+        expect(sorted(ids(box, query)), [1, 2, 3])
+
+
 sys.exit(main(__doc__))

@@ -49,11 +49,12 @@ void appendDicomText(const std::vector<DicomElement> &elements, DicomCharset &ou
 }
 
 // Gives the elements of X12 the paths of HL7 v2 fields, as the Message Browser does: CLM-1.
-Outline x12FieldOutline(const QByteArray &content, size_t maxParts)
+// `start` is the offset of ISA.
+Outline x12FieldOutline(const QByteArray &content, int start, size_t maxParts)
 {
     // ISA ends with the component separator, in its 16th element, and the segment terminator.
-    const char element = content[3];
-    qsizetype last = 3;
+    const char element = content[start + 3];
+    qsizetype last = start + 3;
     for (int count = 1; count < 16 && last >= 0; ++count)
         last = content.indexOf(element, last + 1);
     Outline outline;
@@ -66,7 +67,8 @@ Outline x12FieldOutline(const QByteArray &content, size_t maxParts)
     FieldRange range;
     FieldPath &path = range.path;
     path.field = 0;
-    for (int at = 0; at <= content.size() && !outline.isTruncated; ++at) {
+    range.start = range.outerStart = start;
+    for (int at = start; at <= content.size() && !outline.isTruncated; ++at) {
         const char c = at < content.size() ? content[at] : terminator;
         if (c != element && c != component && c != terminator)
             continue;
@@ -113,12 +115,13 @@ Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content)
 {
     constexpr size_t maxParts = 2'000'000;
     const qsizetype start = content.startsWith("\xef\xbb\xbf") ? 3 : 0;
-    const bool isXml = QByteArrayView(content).sliced(start).trimmed().startsWith('<');
+    const QByteArrayView text = QByteArrayView(content).sliced(start).trimmed();
+    const bool isXml = text.startsWith('<');
     Outline outline;
     switch (syntax) {
     case FieldSelector::Syntax::Hl7:
-        if (content.startsWith("ISA") && content.size() > 3)
-            return x12FieldOutline(content, maxParts);
+        if (text.startsWith("ISA") && text.size() > 3)
+            return x12FieldOutline(content, int(text.data() - content.data()), maxParts);
         if (!isXml)
             return er7Outline(content, "\r", maxParts);
         outline.fields = hl7XmlFields(content);
