@@ -804,10 +804,11 @@ Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clea
             if (!local.has_value())
                 return noSuchChannel(clearing.channelId);
             if (const QByteArray sql = clearingSql(*local, clearing); !sql.isEmpty()) {
-                RETURN_IF_ERROR(inTransaction(connection, [&]() -> Result<void> {
+                const auto clear = [&]() -> Result<void> {
                     RETURN_IF_ERROR(Totals::merge(connection, *local));
                     return connection.execute(sql);
-                }));
+                };
+                RETURN_IF_ERROR(inTransaction(connection, clear));
             }
             if (const std::shared_ptr<OpenChannel> channel = openedChannel(clearing.channelId)) {
                 const std::lock_guard lock(channel->mutex);
