@@ -94,7 +94,7 @@ void warnOfUnclosedQuote(ConnectorMessage &message, const DataType &type, const 
 {
     const auto *delimited = dynamic_cast<const DelimitedDataType *>(&type);
     if (delimited && delimited->hasUnclosedQuote(content)) {
-        message.addWarning(u"A quote is not closed, so the columns or records after it were read "
+        message.addWarning(u"A quote is not closed, so any columns or records after it were read "
                            "as part of one value."_s);
     }
 }
