@@ -502,6 +502,7 @@ const changing = {
     populate(c, result) {
         const [columns, rows] = readAll(result ?? fail('Invalid ResultSet object supplied'));
         Object.assign(c, {columns, rows: rows.map(newRow), at: -1, insertion: null});
+        c.hasOwnZone = result instanceof ResultSet && cursorOf(result).hasOwnZone;
     },
     toCollection: (c, column) => kit.listOf(
         c.rows.filter(c.isVisible, c)
