@@ -135,6 +135,22 @@ def binds_days_and_local_times(box, db):
         selected(box, db, cases)
 
 
+def keeps_the_time_of_a_local_time(box, db):
+    def local(time):
+        return f"java.time.LocalDateTime.parse('2026-07-02T{time}')"
+
+    cases = [
+        ("SELECT 1 WHERE DATE '2026-07-02' < ?", local("03:04"), "1"),
+        ("SELECT 1 WHERE DATE '2026-07-02' = ?", local("00:00"), "1"),
+        (
+            "SELECT 1 WHERE TIMESTAMP '2026-07-02 03:04:05.123456' = ?",
+            local("03:04:05.123456"),
+            "1",
+        ),
+    ]
+    selected(box, db, cases)
+
+
 def binds_a_local_time_as_the_named_type(box, db):
     step = f"""var c = java.sql.DriverManager.getConnection('{db.url}', 'lab', '{PASSWORD}');
         var s = c.prepareStatement("SELECT 1 WHERE DATE '2026-07-02' = ?");
@@ -228,7 +244,7 @@ register(
     binds_numbers_as_numbers,
     calls_routines,
 )
-register(Odbc, reconnects, finds_the_driver_for_a_url)
+register(Odbc, reconnects, finds_the_driver_for_a_url, keeps_the_time_of_a_local_time)
 
 if __name__ == "__main__":
     sys.exit(main(__doc__, rows=6000, kills=2))

@@ -179,8 +179,7 @@ std::optional<Value> sqlParameterFromScript(JSContext *context, JSValueConst ite
     }
 
     static const QRegularExpression localDateTime(uR"(\A\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?\z)"_s);
-    const bool bindsTimestamp = database == "postgresql"_L1 || database == "mysql"_L1
-        || database == "mariadb"_L1;
+    const bool bindsTimestamp = database != "sqlite"_L1;
     const QString *text = value->get<QString>();
     if (!bindsTimestamp || !text || !text->contains(localDateTime))
         return value;
