@@ -8,6 +8,7 @@
 #include "engine/datatype/delimited/delimited_data_type.h"
 #include "engine/datatype/hl7v2/er7_check.h"
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
+#include "engine/datatype/json/json_keys.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/datatype/part_order.h"
 #include "engine/model/hidden_steps.h"
@@ -96,6 +97,15 @@ void warnOfUnclosedQuote(ConnectorMessage &message, const DataType &type, const 
     if (delimited && delimited->hasUnclosedQuote(content)) {
         message.addWarning(u"A quote is not closed, so any columns or records after it were read "
                            "as part of one value."_s);
+    }
+}
+
+// OIE drops the earlier values too.
+void warnOfRepeatedKey(ConnectorMessage &message, const FilterTransformerInput &input)
+{
+    if (input.form == MessageForm::Json && hasRepeatedJsonKey(input.message)) {
+        message.addWarning(scriptWarning(
+            u"A JSON object has the same key twice. Only its last value was read."_s));
     }
 }
 
@@ -339,6 +349,7 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
                                 message.processingError);
         return Verdict::Failed;
     }
+    warnOfRepeatedKey(message, input);
     addTimes(timings, message.metaDataId, Timings::Stage::Transformer, *outcome.value);
     // Store the transformed content even if the message was filtered.
     std::shared_ptr<const LazyXml> lazy;
@@ -482,6 +493,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         return fail(text, outcome.failure->location);
     }
 
+    warnOfRepeatedKey(message, input);
     addTimes(timings, message.metaDataId, Timings::Stage::ResponseTransformer, *outcome.value);
     message.responseTransformed = serializedContent(outcome.value->message, *m_outbound);
     allowForGrowth(input.message.size(), outcome.value->message.size());

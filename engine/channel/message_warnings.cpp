@@ -43,7 +43,7 @@ QString scriptWarning(const QString &text)
 
 QString roundedNumberWarning()
 {
-    return scriptWarning(u"A JSON number has more digits than a script holds, and was rounded."_s);
+    return scriptWarning(u"A JSON number has changed, because a script cannot hold it exactly."_s);
 }
 
 bool isScriptWarning(const QString &warning)

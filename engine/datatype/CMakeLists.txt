@@ -58,6 +58,7 @@ millrace_add_module(millrace_datatype
         ${strict_hl7_sources}
         hl7v3/hl7v3_data_type.cpp
         json/json_data_type.cpp
+        json/json_keys.cpp
         json/json_numbers.cpp
         ncpdp/ncpdp_data_type.cpp
         ncpdp/ncpdp_reader.cpp

@@ -202,7 +202,7 @@ private Q_SLOTS:
             return transformed(u"JSON"_s, content, step);
         };
         const QByteArray warning =
-            "<Script: A JSON number has more digits than a script holds, and was rounded.>";
+            "<Script: A JSON number has changed, because a script cannot hold it exactly.>";
         QCOMPARE(json("[12345678901234567891]"), "[12345678901234567000]" + warning);
         QCOMPARE(json("[-0.12345678901234567891]"), "[-0.12345678901234568]" + warning);
         QCOMPARE(json("[1.23456789012345678901e30]"), "[1.2345678901234568e+30]" + warning);
@@ -213,6 +213,20 @@ private Q_SLOTS:
         QCOMPARE(json("[1,12345678901234567891]", "msg.pop()"), "[1]");
         QCOMPARE(transformed(u"RAW"_s, "x", "1", u"JSON"_s, "[9007199254740993]"),
                  "[9007199254740992]" + warning);
+    }
+
+    void repeatedJsonKeysAreReported()
+    {
+        const auto json = [this](const QByteArray &content) {
+            return transformed(u"JSON"_s, content, "1");
+        };
+        const QByteArray warning =
+            "<Script: A JSON object has the same key twice. Only its last value was read.>";
+        QCOMPARE(json(R"({"a":1,"b":{"c":[]},"a":2})"), R"({"a":2,"b":{"c":[]}})" + warning);
+        QCOMPARE(json(R"([{"b":{"a":1,"\u0061":2}}])"), R"([{"b":{"a":2}}])" + warning);
+        for (const QByteArray distinct :
+             {R"([{"a":1},{"a":2}])", R"({"b":{"a":1},"a":{"a":"a"},"A":["a","a"]})"})
+            QCOMPARE(json(distinct), distinct);
     }
 
     void jsonWithAnInvalidByteIsParsed()
