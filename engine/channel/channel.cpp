@@ -15,6 +15,7 @@
 #include "engine/channel/message_processor.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/queue/destination_queue.h"
+#include "engine/channel/queue/queue_addresses.h"
 #include "engine/channel/recovery.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
@@ -270,6 +271,7 @@ Result<void> Channel::startPipeline()
     if (m_compiled.execution == Execution::Preview)
         return {};
     warnOfBacklog();
+    warnOfRedirectedQueues(*this);
     if (m_compiled.attempts)
         m_compiled.attempts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
     // Recover before starting the queues, so that queued messages cannot overtake older ones.

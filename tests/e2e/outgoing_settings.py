@@ -244,6 +244,21 @@ class OutgoingSettings(unittest.TestCase):
             headers["Authorization"], "Basic " + base64.b64encode(b"me:marked-new").decode()
         )
 
+    def test_regenerated_queue_reports_a_new_address(self):
+        def warnings_after_deploying(port):
+            url = f"http://127.0.0.1:{port}/${{id}}/${{UUID}}"
+            self.deploy("HTTP Sender", host=url, content="${id}", regenerateTemplate="true")
+            return (self.engine.data / "serve.log").read_text().count("for another address")
+
+        self.assertEqual(warnings_after_deploying(self.peer), 0)
+        self.send(b"1", b"2")
+        self.assertEqual(warnings_after_deploying(self.peer), 0)
+
+        port = reserve_port()
+        requests = self.serve(port)
+        self.assertEqual(warnings_after_deploying(port), 1)
+        self.assertEqual([requests.get(timeout=30)[2] for _ in range(2)], [b"1", b"2"])
+
     def test_queue_with_credentials_waits_until_readdressed(self):
         self.deploy_with_password(self.peer, "marked-old")
         self.send(b"1", b"2")

@@ -2,6 +2,7 @@
 #include "engine/channel/queue/queue_addresses.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/model/run_record.h"
@@ -76,6 +77,31 @@ Result<std::vector<OutdatedQueue>> findOutdatedQueues(const Channel &channel)
         }
     }
     return queues;
+}
+
+void warnOfRedirectedQueues(const Channel &channel)
+{
+    const CompiledChannel &compiled = channel.compiled();
+    for (const auto &destination : compiled.destinations) {
+        if (!destination->queue() || !destination->settings().regenerateTemplate)
+            continue;
+
+        const auto oldest = compiled.store->openReader()->connectorMessages(
+            {.channelId = compiled.config.id,
+             .metaDataId = destination->config().metaDataId,
+             .limit = 1});
+        if (!oldest || oldest->empty())
+            continue;
+
+        const auto change = readdressed(compiled, *destination, oldest->front());
+        if (change && *change) {
+            Log::warning(
+                "channel",
+                u"Messages that were queued for another address go to the new one, "
+                "because Regenerate Template is on"_s,
+                {{"channel", compiled.config.name}, {"connector", destination->config().name}});
+        }
+    }
 }
 
 Result<JobOutcome> readdressQueuedMessages(Channel &channel, MetaDataId metaDataId,

@@ -17,6 +17,11 @@ class Channel;
 /// Returns the outdated queues of `channel`, judging each by its oldest messages.
 Result<std::vector<OutdatedQueue>> findOutdatedQueues(const Channel &channel);
 
+/// Logs each queue with Regenerate Template whose oldest message was prepared for another address.
+/// That may be a correction, or a version of the channel that is meant for another receiver. Call
+/// this before the queues start. A queue that cannot be read is left to report that itself.
+void warnOfRedirectedQueues(const Channel &channel);
+
 /// Gives the queued messages of a destination its current address, keeping their content and order.
 /// The queue does not send meanwhile. Fails with NotFound if the destination has no queue, or with
 /// Stopped if `stop` is requested; completed work is not undone.
