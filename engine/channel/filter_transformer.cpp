@@ -94,10 +94,13 @@ Hl7v2Properties hl7PropertiesOf(const QString &dataType, const PropertyTree &pro
 void warnOfUnclosedQuote(ConnectorMessage &message, const DataType &type, const QByteArray &content)
 {
     const auto *delimited = dynamic_cast<const DelimitedDataType *>(&type);
-    if (delimited && delimited->hasUnclosedQuote(content)) {
-        message.addWarning(u"A quote is not closed, so any columns or records after it were read "
-                           "as part of one value."_s);
-    }
+    if (!delimited || !delimited->hasUnclosedQuote(content))
+        return;
+
+    const QString text = u"A quote is not closed, so any columns or records after it were read "
+                         "as part of one value."_s;
+    // A source also reads the text without a script, to split a batch.
+    message.addWarning(message.isSource() ? text : scriptWarning(text));
 }
 
 // OIE drops the earlier values too.
@@ -397,8 +400,8 @@ Result<QByteArray> FilterTransformer::encode(const QByteArray &serialized,
     const Result<QByteArray> strict = m_strictOutbound->deserialize(serialized);
     const Result<QByteArray> plain = strict ? strict : m_outbound->deserialize(serialized);
     if (!strict && plain)
-        message.addWarning(
-            u"The strict parser cannot write this message, so it may not be valid HL7."_s);
+        message.addWarning(scriptWarning(
+            u"The strict parser cannot write this message, so it may not be valid HL7."_s));
     return plain ? plain : strict;
 }
 

@@ -18,7 +18,8 @@ namespace millrace {
 bool hasUndecodableBytes(const QByteArray &text);
 /// Returns the warnings about what a source received.
 QStringList inputWarnings(const RawMessage &raw);
-/// Returns `text` as a warning that arose while a script ran.
+/// Returns `text` as a warning that arose while a script ran. Unlike a warning about a template,
+/// it stays when a queue regenerates the template without running the transformer again.
 QString scriptWarning(const QString &text);
 /// Returns the warning that a script has rounded a JSON number.
 QString roundedNumberWarning();

@@ -322,6 +322,26 @@ def an_unclosed_quote_warns_where_the_text_is_parsed(box):
 
 
 @check
+def regenerating_keeps_the_warnings_of_the_transformer(box):
+    case = ET.parse(TESTS / "cases/delimited_batch_delim/channel.xml")
+    kind = case.find("sourceConnector/transformer/inboundProperties").attrib
+    settings = {**QUEUED, "regenerateTemplate": True, "script": "return SENT;"}
+    file = box.channel("c", destination=("JavaScript Writer", "JavaScriptDispatcher", settings))
+    channel = ET.parse(file)
+    transformer = channel.find("destinationConnectors/connector/transformer")
+    transformer[:] = [channel.find("sourceConnector/transformer/elements")]
+    for side in "inbound", "outbound":
+        ET.SubElement(transformer, side + "DataType").text = "DELIMITED"
+        ET.SubElement(transformer, side + "Properties", kind)
+    channel.write(file)
+
+    box.serve(file)
+    box.send("c", b'5,"Bud,x\n6,Roe,y\n')
+    box.wait_for("c", sent=1)
+    expect(warned(box, "c", "quote is not closed", connector=1), [1])
+
+
+@check
 def a_restore_says_that_it_repeats_the_queues(box):
     box.serve()
     box.run("backup", box.folder / "backup")
