@@ -184,7 +184,7 @@ private Q_SLOTS:
         QVERIFY(h->deploy());
         const auto warnings = [this](const QByteArray &members) {
             const Message message = h->process("{\"n\":9007199254740993," + members + '}');
-            return message.connectorMessages.front().warnings.filter(u"rounded"_s).size();
+            return message.connectorMessages.front().warnings.filter(u"JSON number"_s).size();
         };
         QCOMPARE(warnings(R"("map":"n")"), 1);
         QCOMPARE(warnings(R"("map":"map","msg":true)"), 1);
