@@ -311,7 +311,9 @@ private Q_SLOTS:
         QVERIFY(sender->start());
         const auto send = [&](const QByteArray &text) {
             config.properties.set("template", text);
+            ConnectorMessage stored;
             OutgoingMessage message;
+            message.message = &stored;
             message.properties = &config.properties;
             return sender->send(message, {}).status;
         };
