@@ -93,9 +93,9 @@ build_jobs() {
 }
 
 # The CPU minutes that README gives for the preset "release".
-program_cpu_minutes=22
+program_cpu_minutes=24
 test_programs_cpu_minutes=8
-suite_cpu_minutes=44
+suite_cpu_minutes=54
 
 # duration_of CPU_MINUTES: prints how long that much work takes here, such as "about 10 minutes".
 duration_of() {
