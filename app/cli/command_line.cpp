@@ -86,6 +86,7 @@ Result<void> collectArguments(const CLI::App &app, CommandLine &line)
         if (!isRepeatable && values.count(values.value(0)) != values.size())
             return usageError(u"%1 can be given only once"_s.arg(name));
     }
+
     const bool isCommand = app.get_parent() != nullptr;
     for (const std::string &leftover : app.remaining()) {
         const QString argument = QString::fromStdString(leftover);
@@ -245,14 +246,17 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
             hasChoices ? u"%1\n%2"_s.arg(text, QString::fromStdString(app->get_footer()).trimmed())
                        : text);
     }
+
     if (line.files.size() > operands.max) {
         return usageError(
             u"%1: \"%2\" is one argument too many"_s.arg(line.command, line.files[operands.max]));
     }
+
     const CLI::Option *channel = app->get_option_no_throw("--channel");
     if (channel && channel->get_description().ends_with("(required)")
         && line.value(u"--channel"_s).isEmpty() && !line.has(u"--resume"_s)) // A job has its own.
         return usageError(u"%1 needs --channel NAME"_s.arg(line.command));
+
     const auto isGiven = [&line](const QString &option) { return !line.value(option).isEmpty(); };
     if (!details.alternatives.isEmpty() && std::ranges::none_of(details.alternatives, isGiven)) {
         return usageError(
@@ -391,10 +395,12 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
     Result<CommandLine> line = parser.parse(arguments);
     if (!line)
         return line;
+
     if (const CommandParser::Definition *definition = parser.find(line->command)) {
         line->function = definition->function;
         line->successText = definition->details.successText;
     }
+
     QString defaultFolder = qEnvironmentVariable("MILLRACE_DATA_DIR");
     if (defaultFolder.isEmpty())
         defaultFolder = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
@@ -403,12 +409,14 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
         return usageError(u"--data-dir is empty"_s);
     if (line->has(u"--key-file"_s) && line->value(u"--key-file"_s).isEmpty())
         return usageError(u"--key-file is empty"_s);
+
     if (line->has(u"--ssh"_s)) {
         if (line->has(u"--key-file"_s) || line->value(u"--ssh"_s).isEmpty())
             return usageError(u"--ssh takes a host, and no --key-file"_s);
         if (std::holds_alternative<LocalCommand>(line->function))
             return usageError(u"%1 does not work with --ssh"_s.arg(line->command));
     }
+
     if (line->has(u"--remote-program"_s) && !line->has(u"--ssh"_s))
         return usageError(u"--remote-program requires --ssh"_s);
     line->dataDir = QDir::cleanPath(QDir::current().absoluteFilePath(folder));

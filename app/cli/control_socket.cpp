@@ -63,12 +63,14 @@ Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir)
             break;
         std::this_thread::sleep_for(std::chrono::milliseconds(50)); // The socket may come back.
     }
+
     if (FolderLock::isServed(dataDir)) {
         return Error{
             ErrorCode::Stopped,
             u"an engine is running on %1, but can't be reached from here. If it is in "
             "another container, run the command there, as with \"docker exec\""_s.arg(dataDir)};
     }
+
     QString problem = u"no engine is running on %1"_s.arg(dataDir);
     if (const QFileInfo folder(dataDir); folder.exists() && folder.ownerId() != ::getuid())
         problem += u" for this user; the folder belongs to %1"_s.arg(folder.owner());

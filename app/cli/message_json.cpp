@@ -67,17 +67,20 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
         {u"responseTransformed"_s, contentToJson(m.responseTransformed)},
         {u"processedResponse"_s, optionalResponse(m.processedResponse)},
     };
+
     const QJsonObject maps{
         {u"source"_s, mapToJson(m.sourceMap)},
         {u"connector"_s, mapToJson(m.connectorMap)},
         {u"channel"_s, mapToJson(m.channelMap)},
         {u"response"_s, mapToJson(m.responseMap)},
     };
+
     const QJsonObject errors{
         {u"processing"_s, errorToJson(m.processingError)},
         {u"postprocessor"_s, errorToJson(m.postprocessorError)},
         {u"response"_s, errorToJson(m.responseError)},
     };
+
     QJsonObject json{
         {u"metaDataId"_s, m.metaDataId},
         {u"connectorName"_s, m.connectorName},
@@ -94,6 +97,7 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
         {u"metaData"_s, mapToJson(m.metaData)},
         {u"errors"_s, errors},
     };
+
     if (!m.isSource())
         json.insert(u"sendResult"_s, sendResultName(m.sendResult));
     if (m.revision > 0)
@@ -150,6 +154,7 @@ static QJsonObject placeToJson(const Continuation::Place &place)
         }
         return u"message"_s;
     };
+
     QJsonObject json{{u"kind"_s, kindName()}};
     if (!place.channelId.isEmpty())
         json.insert(u"channelId"_s, place.channelId);
@@ -172,6 +177,7 @@ QJsonObject messageToJson(const Message &message)
         attachments.append(QJsonObject{
             {u"id"_s, attachment.id}, {u"type"_s, attachment.type}, {u"size"_s, attachment.size}});
     }
+
     QJsonObject json{
         {u"messageId"_s, message.messageId},
         {u"processed"_s, message.processed},
@@ -182,6 +188,7 @@ QJsonObject messageToJson(const Message &message)
         {u"connectorMessages"_s, connectorMessages},
         {u"attachments"_s, attachments},
     };
+
     if (message.outcome() == MessageOutcome::Unconfirmed)
         json.insert(u"doubt"_s,
                     doubtName(doubtOf(message.connectorMessages, message.continuations)));
@@ -196,6 +203,7 @@ QJsonObject messageToJson(const Message &message)
             && !json.contains(u"decidedBy"_s))
             json.insert(u"decidedBy"_s, placeToJson(next.place));
     }
+
     if (!transfers.isEmpty())
         json.insert(u"failedTransfers"_s, transfers);
     return json;

@@ -183,15 +183,18 @@ Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine
                          "content each is written to"_s};
         return std::optional<ExportRequest::SingleContent>();
     }
+
     const auto type = contentTypeFromName(line.value(u"--content"_s));
     if (!type)
         return badValue(u"--content"_s,
                         u"raw, encoded, sent, channelMap … as `messages` prints them"_s,
                         line.value(u"--content"_s));
+
     ASSIGN_OR_RETURN(const auto connectors, connectorNumbers(line, u"--connector"_s));
     if (connectors.size() > 1)
         return Error{ErrorCode::Invalid,
                      u"--content goes with one --connector: a file holds one content"_s};
+
     ExportRequest::SingleContent content;
     content.type = *type;
     if (!connectors.empty())

@@ -242,6 +242,7 @@ QJsonObject traceJson(const MessageTrace &trace)
         }
         messages.append(row);
     }
+
     QJsonArray gaps;
     for (const TraceGap &gap : trace.gaps) {
         gaps.append(QJsonObject{{u"reason"_s, traceGapName(gap.kind)},

@@ -54,6 +54,7 @@ int runProgram(int argc, char **argv, const char *version, DefaultCommand defaul
         commands::printError(u"see: millrace help"_s);
         return int(ExitCode::Usage);
     }
+
     line->keyring = std::move(keyring);
     if (!line->command.isEmpty()) {
         QCoreApplication application(argc, argv);

@@ -170,6 +170,7 @@ void Application::close()
         loop.exec();
         QGuiApplication::setQuitOnLastWindowClosed(quits);
     }
+
     m_control.reset();
     m_engine.reset();
     m_remote.reset();
@@ -320,6 +321,7 @@ QString Application::claimLocalFolder(const QString &first)
     const auto folderOf = [&first](int number) {
         return number == 1 ? first : first + u"/windows/%1"_s.arg(number);
     };
+
     const auto claim = [this, &first](int number) {
         const QString lock = controlSocketPath(controlSocketFolder(), first)
             + u".window%1"_s.arg(number);
@@ -327,12 +329,14 @@ QString Application::claimLocalFolder(const QString &first)
         return m_localFolderLock->tryLock()
             || m_localFolderLock->error() != QLockFile::LockFailedError;
     };
+
     for (const QString &name : QStringList(u"1"_s)
              + QDir(first + u"/windows"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         const int number = name.toInt();
         if (!QDir(folderOf(number) + u"/recovery"_s).isEmpty() && claim(number))
             return folderOf(number);
     }
+
     int number = 1;
     while (!claim(number))
         ++number;
@@ -386,10 +390,12 @@ int runUi(int argc, char **argv, const CommandLine &line)
                              "without one, and \"millrace help\" lists the other commands"_s);
         return int(ExitCode::Usage);
     }
+
     pinMmapThreshold();
     QApplication qt(argc, argv);
     // Set late, because the organization name must not affect the default data folder.
     QCoreApplication::setOrganizationName(u"Millrace"_s);
+
     // Saved searches may name patients. QSettings keeps the mode of an existing file.
     const QString preferences = QSettings().fileName();
     if (preparePrivateFolder(QFileInfo(preferences).path()))
@@ -409,6 +415,7 @@ int runUi(int argc, char **argv, const CommandLine &line)
             showAttachFailure(nullptr, address.host, attached.error());
         return int(ExitCode::NoEngine);
     }
+
     QString folder = line.dataDir;
     for (;;) {
         const auto opened = application.openWorkspace(folder, line.value(u"--key-file"_s));

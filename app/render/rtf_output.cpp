@@ -179,6 +179,7 @@ private:
                 + (isNumbered ? escapedRtf(list->itemText(block)) : QByteArray("\\bullet"))
                 + "\\tab";
         }
+
         for (auto item = block.begin(); !item.atEnd(); ++item) {
             const QTextFragment fragment = item.fragment();
             if (fragment.charFormat().isImageFormat())

@@ -10,6 +10,7 @@ BrokerProduct BrokerProduct::find(const Announcement &announced)
     const QString &product = announced.product;
     if (product == "Millrace"_L1)
         return {.confirmsSettlement = true, .stopsAfterRefusal = true};
+
     if (product == "RabbitMQ"_L1 && announced.version.startsWith("3."_L1)) {
         // Any other form of address would create a queue that is not durable.
         return {.name = u"RabbitMQ 3"_s,
@@ -22,6 +23,7 @@ BrokerProduct BrokerProduct::find(const Announcement &announced)
                 .rejectsWhenFull = true,
                 .needsTextAsData = true};
     }
+
     if (product == "RabbitMQ"_L1) {
         return {.name = u"RabbitMQ"_s,
                 .queuePrefix = "/queues/",
@@ -34,6 +36,7 @@ BrokerProduct BrokerProduct::find(const Announcement &announced)
                 .rejectsWhenFull = true,
                 .needsTextAsData = true};
     }
+
     // Artemis agrees to the settlement mode "second", but then never settles.
     // ActiveMQ Classic takes every address without its topic prefix for a queue.
     return {.queuePrefix = announced.queuePrefix.toUtf8(),

@@ -239,6 +239,7 @@ public:
             if (finished && !isDone)
                 awaitCredit(lock, batch, stop);
         }
+
         QString reason = u"An earlier message was not accepted."_s;
         if (!finished)
             reason = finished.error().message;
@@ -246,6 +247,7 @@ public:
             batch.outcomes[index] = outcomeOf(delivery, m_links.at(messages[index].sender))
                                         .value_or(SendOutcome{SendOutcome::Kind::Unknown, reason});
         }
+
         for (size_t i = batch.next; i < messages.size(); ++i)
             batch.outcomes[i].error = reason;
         if (!batch.inFlight.empty())
@@ -335,6 +337,7 @@ public:
             return Error{ErrorCode::Invalid, u"The message has been settled already."_s};
         if (m_failure)
             return *m_failure;
+
         pn_delivery_t *delivery = entry.mapped();
         pn_link_t *link = pn_delivery_link(delivery);
         if (settlement == Settlement::Reject) {
@@ -342,6 +345,7 @@ public:
             pn_condition_set_name(condition, "amqp:precondition-failed");
             pn_condition_set_description(condition, qUtf8Printable(reason));
         }
+
         pn_delivery_update(delivery,
                            settlement == Settlement::Accept        ? PN_ACCEPTED
                                : settlement == Settlement::Release ? PN_RELEASED
@@ -351,6 +355,7 @@ public:
             confirmed = await(lock, stop, m_timeout,
                               [delivery] { return pn_delivery_settled(delivery); });
         }
+
         pn_delivery_settle(delivery);
         --m_inboxes.at(link).unsettled;
         flush();
@@ -446,6 +451,7 @@ private:
         pn_link_set_snd_settle_mode(link, PN_SND_UNSETTLED);
         pn_link_open(link);
         const auto isRefused = [link] { return pn_link_state(link) & PN_REMOTE_CLOSED; };
+
         // A refusal is an attach without a terminus, followed by a detach (section 2.6.3).
         const auto answered = await(lock, stop, m_timeout, [&] {
             pn_terminus_t *terminus = pn_link_is_sender(link) ? pn_link_remote_target(link)
@@ -461,6 +467,7 @@ private:
                            pn_session_remote_condition(session));
         if (!isRefused())
             return {};
+
         pn_link_close(link);
         flush();
         return refusal(u"The broker refused the destination"_s, pn_link_remote_condition(link));
@@ -492,6 +499,7 @@ private:
             && sender.kind == broker::DestinationKind::Topic;
         if (state == PN_ACCEPTED || hadNoSubscriber)
             return SendOutcome{Kind::Accepted};
+
         if (state == PN_REJECTED) {
             pn_condition_t *condition = pn_disposition_condition(pn_delivery_remote(delivery));
             const Error error = refusal(u"The broker rejected the message"_s, condition);
@@ -501,6 +509,7 @@ private:
                 return SendOutcome{Kind::Released, error.message};
             return SendOutcome{Kind::Rejected, error.message, pn_condition_get_name(condition)};
         }
+
         if (state == PN_RELEASED || state == PN_MODIFIED)
             return SendOutcome{Kind::Released, u"The broker did not take the message."_s};
         if (pn_delivery_settled(delivery))
@@ -536,6 +545,7 @@ private:
             pn_delivery_settle(sent.second);
             return true;
         });
+
         const auto hasMore = [&] { return !batch.isRefused && batch.next < batch.messages.size(); };
         while (hasMore() && !m_failure && !stop.stop_requested()) {
             const OpenLink &sender = m_links.at(batch.messages[batch.next].sender);
@@ -597,6 +607,7 @@ private:
                 m_wake.reset();
             m_transport.read();
         }
+
         // The broker should not wait for this client until its owner replaces it.
         ::shutdown(m_transport.descriptor(), SHUT_RDWR);
         m_changed.notify_all();
@@ -646,6 +657,7 @@ private:
         const auto found = m_inboxes.find(link);
         if (found == m_inboxes.end())
             return;
+
         Inbox &inbox = found->second;
         while (pn_delivery_t *delivery = pn_link_current(link)) {
             if (pn_delivery_aborted(delivery)) {

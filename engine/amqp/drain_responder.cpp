@@ -98,9 +98,11 @@ void DrainResponder::noteSentFrame(QByteArrayView bytes)
     } else if (frame.code == CloseFrame) {
         m_own.clear();
     }
+
     const auto session = m_own.find(frame.channel);
     if (session == m_own.end())
         return;
+
     std::map<quint32, Link> &links = session->second.links;
     if (frame.code == AttachFrame && !isTrue(frame.field(2))) {
         links[frame.number(1)] = {frame.field(0).content.toByteArray(), frame.number(9)};

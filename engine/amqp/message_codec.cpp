@@ -269,6 +269,7 @@ QJsonValue printable(const QVariant &value)
     }
     if (value.typeId() != QMetaType::QVariantMap)
         return QJsonValue::fromVariant(value);
+
     QVariantMap map = value.toMap();
     for (QVariant &item : map)
         item = printable(item);
@@ -280,6 +281,7 @@ Result<QByteArray> bodyOf(const MessageLayout &layout, AmqpMessage::BodyKind bod
     const int kind = layout.has(DataSection) ? DataSection
         : layout.has(SequenceSection)        ? SequenceSection
                                              : ValueSection;
+
     // A few bytes can stand for thousands of values, so printing needs a limit of its own.
     constexpr qsizetype maxPrintedSections = 64;
     qsizetype printedSections = 0;
@@ -469,9 +471,11 @@ Result<QByteArray> withTextAsData(const QByteArray &encoded)
     ASSIGN_OR_RETURN(auto layout, layoutOf(encoded));
     if (!layout.first[ValueSection].isString())
         return encoded;
+
     const auto items = itemsOf(layout.first[PropertiesSection]);
     if (!items)
         return malformedSection(PropertiesSection);
+
     QByteArrayList fields;
     for (const EncodedValue &item : *items)
         fields.append(item.bytes.toByteArray());

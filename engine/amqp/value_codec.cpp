@@ -117,6 +117,7 @@ std::optional<QVariant> decodeScalar(const EncodedValue &value)
     case 0xb0: return QVariant(content.toByteArray());
     default: break;
     }
+
     if (value.isString() || value.isSymbol())
         return QVariant(QString::fromUtf8(content));
     return std::nullopt;
@@ -141,6 +142,7 @@ std::optional<QVariant> decodeScalarExactly(const EncodedValue &value)
             return invalidText(value.content);
         return QVariant(QStringView(QChar::fromUcs4(character)).toString());
     }
+
     if (value.code == 0x83) { // timestamp
         constexpr qint64 startOfYear1 = -62'135'596'800'000;
         constexpr qint64 startOfYear10000 = 253'402'300'800'000;
@@ -246,13 +248,16 @@ std::optional<std::vector<EncodedValue>> itemsOf(const EncodedValue &value)
     std::vector<EncodedValue> items;
     if (value.isNull() || value.code == 0x45)
         return items;
+
     const bool isArray = value.code == 0xe0 || value.code == 0xf0;
     if (!isArray && !value.isList() && !value.isMap())
         return std::nullopt;
+
     QByteArrayView rest = value.content;
     const auto count = takeLength(rest, value.code);
     if (!count || *count > maxValueCount || (value.isMap() && *count % 2 != 0))
         return std::nullopt;
+
     EncodedValue element;
     if (isArray) {
         if (const auto constructor = takeConstructor(rest))
@@ -260,6 +265,7 @@ std::optional<std::vector<EncodedValue>> itemsOf(const EncodedValue &value)
         else if (*count > 0)
             return std::nullopt;
     }
+
     items.reserve(std::min(size_t(*count), size_t(rest.size())));
     for (quint64 i = 0; i < *count; ++i) {
         std::optional<EncodedValue> item;
@@ -271,6 +277,7 @@ std::optional<std::vector<EncodedValue>> itemsOf(const EncodedValue &value)
             return std::nullopt;
         items.push_back(*item);
     }
+
     if (!rest.isEmpty())
         return std::nullopt;
     return items;

@@ -84,10 +84,12 @@ void MessageSearch::startRound()
         if (!cursor.isComplete && cursor.frontier >= oldestWanted)
             open.push_back(&cursor);
     }
+
     if (open.empty()) {
         Q_EMIT finished();
         return;
     }
+
     m_pendingReplies = int(open.size());
     for (Cursor *cursor : open) {
         cursor->query.maxMillis = std::max(5, millisPerRound / int(open.size()));
@@ -204,6 +206,7 @@ void MessageSearch::reloadMatches(Cursor &cursor)
         if (match.channelId == query.channelId && query.ids.size() < maxReloadedMatches)
             query.ids.push_back(match.message.messageId);
     }
+
     const auto take = [this, &cursor, ids = query.ids](const Result<MessagePage> &page) {
         const ChannelId &id = cursor.query.channelId;
         if (page && !ids.empty()) {
@@ -221,6 +224,7 @@ void MessageSearch::reloadMatches(Cursor &cursor)
         if (cursor.refreshesAgain)
             refresh(id);
     };
+
     if (query.ids.empty())
         take(MessagePage());
     else

@@ -71,11 +71,13 @@ QStringList Agreement::differences(const UserMessage &message) const
         if (given != agreed)
             names << name;
     };
+
     const auto requireIfSet = [&](const QString &name, const QString &given,
                                   const QString &agreed) {
         if (!agreed.isEmpty())
             require(name, given, agreed);
     };
+
     require(u"partner.id"_s, message.from.id, profile.partner.id);
     require(u"partner.type"_s, message.from.type, profile.partner.type);
     requireIfSet(u"partner.role"_s, message.from.role, profile.partner.role);
@@ -101,12 +103,14 @@ Result<Protection> Agreement::protection(const MshOptions &options, Purpose purp
                                                              : true;
     result.security.signs = result.security.signs && isSecured;
     result.security.encrypts = result.security.encrypts && isSecured;
+
     // A source message can wait for days before its fragments are sent.
     result.checksTimestamps = purpose != Purpose::SourceMessage;
     if (purpose == Purpose::PullRequest) {
         result.user = profile.pullUser;
         result.password = profile.pullPassword.value_or(QString());
     }
+
     for (const auto &[aliases, bundles] :
          {std::pair(&profile.ownCertificates, &result.own),
           std::pair(&profile.partnerCertificates, &result.partner)}) {

@@ -306,6 +306,7 @@ void Inbound::reject(Change &change, const Agreement &agreement, const Fault &fa
                 {.signal = errorSignal(fault, reference, m_options.now())}))
             change.outbox.push_back({OutboxItem::Kind::Error, record.profile, *envelope});
     }
+
     change.noteError(hasExpired                   ? "JOIN_TIMEOUT"
                          : isSecurityFault(fault) ? "SECURITY_FAILED"
                                                   : "TRANSFER_REJECTED",

@@ -76,6 +76,7 @@ Result<Blob, Fault> Joiner::concatenate(const Record &record, const Policy &poli
             return Fault(fragment.error());
         body += *fragment;
     }
+
     const FragmentHeader &header = *record.group->fragment;
     if (isCompressed(header)) {
         if (body.size() != header.compression->size)
@@ -89,6 +90,7 @@ Result<Blob, Fault> Joiner::concatenate(const Record &record, const Policy &poli
             return Fault(plain.error());
         body = *plain;
     }
+
     if (body.size() != header.messageSize.value_or(body.size()))
         return Fault(EbmsCode::BadFragmentStructure,
                      u"The fragments do not add up to MessageSize"_s);
@@ -101,10 +103,12 @@ Result<Joiner::Joined, Fault> Joiner::unpackSource(const Record &record, const A
     const FragmentHeader &header = *record.group->fragment;
     if (!header.mime)
         return Fault(EbmsCode::BadFragmentStructure, u"No fragment has a MessageHeader"_s);
+
     const Result<Protection> protection = agreement.protection(m_options,
                                                                Agreement::Purpose::SourceMessage);
     if (!protection)
         return Fault(protection.error());
+
     // The certificates need only have been valid when the transfer began.
     const Resources resources{m_options.spool, record.created, stop};
     ASSIGN_OR_RETURN(const auto body, concatenate(record, agreement.policy, resources));
@@ -116,12 +120,14 @@ Result<Joiner::Joined, Fault> Joiner::unpackSource(const Record &record, const A
         || !hasSameRouting(*unverified.user, *record.group->user))
         return Fault(EbmsCode::HeaderMismatch,
                      u"The joined message does not have the header of its fragments"_s);
+
     const Result<Incoming::Verified, Fault> verified = source.verify(*protection);
     const Result<Message, Fault> message = verified
         ? source.unpack(agreement.policy.fileSize.maxMessageSize)
         : verified.error();
     if (!message)
         return message.error();
+
     const Result<SourceDigests> digests = SourceDigests::of(message->user->id, body, source.parts(),
                                                             verified->references, stop);
     if (!digests)
@@ -136,9 +142,11 @@ Result<void> Joiner::store(Change change, const Joined &joined, const Agreement 
     const auto earlier = m_table.find(TransferStore::Key::Message, key);
     if (!earlier)
         return Error{ErrorCode::Io, earlier.error().message};
+
     record.sourceDigest = joined.digests.whole;
     record.error.clear();
     change.note("JOIN_DONE").envelope = joined.envelope;
+
     // It finds itself if its last commit was reported as failed but took effect.
     if (*earlier && (*earlier)->id != record.id) {
         Change original{**earlier};
@@ -151,6 +159,7 @@ Result<void> Joiner::store(Change change, const Joined &joined, const Agreement 
         change.finish(TransferState::Duplicate, agreement, m_options);
         return m_table.commit(std::move(change));
     }
+
     RETURN_IF_ERROR(record.keepMessage(m_options.spool, joined.message));
     record.state = TransferState::WaitingForChannel;
     record.messageKey = key;

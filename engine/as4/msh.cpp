@@ -166,6 +166,7 @@ struct Msh::Components
         const Message &header = incoming.header();
         if (header.signal && header.signal->pull)
             return pullResponder.respond(incoming, consumer, request);
+
         Package response;
         if (header.signal) {
             RETURN_IF_ERROR(outbound.acceptSignal(incoming, consumer));
@@ -183,6 +184,7 @@ struct Msh::Components
             ASSIGN_OR_RETURN(const auto accepted, inbound.accept(incoming, *agreement, consumer));
             response = accepted.response;
         }
+
         // If this fails, the partner repeats its request.
         (void)request.respond({response.body.size() > 0 ? 200 : 202, response});
         return std::monostate();

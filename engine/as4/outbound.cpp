@@ -40,6 +40,7 @@ UserMessage userMessageOf(const Submission &submission, const Profile &profile, 
         message.serviceType.clear();
         message.action = testAction;
     }
+
     if (message.conversationId.isEmpty())
         message.conversationId = message.id;
     for (Payload &payload : message.payloads) {
@@ -261,6 +262,7 @@ Result<void> Outbound::restart(TransferId id, Resubmission how)
         : failed.error();
     if (!agreement)
         return agreement.error();
+
     Change change{*failed};
     Record &record = change.record;
     record.expires = record.missingReceipts = record.failures = 0;
@@ -270,6 +272,7 @@ Result<void> Outbound::restart(TransferId id, Resubmission how)
         change.note("RESUBMITTED", record.messageId);
         return m_table.commit(std::move(change));
     }
+
     // The profile may have been corrected meanwhile.
     record.header = userMessageOf(
         {.profile = record.profile,
@@ -285,6 +288,7 @@ Result<void> Outbound::restart(TransferId id, Resubmission how)
         record.messageKey = outboundKey(record.messageId);
         record.references.clear();
     }
+
     change.note("RESUBMITTED", record.messageId);
     begin(change, *agreement);
     return m_table.commit(std::move(change));
@@ -501,10 +505,12 @@ void Outbound::markSent(Change &change, const Agreement &agreement, qint64 numbe
         record.error.clear();
     if (++record.fragmentsDone < record.fragmentCount)
         return;
+
     if (agreement.profile.binding == Binding::Pull) {
         change.note(record.group ? "GROUP_PULLED" : "MESSAGE_PULLED");
         change.notify(agreement, &Policy::Notify::pulled);
     }
+
     if (agreement.wantsReceipt(record.groupId)) {
         record.state = TransferState::WaitingForReceipt;
         record.due = m_options.now() + 1000 * agreement.policy.receipts.timeoutSeconds;

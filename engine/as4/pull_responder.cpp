@@ -55,12 +55,14 @@ Result<std::monostate, Fault> PullResponder::respond(Incoming &incoming, const C
     if (!isFresh(signal, authorized.singleUseIds))
         return Fault(EbmsCode::FailedAuthentication,
                      u"The pull request was repeated, or its time is more than 5 minutes off"_s);
+
     // An earlier run may have served this request. A partner whose clock is slow just asks again.
     const Result<bool> isNew = isNewSinceStart(authorized);
     if (!isNew)
         return Fault(isNew.error());
     if (!*isNew)
         return Fault(EbmsCode::EmptyMessagePartitionChannel, {});
+
     for (const Agreement &agreement : authorized.agreements) {
         const Result<std::optional<Lease>> leased = lease(*signal.pull, agreement);
         if (!leased)
@@ -109,6 +111,7 @@ Result<PullResponder::Authorization, Fault> PullResponder::authorize(Incoming &i
             refusal = {EbmsCode::FailedAuthentication, verified.error().message};
         }
     }
+
     if (authorized.agreements.empty())
         return refusal;
     return authorized;
@@ -173,15 +176,18 @@ Result<std::optional<PullResponder::Lease>> PullResponder::lease(const PullReque
     const auto lane = lanes.find(agreement.profile.name);
     if (lane == lanes.end())
         return none;
+
     const auto oldest = std::ranges::find_if(
         lane->second, [&](const auto &entry) { return selects(pull, entry.second->record); });
     if (oldest == lane->second.end())
         return none;
+
     const TransferId id = oldest->first;
     RETURN_IF_ERROR(confirmEarlier(id, pull, agreement));
     TransferTable::Active *transfer = m_table.active(id);
     if (!transfer)
         return none;
+
     const Timestamp now = m_options.now();
     const qint64 wanted = wantedNumber(pull);
     for (auto &[number, fragment] : transfer->fragments) {
@@ -225,10 +231,12 @@ Result<void> PullResponder::conclude(const Lease &lease, const Result<Packed> &p
     TransferTable::Active *transfer = m_outbound.unchanged(lease.record);
     if (!transfer)
         return {};
+
     Fragment &fragment = transfer->fragments.at(lease.number);
     fragment.claimedUntil = 0;
     if (fragment.state != FragmentState::Ready)
         return {};
+
     Change change{transfer->record};
     const qint64 number = lease.record.group ? lease.number : 0;
     change.note("PULL_REQUEST_RECEIVED", {}, number);

@@ -49,12 +49,14 @@ PullRequest Puller::requestFor(const Profile &profile, const Transfer &group)
     PullRequest request{.mpc = profile.mpc};
     if (group.id == 0)
         return request;
+
     request.conversationId = group.conversationId;
     if (!profile.selectsFragments) {
         request.service = profile.service;
         request.action = profile.action;
         return request;
     }
+
     request.groupId = group.groupId;
     request.fragment = group.fragmentCount + 1;
     const TransferTable::Active *transfer = m_table.active(group.id);
@@ -83,6 +85,7 @@ void Puller::run(const Agreement &agreement, const PullRequest &request,
         Log::warning("as4", u"A pull request has failed"_s,
                      {{"profile", profile}, Log::confidential("reason", problem)});
     }
+
     const bool isRefused = pulled && !pulled->refusal.isEmpty();
     if (pulled && !std::exchange(progress.isRefused, isRefused) && isRefused)
         recordRefusal(agreement, problem);
@@ -120,15 +123,18 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
         return answer.error();
     if (answer->kind == Answer::Kind::Refused)
         return Pulled{.refusal = answer->problem};
+
     if (answer->kind == Answer::Kind::Unavailable) {
         const TransferTable::Lock lock = m_table.lock();
         Timestamp &due = m_progress[agreement.profile.name].due;
         due = std::max(due, answer->notBefore);
     }
+
     if (!answer->problem.isEmpty())
         return Error{ErrorCode::Io, answer->problem};
     if (!answer->message || !answer->message->header().user)
         return Pulled{.isEmpty = true};
+
     // One partition channel can carry the messages of several profiles.
     for (const Agreement &candidate : Agreement::all(m_options, Direction::Inbound)) {
         if (candidate.profile.binding != Binding::Pull
@@ -145,6 +151,7 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
             return Error{accepted.error().code, faultText(accepted.error())};
         return Pulled{.accepted = *accepted};
     }
+
     return Error{ErrorCode::Invalid,
                  faultText({EbmsCode::ProcessingModeMismatch,
                             u"No exchange profile matches the pulled message"_s})};

@@ -154,12 +154,14 @@ Result<Answer> Answer::to(const Package &package, qint64 maxBytes, const Agreeme
             return Answer{Kind::Refused, text};
         return reply.error();
     }
+
     const QString status = u"The partner answered with HTTP status %1"_s.arg(reply->status);
     Answer answer = reply->status / 100 == 2 ? Answer() : Answer{Kind::Refused, status};
     if (isAlwaysTemporary(reply->status) || reply->status / 100 == 5) {
         answer.kind = Kind::Unavailable;
         answer.notBefore = retryTimeOf(reply->retryAfter, options.now());
     }
+
     if (reply->package.body.size() == 0)
         return answer;
     auto parsed = Incoming::parse(reply->package, {options.spool, options.now(), stop});
@@ -170,6 +172,7 @@ Result<Answer> Answer::to(const Package &package, qint64 maxBytes, const Agreeme
             answer.problem = u"The response is not valid: "_s + faultText(parsed.error());
         return answer;
     }
+
     answer.message = std::move(*parsed);
     // An error needs no signature here, since it came over our own connection.
     const std::optional<Signal> &signal = answer.message->header().signal;

@@ -69,6 +69,7 @@ Result<Record> Record::decode(const QByteArray &encoded)
     QDataStream stream(encoded);
     if (!readSummary(stream, record))
         return damagedRecord();
+
     std::apply([&](auto &...fields) { (stream >> ... >> fields); }, detailFields(record));
     QByteArray message;
     QByteArray fragment;
@@ -84,6 +85,7 @@ Result<Record> Record::decode(const QByteArray &encoded)
             stream >> each.uri >> each.digest >> each.algorithm >> each.transforms
                 >> each.inclusivePrefixes;
     }
+
     if (stream.status() != QDataStream::Ok)
         return damagedRecord();
     if (!message.isEmpty()) {
@@ -92,6 +94,7 @@ Result<Record> Record::decode(const QByteArray &encoded)
             return damagedRecord();
         record.header = *read->user;
     }
+
     if (!fragment.isEmpty()) {
         const Result<Message, Fault> read = readEnvelope(fragment);
         if (!read || !read->user || !read->fragment)

@@ -45,6 +45,7 @@ Result<TransferStore::Pending> TransferStore::pending() const
                 found.lastSerial = std::max(row.value(1).toLongLong(), row.value(2).toLongLong());
             });
     }
+
     if (state) {
         state = visitRows(
             m_writers,
@@ -61,6 +62,7 @@ Result<TransferStore::Pending> TransferStore::pending() const
                                         row.value(1).toLongLong(), row.value(4).toLongLong()});
             });
     }
+
     if (!state)
         return state.error();
     return found;
@@ -117,6 +119,7 @@ Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
     const Result<QByteArray> content = encoded ? seal("transfer", record.id, *encoded) : encoded;
     if (!content)
         return content.error();
+
     auto write = newTransferWrite();
     write->add("INSERT INTO as4_transfer VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT (id)"
                " DO UPDATE SET state = excluded.state, message_key = excluded.message_key,"
@@ -134,6 +137,7 @@ Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
             handover.setOutcome(hasFailed ? MessageOutcome::Failed : MessageOutcome::Waiting);
         }
     }
+
     if (change.dropsFragments)
         write->add("DELETE FROM as4_fragment WHERE transfer = ?1", record.id);
     for (const auto &[number, fragment] : change.fragments) {
@@ -141,6 +145,7 @@ Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
                    " ON CONFLICT (transfer, number) DO UPDATE SET state = excluded.state",
                    record.id, number, qint64(fragment.state), fragment.size, fragment.messageKey);
     }
+
     for (const Change::NewEvent &event : change.events) {
         ASSIGN_OR_RETURN(const QByteArray detail, seal("event", event.id, event.detail.toUtf8()));
         write->add("INSERT INTO as4_event VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, NULL)", event.id,
@@ -151,14 +156,17 @@ Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
         ASSIGN_OR_RETURN(const QByteArray envelope, seal("envelope", event.id, event.envelope));
         write->add("UPDATE as4_event SET envelope = ?2 WHERE id = ?1", event.id, envelope);
     }
+
     for (const OutboxItem &item : change.outbox) {
         ASSIGN_OR_RETURN(const QByteArray sealed, seal("outbox", item.id, item.content));
         write->add("INSERT INTO as4_outbox VALUES (?1, ?2, ?3, ?4, ?5, ?6)", item.id, item.transfer,
                    qint64(item.kind), item.target, item.created, sealed);
     }
+
     if (sentItem != 0)
         write->add("DELETE FROM as4_outbox WHERE id = ?1", sentItem);
     const Result<void> committed = m_writers.wait(m_writers.submit(std::move(write)));
+
     // Invalid would blame the message.
     if (!committed && committed.error().code == ErrorCode::Invalid)
         return Error{ErrorCode::Io, committed.error().message};
@@ -211,6 +219,7 @@ Result<std::optional<Record>> TransferStore::find(Key key, const QVariant &value
         return read.error();
     if (id == 0)
         return std::optional<Record>();
+
     const Result<QByteArray> content = unseal("transfer", id, stored);
     Result<Record> record = content ? Record::decode(*content) : content.error();
     if (!record)
@@ -241,6 +250,7 @@ Result<std::vector<Transfer>> TransferStore::transfers(const TransferQuery &quer
         sql += u" AND "_s + condition;
         values << value;
     };
+
     if (query.direction)
         require(u"direction = ?"_s, int(*query.direction));
     if (query.state)

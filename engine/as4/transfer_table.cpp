@@ -153,17 +153,20 @@ void TransferTable::removeUnusedFiles(const Record &record)
     MILLRACE_CHECK(stored ? stored->record.state == record.state : record.isFinished());
     if (m_busy.contains(record.id))
         return;
+
     QStringList needed;
     if (!record.isFinished() || record.state == TransferState::Failed) {
         for (size_t i = 0; i < record.payloadSizes.size(); ++i)
             needed << record.payloadName(i);
     }
+
     if (record.group)
         needed << record.groupFolder();
     if (!record.sourceType.isEmpty())
         needed << record.sourceName();
     if (needed.isEmpty())
         return m_options.spool.remove(record.folder());
+
     for (const QString &entry : m_options.spool.list(record.folder())) {
         if (const QString name = record.folder() + u'/' + entry; !needed.contains(name))
             m_options.spool.remove(name);

@@ -27,6 +27,7 @@ Alert newAlert(const QString &name)
     alert.name = name;
     alert.trigger.types = {ErrorEventType::Any};
     alert.trigger.channels.newChannelSource = alert.trigger.channels.newChannelDestination = true;
+
     // The text of an error may quote a message, so it is sent only if the user adds it.
     alert.actionGroups.push_back(
         {{},

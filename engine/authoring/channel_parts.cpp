@@ -45,12 +45,14 @@ Result<void> placeSteps(const ChannelConfig &channel, PropertyTree part, const P
     const ConnectorConfig *config = channel.connector(target.connector);
     if (!config)
         return Error{ErrorCode::Invalid, u"There is no destination %1"_s.arg(target.connector)};
+
     if (target.stage == PartTarget::Stage::Response) {
         if (config->isSource() || part.name == "filter")
             return Error{ErrorCode::Invalid,
                          u"Only a destination's transformer can process responses"_s};
         part.name = "responseTransformer";
     }
+
     PropertyTree &connector = config->isSource()
         ? *result.document.child("sourceConnector")
         : result.document.child("destinationConnectors")
@@ -70,6 +72,7 @@ void alignInboundTypes(PartImport &result)
     const PropertyTree *source = result.document.find("sourceConnector/transformer");
     if (!source || !source->child("outboundProperties"))
         return;
+
     const QString type = source->trimmed("outboundDataType");
     PropertyTree properties = *source->child("outboundProperties");
     properties.name = "inboundProperties";

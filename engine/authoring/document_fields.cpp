@@ -65,6 +65,7 @@ QString elementLabel(const PropertyTree &element)
         return translatedLabel(found->second);
     if (unlabeled.contains(element.name))
         return {};
+
     QString words; // "waitForPrevious" becomes "Wait for previous".
     for (const QChar letter : QString::fromUtf8(element.name).section(u'.', -1)) {
         if (letter.isUpper() && !words.isEmpty())
@@ -151,6 +152,7 @@ private:
             else
                 visitChildren(element, inner);
         }
+
         if (!itemNames.isEmpty()) {
             addFixed(scope.field, u"order"_s,
                      translatedLabel(parent.name == "destinationConnectors"
@@ -171,10 +173,12 @@ private:
             return identity + element.trimmed(isStepList(parent) ? "name" : "id")
                 + element.trimmed("metaDataId");
         }
+
         if (element.name == "entry" && element.children.size() == 2) {
             identity += QString::fromUtf8(element.children[0].text);
             appendTitle(field.title, QString::fromUtf8(element.children[0].text));
         }
+
         appendTitle(field.title, elementLabel(element));
         if (scope.specs) {
             const QByteArray key = scope.specKey + element.name;

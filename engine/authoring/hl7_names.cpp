@@ -91,6 +91,7 @@ Hl7Element definedPart(const NamesVersion &version, const QByteArray &key, int n
     const auto first = version.parts.constFind(key);
     if (first == version.parts.constEnd())
         return {};
+
     const QByteArray wanted = QByteArray::number(number) + '\t';
     for (qsizetype at = *first; at < text.size() && text[at] >= '0' && text[at] <= '9';) {
         const qsizetype end = text.indexOf('\n', at);

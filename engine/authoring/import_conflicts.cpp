@@ -50,6 +50,7 @@ void renumber(PropertyTree &element, const NewChannels &channels, const QByteArr
             element.set("revision", "1");
         }
     }
+
     for (const auto &[id, channel] : channels) {
         if (within == Within::SharedItem && !channel.name.isEmpty())
             continue;
@@ -59,6 +60,7 @@ void renumber(PropertyTree &element, const NewChannels &channels, const QByteArr
         else if (isUuid && within != Within::Workspace)
             element.text.replace(id, channel.id);
     }
+
     for (PropertyTree &child : element.children)
         renumber(child, channels, element.name, within);
 }

@@ -18,6 +18,7 @@ std::optional<PatientData> patientData(const QString &segment, int field)
         PatientData data;
         std::vector<int> numbers;
     };
+
     using enum PatientData;
     static const std::vector<Fields> table{
         {"PID", Identifier, {2, 3, 4, 18, 19, 20, 21}},
@@ -50,6 +51,7 @@ std::optional<PatientData> patientData(const QString &segment, int field)
         {"ACC", Address, {11}},
         {"ACC", Other, {5}},
     };
+
     for (const Fields &fields : table) {
         if (segment == QLatin1String(fields.segment) && std::ranges::count(fields.numbers, field))
             return fields.data;

@@ -31,6 +31,7 @@ public:
         m_request.runsScript = payload && payload->kind == PropertyKind::Script;
         if (m_request.runsScript)
             return m_request;
+
         m_request.addressLabel = m_type.summaryLabel;
         m_request.address = m_type.summary ? m_type.summary(m_sent) : QString();
         m_request.isAddressAChannel = m_type.summaryKind == PropertyKind::Channel;
@@ -38,6 +39,7 @@ public:
             m_request.content = m_sent.value(payload->key);
         if (m_type.transportName == "HTTP Sender"_L1 && readHttpRequest())
             return m_request;
+
         if (m_type.transportName == "Web Service Sender"_L1)
             readServiceAddress();
         if ((m_type.transportName == "TCP Sender"_L1 && m_sent.flag("dataTypeBinary", false))
@@ -104,6 +106,7 @@ private:
             else
                 add(source->label, {}, m_sent.value(source->key));
         }
+
         const bool isHttp = m_type.transportName == "HTTP Sender"_L1
             || m_type.transportName == "Web Service Sender"_L1;
         if (isHttp && table.key == "headers")
@@ -128,12 +131,14 @@ private:
             m_request.fields.clear();
             return false;
         }
+
         m_request.addressLabel.clear();
         m_request.address = QString::fromUtf8(http->method + ' ' + http->url);
         for (const auto &[name, value] : http->headers)
             add({}, name, value);
         if (http->authentication != HttpAuthentication::None)
             add({}, "Authorization", {});
+
         // A compressed or binary body, or one in another encoding, is shown as it was written.
         if (http->body && http->body->isValidUtf8() && !http->body->contains('\0'))
             m_request.content = *http->body;
@@ -161,9 +166,11 @@ private:
                 add(target == TemplateTarget::Headers ? QString() : spec.label, name, value);
             return;
         }
+
         const PropertyTree *element = m_sent.find(spec.key);
         if (!element || !isInUse(spec, m_type, m_sent))
             return;
+
         if (target == TemplateTarget::Sql) {
             int number = 0;
             for (const QByteArray &value : sentSqlValues(m_sent))

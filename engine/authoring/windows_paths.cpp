@@ -95,6 +95,7 @@ PathProposal proposePathMappings(const std::vector<ChannelConfig> &channels, con
             addConnectorPaths(destination, paths);
         addPathsInScripts(channel.document, paths);
     }
+
     // Not in the workspace folder, which scripts with restricted permissions may not use.
     const QString base = QDir::cleanPath(QDir(dataDir).absolutePath()) + u"-files/"_s;
     PathProposal proposal;
@@ -105,6 +106,7 @@ PathProposal proposePathMappings(const std::vector<ChannelConfig> &channels, con
         proposal.mappings << root + u'=' + base + name;
         proposal.folders << base + name;
     }
+
     proposal.mappings.removeDuplicates();
     if (const Result<PathMap> added = PathMap::parse(proposal.addedTo({}))) {
         for (const QString &folder : std::as_const(paths.folders)) {
@@ -113,6 +115,7 @@ PathProposal proposePathMappings(const std::vector<ChannelConfig> &channels, con
                 proposal.folders << *local;
         }
     }
+
     proposal.folders.removeDuplicates();
     return proposal;
 }

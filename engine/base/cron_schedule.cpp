@@ -69,6 +69,7 @@ bool addValues(const Field &field, const QString &part, std::bitset<size> &value
         if (!isNumber || step < 1 || step > field.maxValue)
             return false;
     }
+
     int from = field.minValue;
     int to = field.maxValue;
     if (range != QLatin1String("*") && !(range.isEmpty() && slash >= 0)) {
@@ -81,6 +82,7 @@ bool addValues(const Field &field, const QString &part, std::bitset<size> &value
         if (dash >= 0 || slash < 0)
             to = *end;
     }
+
     const int count = field.maxValue - field.minValue + 1;
     const int length = (to - from + count) % count;
     for (int i = 0; i <= length; i += step)
@@ -274,6 +276,7 @@ std::optional<CronSchedule::LocalTime> CronSchedule::nextLocal(LocalTime from) c
         day = later;
         timeOfDay = seconds(0);
     };
+
     for (;;) {
         const year_month_day date(day);
         if (int(date.year()) > lastYear)

@@ -66,10 +66,12 @@ Result<std::unique_ptr<FolderLock>> FolderLock::take(const QString &folder)
         return Error{
             ErrorCode::Io,
             u"The data folder %1 can't be used: %2"_s.arg(folder, created.error().message)};
+
     const QByteArray path = QFile::encodeName(lockFilePath(folder));
     const int descriptor = ::open(path.constData(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (descriptor < 0)
         return refused(errno);
+
     if (!lockExclusively(descriptor)) {
         const QByteArray holder = lockFileLines(folder).value(ProcessLine);
         ::close(descriptor);
@@ -77,12 +79,14 @@ Result<std::unique_ptr<FolderLock>> FolderLock::take(const QString &folder)
                      u"The data folder %1 is in use by another Millrace (process %2)"_s.arg(
                          folder, holder.isEmpty() ? u"unknown"_s : QString::fromLatin1(holder))};
     }
+
     const bool wasHeld = lockFileLines(folder).value(StateLine) == "held";
     if (!writeLockFile(descriptor, "held")) {
         const int error = errno;
         ::close(descriptor);
         return refused(error);
     }
+
     std::unique_ptr<FolderLock> lock(new FolderLock(descriptor));
     lock->m_wasAbandoned = wasHeld;
     return lock;

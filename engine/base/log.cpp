@@ -198,6 +198,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
     const LogRedirect::Receiver *redirect = LogRedirect::receiver();
     if (level < s.level && !redirect)
         return;
+
     LogEntry entry;
     entry.time = QDateTime::currentMSecsSinceEpoch();
     entry.level = level;
@@ -207,6 +208,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
     entry.fields = fields;
     if (redirect)
         return (*redirect)(entry);
+
     const QByteArray bytes = formatLogEntry(entry);
     const spdlog::details::log_msg message(
         logger, spdlogLevel(level), spdlog::string_view_t(bytes.constData(), size_t(bytes.size())));
@@ -217,6 +219,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
         s.console->log({logger, message.level, {line.constData(), size_t(line.size())}});
         s.console->flush();
     }
+
     const std::lock_guard lock(s.mutex);
     const bool hasFailed = !s.file && !s.folder.isEmpty();
     try {
@@ -231,6 +234,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
         if (!hasFailed)
             reportLogFileFailure(failure.what());
     }
+
     entry.number = ++s.lastNumber;
     s.ring.push_back(std::move(entry));
     if (s.ring.size() > ringSize)

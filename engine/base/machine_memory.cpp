@@ -18,6 +18,7 @@ qint64 machineMemoryBytes(const QString &root)
         QFile file(root + path);
         return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
     };
+
     qint64 bytes = qint64(::sysconf(_SC_PHYS_PAGES)) * ::sysconf(_SC_PAGESIZE);
     // See cgroups(7). A line is "ID:CONTROLLERS:PATH", and version 2 names no controllers.
     for (const QString &line : textOf(u"/proc/self/cgroup"_s).split(u'\n', Qt::SkipEmptyParts)) {

@@ -37,12 +37,14 @@ Result<QByteArray> readRegularFile(const QString &path, qint64 maxBytes)
 {
     if (!refuseSpecialFile(path))
         return Error{ErrorCode::Io, u"it is not a regular file"_s};
+
     // Some files in /proc look regular and empty, but block or have no end. So the size that the
     // system reports is not used.
     const int descriptor = ::open(QFile::encodeName(path).constData(),
                                   O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
     if (descriptor < 0)
         return lastReadError();
+
     const auto closing = qScopeGuard([descriptor] { ::close(descriptor); });
     QByteArray content;
     QByteArray piece(64 << 10, Qt::Uninitialized);

@@ -60,6 +60,7 @@ bool runGcm(CipherDirection direction, const QByteArray &key, const char *nonce,
         return EVP_CIPHER_CTX_ctrl(cipher, EVP_CTRL_AEAD_SET_TAG, gcmTagBytes, tag) == 1
             && EVP_CipherFinal_ex(cipher, out + input.size(), &length) == 1;
     }
+
     return EVP_CipherFinal_ex(cipher, out + input.size(), &length) == 1
         && EVP_CIPHER_CTX_ctrl(cipher, EVP_CTRL_AEAD_GET_TAG, gcmTagBytes, tag) == 1;
 }

@@ -64,11 +64,13 @@ Result<std::optional<QueuedMessage>> readNext(Components &parts, const Subscript
             || sequenceOf(delivered->first) < sequenceOf(ready->first));
     if (!isDelivered && ready == subscription.ready.end())
         return std::optional<QueuedMessage>();
+
     const auto entry = isDelivered ? delivered : ready;
     const Result<QByteArray> encoded = parts.ledger.content(
         isDelivered ? subscription.delivered : subscription.ready, entry);
     if (!encoded && encoded.error().code != ErrorCode::Corrupt)
         return encoded.error();
+
     QueuedMessage queued{sequenceOf(entry->first),
                          parts.catalog.destination(entry->second.destination)->name,
                          entry->second.size, entry->second.expiry, isDelivered};
@@ -150,12 +152,14 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
     const std::optional<Place> place = placeIn(dead.ready, sequence);
     if (!place)
         return noSuchMessage(sequence);
+
     const Result<QByteArray> encoded = parts.ledger.content(dead.ready, dead.ready.find(*place));
     const Result<AmqpMessage> message = encoded
         ? amqp::decodeMessage(*encoded, amqp::Sections::AllButBody)
         : encoded.error();
     if (!message)
         return message.error();
+
     const QVariantMap &properties = message->properties;
     const std::optional<DestinationName> name = parseAddress(
         properties.value(DeadProperty::destination).toString());
@@ -163,6 +167,7 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
         || properties.value(DeadProperty::reason) == u"ERROR"_s)
         return Error{ErrorCode::Invalid,
                      u"Message %1 is incomplete and cannot be resent"_s.arg(sequence)};
+
     ASSIGN_OR_RETURN(Destination *const destination, parts.catalog.use(*name, parts.ledger.now()));
     // The other subscribers of a topic have had the message.
     Subscription *target = parts.catalog.subscription(
@@ -176,9 +181,11 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
             return Error{ErrorCode::Invalid,
                          u"The subscription no longer selects message %1"_s.arg(sequence)};
     }
+
     if (!target || !target->covers(*name))
         return Error{ErrorCode::NotFound,
                      u"The subscription of message %1 no longer exists"_s.arg(sequence)};
+
     ASSIGN_OR_RETURN(const QByteArray original, withoutDeadProperties(*encoded));
     // Making space could dead-letter other messages, and so push dead ones out.
     const DestinationSettings &settings = destination->settings;
@@ -187,6 +194,7 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
             && destination->bytes + original.size() > settings.maxTotalMsgBytes))
         return Error{ErrorCode::Exhausted,
                      u"%1 has no space for message %2"_s.arg(name->address()).arg(sequence)};
+
     parts.ledger.remove(change, dead, *place);
     parts.ledger.add(change, *destination, {original, message->header}, {target});
     return {};
@@ -212,12 +220,14 @@ Status Administration::status()
         }
         status.destinations.push_back(std::move(row));
     }
+
     for (const auto &[id, each] : m_parts.catalog.subscriptions()) {
         status.subscriptions.push_back({id, each.destination, each.clientId, each.name,
                                         each.selector, each.isDurable, each.isShared,
                                         std::ssize(each.ready) + std::ssize(each.delivered),
                                         std::ssize(each.delivered), int(each.consumers.size())});
     }
+
     status.consumers = m_parts.dispatcher.status();
     for (auto [id, connection] : m_parts.connections) {
         connection.producers = m_parts.intake.countOf(id);
@@ -225,6 +235,7 @@ Status Administration::status()
             std::ranges::count(status.consumers, id, &ConsumerStatus::connection));
         status.connections.push_back(std::move(connection));
     }
+
     status.transactions = m_parts.transactions.status();
     return status;
 }
@@ -349,6 +360,7 @@ Result<BrowsePage> Administration::browse(const BrowseRequest &request)
     const Subscription *subscription = m_parts.catalog.subscription(request.subscription);
     if (!subscription)
         return noSuchSubscription(request.subscription);
+
     ASSIGN_OR_RETURN(const Selector selector, Selector::parse(request.selector));
     BrowsePage page;
     Sequence after = std::max<Sequence>(request.after, 0);
@@ -391,6 +403,7 @@ void Administration::send(const DestinationName &name, const AmqpMessage &messag
     const Result<QByteArray> encoded = amqp::encodeMessage(complete);
     if (!encoded)
         return done(encoded.error());
+
     Change change;
     const Result<Sequence> placed = m_parts.intake.place(
         change, {name, *encoded, complete, u"Administrator"_s});
@@ -399,6 +412,7 @@ void Administration::send(const DestinationName &name, const AmqpMessage &messag
         if (result)
             m_parts.trace.record(*placed, Step::ConfirmedToProducer);
     };
+
     if (placed)
         m_parts.ledger.submit(std::move(change));
     else

@@ -271,15 +271,18 @@ Result<BrokerStore::Definitions> BrokerStore::loadDefinitions()
         if (state)
             state = connection->scan(sql, 1000, visit);
     };
+
     const auto nameIn = [](const QSqlQuery &row) {
         return DestinationName{DestinationKind(row.value(1).toInt() & 1), row.value(2).toString()};
     };
+
     Definitions loaded;
     scan(u"SELECT id, reserved FROM broker_sequence"_s, [&](const QSqlQuery &row) -> Result<void> {
         (row.value(0).toLongLong() == idCounter ? loaded.highestId : loaded.highestSequence) =
             row.value(1).toLongLong();
         return {};
     });
+
     scan(u"SELECT id, kind, name, origin, settings FROM broker_destination"_s,
          [&](const QSqlQuery &row) -> Result<void> {
              const auto origin = Origin(row.value(3).toInt());
@@ -416,6 +419,7 @@ Result<void> BrokerStore::commit(std::span<const StoreChange> changes)
     if (std::ranges::all_of(changes,
                             [](const StoreChange &change) { return change.operations.empty(); }))
         return {};
+
     auto write = std::make_unique<BrokerWrite>(changes, m_codec);
     for (const StoreChange &change : changes) {
         for (const StoreChange::Operation &operation : change.operations) {
@@ -427,10 +431,12 @@ Result<void> BrokerStore::commit(std::span<const StoreChange> changes)
                 write->reservation = content->sequence + sequencesPerReservation;
         }
     }
+
     const Sequence reservation = write->reservation;
     if (const Result<void> committed = m_writers.wait(m_writers.submit(std::move(write)));
         !committed)
         return Error{ErrorCode::Io, committed.error().message};
+
     m_reservedSequence = std::max(m_reservedSequence, reservation);
     return {};
 }

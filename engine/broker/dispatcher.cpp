@@ -98,9 +98,11 @@ Result<ConsumerId> Dispatcher::open(const ConsumerOptions &options, const QStrin
         m_ledger.submit(std::move(change));
         return joined.error();
     }
+
     Subscription &subscription = **joined;
     if (!isQueue && subscription.isDurable)
         m_ledger.save(change, subscription);
+
     // Some clients mark every subscription to a topic as a copy, which they need not settle.
     const Mode mode = !isQueue && options.mode == Mode::Browse ? Mode::Presettled : options.mode;
     const ConsumerId id = ++m_lastId;
@@ -115,6 +117,7 @@ Result<ConsumerId> Dispatcher::open(const ConsumerOptions &options, const QStrin
             m_catalog.wake(*consumer->second.subscription);
         }
     };
+
     m_ledger.submit(std::move(change));
     return id;
 }
@@ -132,10 +135,12 @@ void Dispatcher::detach(ConsumerId id, Broker::Departure departure)
         (void)removeSubscription(change, subscription, Disposal::Discard); // It reads nothing.
         return m_ledger.submit(std::move(change));
     }
+
     // The others were only prefetched. Blaming them too would dead-letter a whole window at once.
     Blame blame = departure == Broker::Departure::Lost ? Blame::Failed : Blame::FlagOnly;
     for (const auto &[tag, place] : consumer.unsettled)
         giveBack(change, subscription.id, place, std::exchange(blame, Blame::FlagOnly));
+
     // All that was delivered now has its count on disk, so a crash need not flag anything.
     if (subscription.consumers.empty() && subscription.delivered.empty()
         && subscription.requestedThrough > 0 && !m_ledger.isBehind()) {
@@ -203,6 +208,7 @@ Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscr
         for (const auto &[place, entry] : *entries)
             backlog.emplace_back(&subscription, place);
     }
+
     RETURN_IF_ERROR(m_ledger.checkSpaceForDead(backlog, disposal));
     if (subscription.isDurable && !backlog.empty() && disposal == Disposal::DeadMessageQueue) {
         Log::warning("broker",
@@ -210,12 +216,14 @@ Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscr
                      {{"destination", subscription.destination.address()},
                       {"count", QString::number(backlog.size())}});
     }
+
     for (const auto &[owner, place] : backlog) {
         if (!subscription.isDurable)
             m_ledger.remove(change, subscription, place);
         else
             RETURN_IF_ERROR(m_ledger.deadLetter(change, subscription, place, death));
     }
+
     if (subscription.isDurable)
         change.store.operations.emplace_back(StoreChange::DeleteSubscription{subscription.id});
     m_catalog.erase(subscription);
@@ -307,6 +315,7 @@ Dispatcher::Attempt Dispatcher::deliverNext(Consumer &consumer)
     if (consumer.credit <= 0 || consumer.link->isFull() || !isActive(consumer)
         || subscription.delayedUntil > m_ledger.now())
         return Attempt::Nothing;
+
     if (consumer.mode != Mode::Browse
         && std::exchange(consumer.returnsSeen, subscription.returns) != subscription.returns)
         consumer.passed = {};
@@ -492,6 +501,7 @@ void Dispatcher::giveBack(Change &change, SubscriptionId id, Place place, Blame 
     Subscription *subscription = m_catalog.subscription(id);
     if (!subscription || !subscription->delivered.contains(place))
         return;
+
     Entry &entry = subscription->delivered.at(place);
     const DestinationSettings &settings = m_catalog.destination(entry.destination)->settings;
     const qint32 before = entry.deliveryCount;
@@ -506,6 +516,7 @@ void Dispatcher::giveBack(Change &change, SubscriptionId id, Place place, Blame 
         if (settings.redeliveryDelay > 0)
             subscription->delayedUntil = m_ledger.now() + settings.redeliveryDelay;
     }
+
     if (entry.isStored && entry.deliveryCount != before)
         change.store.operations.emplace_back(
             StoreChange::SetDeliveryCount{sequenceOf(place), id, entry.deliveryCount});

@@ -66,6 +66,7 @@ Result<ProducerId> Intake::open(const ProducerOptions &options, const QString &c
                              maxDeduplicationNames)};
         m_recentIds.try_emplace(options.deduplicationName);
     }
+
     Destination *target = nullptr;
     if (options.target) {
         ASSIGN_OR_RETURN(Destination *const found,
@@ -79,6 +80,7 @@ Result<ProducerId> Intake::open(const ProducerOptions &options, const QString &c
                     .arg(limit)};
         ++target->producers;
     }
+
     m_producers.emplace(++m_lastId, Producer{options, clientId, &link, target});
     return m_lastId;
 }
@@ -220,9 +222,11 @@ Result<void> Intake::accept(Change &change, ProducerId id, const QByteArray &enc
                                                                    : digestOf(messageId);
     if (!digest.isEmpty() && m_recentIds[name].digests.contains(digest))
         return {};
+
     // The first copy cannot be confirmed yet, since its commit may still fail.
     if (!digest.isEmpty() && m_recentIds[name].pending.contains(digest))
         return Error{ErrorCode::Stopped, u"A message with this ID is still being stored"_s};
+
     ASSIGN_OR_RETURN(const Sequence placed, place(change, submission));
     sequence = placed;
     if (!digest.isEmpty() && !change.store.operations.empty()) {
@@ -254,6 +258,7 @@ void Intake::send(ProducerId id, const QByteArray &encoded, Completion done)
             return done(Error{ErrorCode::Stopped, u"An earlier message was refused"_s});
         change.store.hasSeriesFailed = hasFailed;
     }
+
     Sequence sequence = 0;
     const Result<void> accepted = accept(change, id, encoded, sequence);
     change.done = [this, sequence, done = std::move(done)](const Result<void> &result) {
@@ -263,6 +268,7 @@ void Intake::send(ProducerId id, const QByteArray &encoded, Completion done)
     };
     if (accepted)
         return m_ledger.submit(std::move(change));
+
     if (isOrdered)
         m_refused.insert(connection);
     Ledger::abandon(std::move(change), accepted.error());

@@ -101,10 +101,12 @@ Result<std::vector<RecentIdRow>> Ledger::load()
         highest = std::max(highest, through);
         repair.store.operations.emplace_back(StoreChange::FlagAsDelivered{row.id, through});
     }
+
     const Result<void> loaded = m_store.loadInterests(
         [&](const InterestRow &row) { loadInterest(row, deliveredThrough, repair); });
     if (!loaded)
         return loaded.error();
+
     m_lastSequence = std::max(m_lastSequence, highest);
     for (auto &[id, destination] : m_catalog.destinations())
         destination.lastUsed = now();
@@ -127,6 +129,7 @@ void Ledger::loadInterest(const InterestRow &row,
              std::exchange(m_lastSequence, row.sequence) != row.sequence);
         return;
     }
+
     // A failed commit can leave a message behind whose subscription is removed afterwards.
     Destination &dead = m_catalog.deadMessages();
     Subscription &queue = *m_catalog.subscription(dead.id);
@@ -137,6 +140,7 @@ void Ledger::loadInterest(const InterestRow &row,
         link(queue, place, {0, row.size, dead.id, 0, true},
              std::exchange(m_lastSequence, row.sequence) != row.sequence);
     }
+
     if (row.subscription != queue.id)
         repair.store.operations.emplace_back(
             StoreChange::DeleteInterest{row.sequence, row.subscription});
@@ -196,6 +200,7 @@ Result<void> Ledger::evict(Change &change, Destination &destination, qint64 size
     };
     if (!isOver())
         return {};
+
     const bool byAge = settings.limitBehavior == LimitBehavior::RemoveOldest;
     const std::vector<Subscription *> subscriptions = m_catalog.subscriptionsOf(destination);
     std::array<Sequence, priorityLevels> passed{};
@@ -226,6 +231,7 @@ Result<void> Ledger::evict(Change &change, Destination &destination, qint64 size
         --messages;
         bytes -= victims.back().first->ready.at(*candidate).size;
     }
+
     const Death death{byAge ? u"OLDEST"_s : u"LOW_PRIORITY"_s, u"The destination was full"_s};
     for (const auto &[subscription, place] : victims)
         RETURN_IF_ERROR(deadLetter(change, *subscription, place, death));
@@ -261,6 +267,7 @@ Sequence Ledger::add(Change &change, Destination &destination, const Arrival &ar
         link(*target, place, entry, ids.empty());
         ids.push_back(target->id);
     }
+
     m_cache.pin(sequence, arrival.encoded);
     MILLRACE_CHECK(!m_provisional.contains(sequence));
     m_provisional[sequence] = std::make_shared<Fate>(Fate::Pending);
@@ -271,6 +278,7 @@ Sequence Ledger::add(Change &change, Destination &destination, const Arrival &ar
             ++owner->messagesIn;
         conclude(sequence, place, ids, Fate::Committed);
     });
+
     if (change.onFailure == Change::OnFailure::Undo)
         change.undone.push_back([=, this] { conclude(sequence, place, ids, Fate::Failed); });
     m_trace.record(sequence, Step::Placed);
@@ -298,6 +306,7 @@ void Ledger::conclude(Sequence sequence, Place place, const std::vector<Subscrip
         else
             unlink(*subscription, subscription->ready, entry);
     }
+
     m_cache.unpin(sequence);
     if (!remains)
         m_cache.forget(sequence);
@@ -468,16 +477,19 @@ void Ledger::addDeadCopy(Change &change, QByteArray encoded, QVariantMap propert
         if (edited)
             encoded = *edited;
     };
+
     if (flagOr(message, "JMS_SUN_TRUNCATE_MSG_BODY", limits().truncatesDeadMessages)) {
         apply(amqp::withoutBody(encoded));
         properties.insert(DeadProperty::bodyTruncated, true);
     }
+
     const AmqpHeader header{message.header.isDurable, message.header.priority};
     apply(withoutDeadProperties(encoded)); // Those of a producer could misdirect a resend.
     apply(amqp::withProperties(encoded, properties));
     apply(amqp::withoutExpiryTime(encoded));
     apply(amqp::withHeader(encoded, header));
     Destination &dead = m_catalog.deadMessages();
+
     // A message that exceeds the limit on its own goes first, or it would push out all others.
     if (const qint64 limit = dead.settings.maxTotalMsgBytes;
         exceeds(dead.bytes, limit) && dead.settings.limitBehavior != LimitBehavior::RejectNewest) {
@@ -488,6 +500,7 @@ void Ledger::addDeadCopy(Change &change, QByteArray encoded, QVariantMap propert
             (void)deadLetter(change, queue, oversized->first,
                              {u"OLDEST"_s}); // Discarding cannot fail.
     }
+
     // If nothing can be removed, exceeding the limit is better than losing the message.
     (void)evict(change, dead, encoded.size());
     // Even a non-persistent message is stored. In memory, dead ones would end up blocking
@@ -500,6 +513,7 @@ Result<void> Ledger::checkSpaceForDead(const Selection &selection, Disposal disp
 {
     if (disposal == Disposal::Discard || selection.empty())
         return {};
+
     constexpr qint64 addedBytes = 1000; // An upper bound for the properties of a dead message.
     const Destination &dead = m_catalog.deadMessages();
     qint64 bytes = dead.bytes;
@@ -511,6 +525,7 @@ Result<void> Ledger::checkSpaceForDead(const Selection &selection, Disposal disp
                                                                      : subscription->delivered;
         bytes += addedBytes + entries.at(place).size;
     }
+
     if (exceeds(dead.messages + std::ssize(selection), dead.settings.maxNumMsgs)
         || exceeds(bytes, dead.settings.maxTotalMsgBytes))
         return Error{

@@ -89,6 +89,7 @@ Operand identifierValue(const QString &name, const AmqpMessage &message)
 {
     if (!name.startsWith(u"JMS") && !name.startsWith(u"amqp."))
         return operandOf(message.properties.value(name));
+
     const auto text = [](const QString &value) {
         return value.isEmpty() ? Operand() : Operand(value);
     };
@@ -117,6 +118,7 @@ Operand isLike(const QString &value, const std::u32string &pattern, qint64 &step
 {
     if ((steps -= value.size()) < 0)
         return {};
+
     const std::u32string text = value.toStdU32String();
     size_t at = 0;
     size_t in = 0;
@@ -189,6 +191,7 @@ Operand evaluate(const Selector::Node &node, const AmqpMessage &message, qint64 
         return node.value;
     if (node.kind == Operator::Identifier)
         return identifierValue(std::get<QString>(node.value), message);
+
     if (node.kind == Operator::Or || node.kind == Operator::And) {
         const Operand decisive = node.kind == Operator::Or;
         Operand result = node.kind == Operator::And;
@@ -201,11 +204,13 @@ Operand evaluate(const Selector::Node &node, const AmqpMessage &message, qint64 
         }
         return result;
     }
+
     const Operand first = evaluate(*node.operands.front(), message, likeSteps);
     if (node.kind == Operator::IsNull)
         return first.index() == 0;
     if (first.index() == 0)
         return {};
+
     const auto *text = std::get_if<QString>(&first);
     switch (node.kind) {
     case Operator::Not:
@@ -346,12 +351,14 @@ private:
             return combine(Operator::Equal, {left, sum()});
         if (accept("<>"))
             return combine(Operator::NotEqual, {left, sum()});
+
         for (const auto &[text, kind] :
              {std::pair("<", Operator::Less), std::pair("<=", Operator::LessOrEqual),
               std::pair(">", Operator::Greater), std::pair(">=", Operator::GreaterOrEqual)}) {
             if (accept(text))
                 return combine(kind, {number(left), number(sum())});
         }
+
         const bool isNullTest = accept("IS");
         const bool isNegated = accept("NOT");
         NodePointer test;
@@ -460,6 +467,7 @@ private:
             return literal(true);
         if (accept("FALSE"))
             return literal(false);
+
         const QChar first = m_token.isEmpty() ? QChar() : m_token.front();
         if (first == u'\'')
             return literal(string());
@@ -468,6 +476,7 @@ private:
         if (!(first.isLetter() || first.isSurrogate() || first == u'_' || first == u'$')
             || keywords.contains(m_token, Qt::CaseInsensitive))
             return fail(u"a name or a value"_s);
+
         const auto identifier = std::make_shared<Selector::Node>(
             Selector::Node{Operator::Identifier, {}, m_token});
         advance();

@@ -53,6 +53,7 @@ Result<void> Transactions::send(TransactionId id, ProducerId producer, const QBy
     Transaction *transaction = find(id, m_intake.connectionOf(producer));
     if (!transaction)
         return noSuchTransaction();
+
     Result<Submission> submission = m_intake.prepare(producer, encoded);
     // The decoded fields are kept too.
     const qint64 bytes = 1000 + 2 * encoded.size()
@@ -66,6 +67,7 @@ Result<void> Transactions::send(TransactionId id, ProducerId producer, const QBy
         submission = transactionLimit("maxMemoryBytes");
     if (!submission)
         return transaction->state = submission.error();
+
     transaction->sends.push_back(std::move(*submission));
     transaction->bytes += bytes;
     m_bytes += bytes;
@@ -94,6 +96,7 @@ void Transactions::commit(ConnectionId connection, TransactionId id, Completion 
     Result<Transaction> transaction = take(connection, id);
     if (!transaction)
         return done(transaction.error());
+
     Change change;
     Result<void> state = transaction->state;
     std::vector<Sequence> sequences;
@@ -104,6 +107,7 @@ void Transactions::commit(ConnectionId connection, TransactionId id, Completion 
         else
             state = placed.error();
     }
+
     // Only an acknowledgement can be undone. The other outcomes follow the commit.
     std::vector<Settled> accepted;
     std::vector<Settled> later;
@@ -125,6 +129,7 @@ void Transactions::commit(ConnectionId connection, TransactionId id, Completion 
             m_dispatcher.apply(rest, settled);
         m_ledger.submit(std::move(rest));
     };
+
     if (state)
         m_ledger.submit(std::move(change));
     else

@@ -102,11 +102,13 @@ Result<BatchPosition> skipAccepted(const CompiledChannel &compiled, BatchSplitte
     place.inputId = inputId;
     if (inputId.isEmpty())
         return place;
+
     const auto stored = compiled.store->openReader()->batchPosition(compiled.config.id, inputId);
     if (!stored)
         return Error{ErrorCode::Io, stored.error().message}; // The input is not at fault.
     if (!stored->has_value())
         return place;
+
     const BatchPosition &last = **stored;
     for (; place.sequenceId <= last.sequenceId; ++place.sequenceId) {
         ASSIGN_OR_RETURN(const auto content, splitter.next());
@@ -114,12 +116,14 @@ Result<BatchPosition> skipAccepted(const CompiledChannel &compiled, BatchSplitte
             break;
         place.bytes += content->size();
     }
+
     if (place.bytes != last.bytes) {
         forgetBatchPosition(compiled, inputId);
         return Error{
             ErrorCode::Busy,
             u"An interrupted batch now splits differently and will be read from its start"_s};
     }
+
     Log::warning(
         "channel", u"An interrupted batch is resumed"_s,
         {{"channel", compiled.config.name}, {"skipped", QString::number(last.sequenceId)}});

@@ -261,6 +261,7 @@ Result<void> Channel::startPipeline()
         m_permits = std::make_shared<FairSemaphore>(m_compiled.sourceSettings.processingThreads);
         m_draining = newStopSource();
     }
+
     m_pool = std::make_unique<WorkerPool>();
     for (const auto &destination : m_compiled.destinations) {
         if (auto started = destination->start(m_compiled); !started)
@@ -268,20 +269,24 @@ Result<void> Channel::startPipeline()
                                  u"Destination \"%1\": %2"_s.arg(destination->config().name,
                                                                  started.error().message)});
     }
+
     if (m_compiled.execution == Execution::Preview)
         return {};
     warnOfBacklog();
     warnOfRedirectedQueues(*this);
     if (m_compiled.attempts)
         m_compiled.attempts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
+
     // Recover before starting the queues, so that queued messages cannot overtake older ones.
     if (auto recovered = recover(); !recovered)
         return abandonStart(recovered.error());
+
     m_admitsAwaited = true;
     for (const auto &destination : m_compiled.destinations) {
         if (auto started = destination->startQueue(m_compiled, haltToken()); !started)
             return abandonStart(started.error());
     }
+
     if (auto started = m_sourceQueue.start(*m_pool, haltToken()); !started)
         return abandonStart({started.error().code, u"Source queue: "_s + started.error().message});
     if (haltToken().stop_requested())
@@ -642,6 +647,7 @@ Result<Channel::Turn> Channel::waitForTurn(const MessageTrail *sender, Deadline 
         ASSIGN_OR_RETURN(auto permit, waitForPermit(*m_permits, sender, halted));
         return Turn{std::move(permit), Route::Queue};
     }
+
     // Messages that wait for the backlog take turns through m_line. A routed message bypasses it to
     // avoid a deadlock: the first waiter may need the permit that the routing sender holds.
     const bool standsInLine = !sender && (deadline == Deadline::max() || !canJoinSourceQueue())
@@ -649,6 +655,7 @@ Result<Channel::Turn> Channel::waitForTurn(const MessageTrail *sender, Deadline 
     m_lineLength += standsInLine;
     const auto leave = qScopeGuard([&] { m_lineLength -= standsInLine; });
     const auto first = standsInLine ? m_line.acquire(halted) : std::nullopt;
+
     // The backlog is awaited without a permit, because its messages may be routed back here. So
     // the rest of a batch can get into the queue before this message has its permit.
     for (;;) {
@@ -667,6 +674,7 @@ Result<std::optional<Channel::Route>> Channel::waitForSourceQueue(const MessageT
 {
     if (m_sourceQueue.isEmpty())
         return std::optional<Route>();
+
     std::optional<WaitGraph::Wait> wait;
     if (sender) {
         wait.emplace(*m_compiled.waits, sender, WaitGraph::Wait::For::SourceQueue,
@@ -674,6 +682,7 @@ Result<std::optional<Channel::Route>> Channel::waitForSourceQueue(const MessageT
         if (wait->closesCycle()) // The first message in the queue is waiting for this one.
             return std::optional(Route::Direct);
     }
+
     const bool canJoin = canJoinSourceQueue();
     std::unique_lock lock(m_mutex);
     const std::stop_token halted = m_halt.get_token();
@@ -689,6 +698,7 @@ Result<std::optional<Channel::Route>> Channel::waitForSourceQueue(const MessageT
         return std::optional<Route>();
     if (canJoin && !halted.stop_requested() && !senderHalted.stop_requested())
         return std::optional(Route::Queue);
+
     return Error{ErrorCode::Stopped,
                  u"Channel \"%1\" stopped before the earlier messages in its source queue were "
                  "processed"_s.arg(m_compiled.config.name)};
@@ -715,6 +725,7 @@ Result<FairSemaphore::Permit> Channel::waitForPermit(FairSemaphore &permits,
         const std::stop_callback onSenderHalt(sender->halted, giveUp);
         permit = permits.acquire(either.get_token());
     }
+
     if (!permit || halted.stop_requested())
         return Error{ErrorCode::Stopped,
                      u"Channel \"%1\" was halted"_s.arg(m_compiled.config.name)};
@@ -783,6 +794,7 @@ Result<void> Channel::queueRest(std::deque<RawMessage> messages)
     // the batch is active.
     ASSIGN_OR_RETURN(const auto permit, waitForPermit(*m_permits, nullptr, haltToken()));
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
+
     // As one sequence, so that no message overtakes one whose commit has to be repeated.
     PendingCommits commits(m_compiled, haltToken());
     commits.bypassJournal();
@@ -800,6 +812,7 @@ Result<void> Channel::queueRest(std::deque<RawMessage> messages)
             return {};
         });
     }
+
     RETURN_IF_ERROR(commits.waitUntilWritten());
     return outcome;
 }

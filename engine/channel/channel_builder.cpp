@@ -195,6 +195,7 @@ private:
             if (made)
                 return std::move(*made);
         }
+
         const ScriptAccess &access = m_services.scriptLimits.access;
         const bool hasFaultyRule = m_report.elements(
             {connector.metaDataId, ProblemPart::Filter}, position.name,
@@ -261,12 +262,14 @@ private:
             m_compiled.sourceInbound = std::move(*inbound);
             batching();
         }
+
         m_compiled.sourceFilterTransformer = stage(
             config, {where, CodeContext::SourceFilterTransformer}, ProblemPart::Transformer,
             config.filter, config.transformer);
         const ConnectorType *type = connectorType(config, where);
         if (!type)
             return;
+
         ChannelConnectorContext &context = addContext(config);
         auto connector = createOrDeferSource(*type, context);
         if (connector)
@@ -295,6 +298,7 @@ private:
     {
         if (!m_compiled.sourceSettings.processBatch)
             return;
+
         const QString where = u"Source, Process Batch"_s;
         const ProblemLocation position{sourceMetaDataId, ProblemPart::DataTypes};
         const DataTypeConfig &inbound = m_compiled.config.source.transformer.inbound;
@@ -307,11 +311,13 @@ private:
                            u"the data type %1 cannot be split into messages."_s.arg(type->label));
             return;
         }
+
         auto format = type->batchFormat(inbound.properties);
         if (!format) {
             m_report.error(ProblemKind::Batch, position, where, format.error().message);
             return;
         }
+
         Batching batching{std::move(*format), {}};
         if (!batching.format.createSplitter) {
             const auto script = m_compiled.scripts->compileScript(
@@ -432,9 +438,11 @@ std::vector<ChannelLevelScript> channelScripts(const ChannelConfig &config,
     const auto at = [](const QString &item) {
         return ProblemLocation{{}, ProblemPart::Scripts, item};
     };
+
     const auto atGlobal = [](const QString &item) {
         return ProblemLocation{{}, ProblemPart::GlobalScripts, item};
     };
+
     const ChannelScripts &own = config.scripts;
     const ChannelScripts &global = services.globalScripts;
     return {

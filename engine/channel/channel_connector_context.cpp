@@ -125,6 +125,7 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
                         error,
                         ResponseCheck::None};
     };
+
     const Result<ScriptId> script = findScript(key);
     if (!script) {
         Response response = failure(script.error().message);
@@ -133,6 +134,7 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
     }
     if (!script->valid())
         return std::nullopt;
+
     ScriptContext scope = message.scriptScope();
     scope.loggerName = responses.loggerName;
     // Only the script knows its receiver. But until it reaches outside, it cannot have sent
@@ -146,6 +148,7 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
             return route(target, byId, std::move(routed));
         };
     }
+
     auto outcome = channel().compiled().scripts->runWriter(*script, scope);
     if (!outcome.failure) {
         if (!outcome.value->isScriptsOwn && !responses.successText.isEmpty())
@@ -153,6 +156,7 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
         outcome.value->response.failure = *result;
         return outcome.value->response;
     }
+
     Response response = failure(outcome.failure->text(transport));
     // Another attempt would hang too, and a Java call that is still running may yet deliver.
     if (outcome.failure->kind == ScriptFailure::Kind::Abandoned)

@@ -254,6 +254,7 @@ void reportStartFailures(const ConnectorType &type, const ChannelConnectorContex
     const Result<PropertyTree> properties = resolvedProperties(type, keys, context, maps);
     if (!properties)
         return;
+
     const auto resolved = context.withProperties(*properties);
     const auto warn = [&](ProblemKind kind, const QByteArray &key, const QString &text) {
         const ConnectorResource setting{{.key = key}, &config, &type};
@@ -261,6 +262,7 @@ void reportStartFailures(const ConnectorType &type, const ChannelConnectorContex
         if (kind == ProblemKind::File)
             warning.cause = text;
     };
+
     if (!keys.isEmpty()) {
         const std::optional<Error> refusal = config.isSource()
             ? errorOfFactory(type.createSource(*resolved))
@@ -273,6 +275,7 @@ void reportStartFailures(const ConnectorType &type, const ChannelConnectorContex
             return;
         }
     }
+
     if (!type.missingCertificates)
         return;
     for (const SettingProblem &problem : type.missingCertificates(*resolved))

@@ -1041,6 +1041,7 @@ void MessageProcessor::skipGoneDestination(ConnectorMessage message, ChainRun &r
         next.damage = message.damage;
         storeStartOfChain(batch, next);
     }
+
     m_pending.submit(std::move(batch), m_processing.durability);
     logFailure(m_compiled, message, reason);
     publishError(m_compiled, message, ErrorEventType::DestinationConnector, reason);

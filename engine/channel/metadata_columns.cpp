@@ -102,10 +102,12 @@ std::optional<Value> castTimestamp(const Value &value)
 {
     if (const DateValue *date = value.get<DateValue>())
         return Value(*date);
+
     // OIE leaves the column empty for a JavaScript Date, whose text it cannot read.
     const auto *object = value.get<std::shared_ptr<const ScriptObject>>();
     if (object && dynamic_cast<const ScriptDate *>(object->get()))
         return std::nullopt;
+
     const QString text = value.toText().trimmed();
     const QLocale english = QLocale::c();
     for (const char *pattern : timestampPatterns) {
@@ -113,6 +115,7 @@ std::optional<Value> castTimestamp(const Value &value)
         if (time.isValid())
             return Value(DateValue{time.toMSecsSinceEpoch()});
     }
+
     if (const QDateTime time = standardTime(text); time.isValid())
         return Value(DateValue{time.toMSecsSinceEpoch()});
     for (const char *pattern : zoneNamePatterns) {

@@ -318,6 +318,7 @@ OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInf
         }
         m_settings.push_back(std::move(setting));
     }
+
     addUndeclaredPasswords(m_configured, {});
     for (const Setting &setting : m_settings) {
         if (setting.sql)
@@ -451,6 +452,7 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         if (element == &root)
             rootData = std::move(rendered.data);
     }
+
     if (isContentTarget(setting.target) && root.text.contains("UsernameToken"))
         markSuppliedUsernameTokens(root, m_configured.value(setting.spec.key), scope.maps,
                                    rootData);
@@ -547,6 +549,7 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
                      "another protocol. Readdress the queue or restore the protocol."_s.arg(
                          addressOf(*properties))};
     }
+
     if (sent.contains('$'))
         refreshStartVariables(*properties, m_configured, m_type.properties);
     refreshLoginOptions(*properties, m_configured, m_type.properties);
@@ -582,6 +585,7 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
         if (*stored != masked && isInUse(setting.spec, m_type, *properties))
             hasCredentials = true;
     }
+
     if (hasCredentials && namesOtherServer(*properties, scope)) {
         return Error{
             ErrorCode::Busy,
@@ -659,6 +663,7 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
                 updated.find(setting.spec.key)->attributes = kept->attributes;
         }
     }
+
     for (const Setting &setting : m_settings) {
         const bool isAddress = isServerTarget(setting.target) || isPathTarget(setting.target)
             || setting.target == TemplateTarget::Channel;
@@ -668,6 +673,7 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
         updated.set(setting.spec.key, current.text);
         updated.find(setting.spec.key)->attributes = current.attributes; // See SerialName.
     }
+
     if (updated == stored)
         return std::optional<Readdressed>();
     return std::optional(Readdressed{toSent(updated), addressOf(stored), addressOf(updated)});

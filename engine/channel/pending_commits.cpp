@@ -124,6 +124,7 @@ private:
                 commit.ticket = submit(commit.batch, commit.durability);
             }
         }
+
         waiter.setSucceeded();
         return {};
     }

@@ -112,6 +112,7 @@ public:
             beforeEach();
             recover(last);
         }
+
         if (m_attempted > 0) {
             Log::info("channel", u"Messages were recovered"_s,
                       {{"channel", m_compiled.config.name},
@@ -182,6 +183,7 @@ private:
                                                : path.finishPending(*message);
             });
         }
+
         ++m_attempted;
         if (done)
             ++m_recovered;

@@ -205,6 +205,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
         publishError(compiled, message, type, error);
     };
+
     context.beforeEffect = [&compiled, &pending, &processing, &message] {
         // The results of earlier sends may not have been awaited. The source stage has none.
         const bool isSourceStage = message.isSource() && message.status == MessageStatus::Received;
@@ -215,6 +216,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
         }
         return syncForScript(compiled, pending);
     };
+
     // The message is being worked on for as long as this context exists, except while routing.
     std::shared_ptr<Attempt::Scope> work;
     if (processing.trail->attempt)
@@ -255,6 +257,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled,
         if (mayGetNoMessage && compiled.loggedWarnings->admit(sourceMetaDataId, text))
             Log::warning("channel", text, {{"channel", compiled.config.name}});
     };
+
     if (unstored)
         context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(*unstored));
     // Only attachment and batch scripts have such a trail.

@@ -22,14 +22,17 @@ void resolveElement(PropertyTree &element, const PropertySpec &spec, const Templ
         resolveElement(child, spec, scope, problems);
     if (!hasVariable(element.text))
         return;
+
     const TemplateText text(element.text);
     QByteArrayList unset = text.variables();
     const qsizetype setCount = unset.removeIf([&scope](const QByteArray &name) {
         return !scope.maps.shared(QString::fromUtf8(name)).isNull();
     });
+
     // A password such as "pa$word##1" is not a template, and rendering would shorten it.
     if (setCount == 0 && !unset.isEmpty() && !element.text.contains('{'))
         return;
+
     const Result<RenderedText> rendered = isSecuritySetting(spec) ? text.traceCredential(scope)
                                                                   : text.trace(scope);
     if (rendered)
@@ -40,6 +43,7 @@ void resolveElement(PropertyTree &element, const PropertySpec &spec, const Templ
                 u"the variable \"%1\" is not set in the configuration map or a global map"_s.arg(
                     QString::fromUtf8(name));
     }
+
     if (!rendered)
         problems += rendered.error().message;
     else if (const QByteArrayList missing = rendered->missingValues(); !missing.isEmpty())

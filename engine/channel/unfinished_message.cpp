@@ -46,6 +46,7 @@ Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMess
                          compiled.store->openReader()->load(compiled.config.id, message.messageId));
         failing = unfinishedParts(stored);
     }
+
     // An earlier error explains more than `reason`, and has been counted already.
     std::erase_if(failing,
                   [](const ConnectorMessage &part) { return part.status == MessageStatus::Error; });
@@ -58,6 +59,7 @@ Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMess
         batch.storeErrors(part, ErrorKind::Processing);
         batch.updateStatus(part, previous);
     }
+
     if (message.isSource())
         batch.markProcessed(message.messageId);
     RETURN_IF_ERROR(compiled.store->commit(std::move(batch), Durability::Durable));

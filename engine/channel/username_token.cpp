@@ -155,11 +155,13 @@ Result<void> restoreUsernameToken(PropertyTree &stored, const PropertyTree &curr
                      u"The message was queued with a WS-Security password that the destination no "
                      "longer has. Restore its UsernameToken or reprocess the message."_s};
     }
+
     for (qsizetype i = masked.size() - 1; i >= 0; --i) {
         if (masked[i].captured().toLatin1().contains(credentialMask))
             stored.text.replace(masked[i].capturedStart(), masked[i].capturedLength(),
                                 tokens[i].captured().toLatin1());
     }
+
     // The message may be stored again.
     stored.attributes.emplace_back(suppliedTokensAttribute, QByteArray::number(count));
     std::erase_if(stored.attributes,

@@ -65,6 +65,7 @@ bool WaitGraph::isInCycle(const Wait &wait) const
     std::list<const Wait *> stuck = m_waits;
     if (wait.m_kind != Wait::For::Transition)
         stuck.remove_if([](const Wait *other) { return other->m_kind == Wait::For::Transition; });
+
     // A wait that can end releases what its message holds, which may let others end.
     for (size_t before = 0; before != stuck.size();) {
         if (wait.blockersAmong(stuck).empty())
@@ -73,6 +74,7 @@ bool WaitGraph::isInCycle(const Wait &wait) const
         for (auto it = stuck.begin(); it != stuck.end();)
             it = (*it)->blockersAmong(stuck).empty() ? stuck.erase(it) : std::next(it);
     }
+
     // Being stuck behind a cycle is not the same as being part of it.
     std::set<const Wait *> reached;
     for (std::vector<const Wait *> open{&wait}; !open.empty();) {

@@ -15,12 +15,14 @@ QStringList assumptionsIn(const PreviewResult &trace, const ChannelConfig &chann
         if (context == CodeContext::GlobalDeploy || context == CodeContext::Deploy)
             sentences += u"%1 has failed: %2"_s.arg(error.position.toString(channel), error.text);
     }
+
     for (const MissingKey &key : trace.missingKeys) {
         const QString remedy = key.function == u"$cfg"
             ? u"If it should have one, add it to the configuration map."_s
             : u"If another channel sets it, add it to the test's maps."_s;
         sentences += u"%1 had no value. %2"_s.arg(key.toString(), remedy);
     }
+
     for (const ListedCall &call : trace.calls) {
         if (call.handling != ListedCall::Handling::Skipped)
             continue;
@@ -28,15 +30,18 @@ QStringList assumptionsIn(const PreviewResult &trace, const ChannelConfig &chann
             ? u"Skipped, and taken to have changed 1 row: "_s + call.name
             : u"Skipped, and taken to have succeeded: "_s + call.name;
     }
+
     for (const BlockedCall &call : trace.blocked) {
         if (call.reason == BlockedCall::Reason::Assumed)
             sentences += u"Answered with an invented generated key or response: "_s + call.target;
     }
+
     for (const PreviewLogEntry &entry : trace.log) {
         // A script's own entries have a position.
         if (entry.level >= LogLevel::Warning && entry.position == ScriptPosition())
             sentences += entry.text;
     }
+
     sentences.removeDuplicates();
     return sentences;
 }

@@ -36,10 +36,12 @@ TimeFormats formatsOfMoment(const QString &value, const QString &digits, const Q
         const QString rest = digits.mid(at + stamp.size());
         return at >= 0 && (rest.size() < 4 || rest.startsWith(hour + minute));
     };
+
     TimeFormats formats;
     formats[YearFirst] = showsDate(year + month + day);
     formats[DayFirst] = showsDate(day + month + year);
     formats[MonthFirst] = showsDate(month + day + year);
+
     // As in X12's envelope, and in the text of a Java or JavaScript date.
     formats[ShortDate] = value == year.right(2) + month + day;
     formats[TimeOfDay] = (value.size() == 4 || value.size() == 6)

@@ -129,9 +129,11 @@ void addSettingEdits(const ChannelParts &before, const ChannelParts &after,
         }
         edits.push_back(std::move(edit));
     };
+
     const auto isSet = [](const DocumentField &field) {
         return !field.text.trimmed().isEmpty() && field.text != field.defaultText;
     };
+
     std::map<QString, const DocumentField *> unmatched;
     for (const DocumentField &field : before.settings)
         unmatched[field.key] = &field;
@@ -140,6 +142,7 @@ void addSettingEdits(const ChannelParts &before, const ChannelParts &after,
         if (old ? old->text != field.text || old->secret != field.secret : isSet(field))
             add(field);
     }
+
     for (const DocumentField &field : before.settings) {
         if (unmatched[field.key] && isSet(field))
             add(field);
@@ -167,6 +170,7 @@ std::optional<UncheckedEdit::Reason> whyUnchecked(const ChannelEdit &edit,
         return Reason::NotReplayed;
     if (!coverage.hasComparedRuns)
         return Reason::NotCompared;
+
     if (edit.kind == Kind::ContentSetting) {
         if (!coverage.connectors.contains(edit.connector))
             return Reason::NotRun;
@@ -178,6 +182,7 @@ std::optional<UncheckedEdit::Reason> whyUnchecked(const ChannelEdit &edit,
         if (!wasLineReached(script->second, edit.line))
             return Reason::NotRun;
     }
+
     if (!coverage.hasFoundHarm)
         return Reason::NoEffect;
     return std::nullopt;

@@ -300,6 +300,7 @@ void replaceInSourceMap(Deidentifier &deidentifier, Deidentified &result)
     ValueMap &map = result.draft.test.sourceMap;
     if (const QString time = u"fileLastModified"_s; map.remove(time) > 0)
         result.replaced += u"sourceMap/"_s + time;
+
     // Only values from the message are found, so any entry but these may still identify someone.
     static const QStringList technical{u"localAddress"_s,  u"localPort"_s, u"remoteAddress"_s,
                                        u"remotePort"_s,    u"method"_s,    u"protocol"_s,
@@ -388,6 +389,7 @@ Result<void> replaceInSurroundings(Deidentifier &deidentifier, Deidentified &res
         test.calls = after;
         result.replaced += callRecordingFile;
     }
+
     if (!recording.calls.empty())
         result.unverified += callRecordingFile;
     for (const auto &[map, name] : {std::pair(&test.globalMap, u"globalMap"_s),

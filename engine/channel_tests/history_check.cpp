@@ -381,6 +381,7 @@ private:
                 compare(rerun);
             ++m_done;
         }
+
         m_running.pop_front();
         m_progress(m_done);
     }

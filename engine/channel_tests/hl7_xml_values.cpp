@@ -45,6 +45,7 @@ Result<std::vector<authoring::ContentField>> hl7XmlValues(const QByteArray &xml)
         return Error{ErrorCode::Invalid,
                      u"line %1 has %2"_s.arg(xml.first(tokens.begin()).count('\n') + 1).arg(what)};
     };
+
     const auto localName = [&tokens] { return QString::fromUtf8(tokens.name()).section(u':', -1); };
     std::vector<authoring::ContentField> fields;
     QStringList open;
@@ -78,6 +79,7 @@ Result<std::vector<authoring::ContentField>> hl7XmlValues(const QByteArray &xml)
             return unexpected(u"a comment, a processing instruction or a document type"_s);
         }
     }
+
     if (!open.isEmpty())
         return Error{ErrorCode::Invalid, u"the XML is incomplete"_s};
     return fields;

@@ -34,6 +34,7 @@ ErrorMatch matchErrors(const QString &imported, const QString &rerun)
     if (summary == errorSummary(imported)
         || (!thrown.isEmpty() && summary.endsWith(u": %1"_s.arg(thrown))))
         return ErrorMatch::Same;
+
     if (thrown.isEmpty()) {
         static const QRegularExpression mistake(uR"(\b(?:Reference|Type|Range)Error\b)"_s);
         const auto isOfSerializer = [](const QString &error) {
@@ -46,10 +47,12 @@ ErrorMatch matchErrors(const QString &imported, const QString &rerun)
             : summary.contains(mistake) ? ErrorMatch::Different
                                         : ErrorMatch::Unknown;
     }
+
     const QSet<QString> was = errorClassesIn(thrown);
     const QSet<QString> is = errorClassesIn(summary);
     if (!was.isEmpty() && !is.isEmpty())
         return was.intersects(is) ? ErrorMatch::Same : ErrorMatch::Different;
+
     // Some errors of OIE's script engine have no class. Any other text was thrown by the script.
     static const QRegularExpression ofEngine(
         uR"(\bJava\b|\bjavax?\.|^Can't find method |^Cannot convert |^error instantiating )"
@@ -64,6 +67,7 @@ ErrorComparison alignErrors(ConnectorMessage &imported, ConnectorMessage &rerun)
         if (!row->isSource() && row->processingError.isEmpty())
             row->processingError = std::exchange(row->responseError, {});
     }
+
     // A failed send is not tried again, but is given the stored reply.
     const bool isReplayed = imported.sendAttempts > 0 && rerun.sendAttempts > 0
         && rerun.errorLocations.isEmpty();

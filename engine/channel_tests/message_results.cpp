@@ -113,6 +113,7 @@ private:
             type && std::ranges::any_of(type->properties, [&payloadKey](const PropertySpec &spec) {
                 return spec.key == payloadKey && spec.kind == PropertyKind::Script;
             });
+
         // The reply of a peer is an input of the test, whereas that of a script is a result.
         if (isScript && m_message.response)
             add(u"response"_s, m_message.response->message);
@@ -121,9 +122,11 @@ private:
             add(u"processedResponse"_s, m_message.processedResponse->message);
         if (isScript || !m_message.sent)
             return;
+
         const Result<PropertyTree> sent = authoring::readElement(m_message.sent->data);
         if (!sent)
             return add(u"sent"_s, m_message.sent->data);
+
         const PropertyTree *payload = payloadKey.isEmpty() ? nullptr : sent->find(payloadKey);
         if (payload)
             add(u"sent"_s, payload->text);

@@ -113,6 +113,7 @@ QStringList findSyntaxThatOieRejects(const ChannelCode &code, const ChannelCode 
         for (const ListedScript &script : entry.second.scripts)
             known.insert(script.text);
     }
+
     const ChannelParts parts = channelPartsOf(code);
     QStringList found;
     for (const auto &entry : parts.scripts) {

@@ -78,11 +78,13 @@ void addSharedLists(const ChannelCode &code, ChannelParts &parts)
                                          true,
                                          {.location = location}});
     }
+
     const auto addGlobal = [&parts](const QString &name, CodeContext context, const QString &text) {
         if (!isEmptyScript(text))
             parts.scripts[name].scripts.push_back(
                 {.place = name, .text = text.toUtf8(), .position = {.location = {context}}});
     };
+
     addGlobal(u"Global deploy script"_s, CodeContext::GlobalDeploy, code.globalScripts.deploy);
     addGlobal(u"Global undeploy script"_s, CodeContext::GlobalUndeploy,
               code.globalScripts.undeploy);

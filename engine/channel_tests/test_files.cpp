@@ -108,6 +108,7 @@ public:
             if (!(test.*member).isEmpty())
                 description.insert(name, QJsonDocument::fromJson(map).object());
         }
+
         if (!test.clock.isEmpty())
             description.insert(u"clock"_s, test.clock);
         if (!test.timeZone.isEmpty())
@@ -208,10 +209,12 @@ private:
             if (!comparableMaps.contains(map))
                 fail(u"\"%1\" is not one of %2"_s.arg(map, comparableMaps.join(u", "_s)));
         }
+
         for (const auto &[member, name] : testMapNames) {
             if (const auto map = mapFromStored(QJsonDocument(object(description, name)).toJson()))
                 m_test.*member = *map;
         }
+
         m_test.clock = description[u"clock"].toVariant().toString();
         m_test.timeZone = description[u"timeZone"].toString();
         if (const auto clock = readTestClock(m_test.clock); !clock)

@@ -187,14 +187,17 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
 {
     if (!test.damage.isEmpty())
         return Run{{{test.damage}}};
+
     for (const auto &[id, reply] : test.replies) {
         if (!setup.channel.connector(id))
             return Run{
                 {{u"The test has a reply, but the channel has no destination %1"_s.arg(id)}}};
     }
+
     const Result<std::optional<Timestamp>> clock = readTestClock(test.clock, test.timeZone);
     if (!clock)
         return Run{{{clock.error().message}}};
+
     setup.clock = *clock;
     setup.timeZone = test.timeZone;
     if (!setup.clock && !test.timeZone.isEmpty()) // Only a clock has a zone.
@@ -224,6 +227,7 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
         recording.obstacle = {met.text, met.blocked | recording.obstacle.blocked,
                               met.unrecorded | recording.obstacle.unrecorded};
     }
+
     recording.calls = preview->calls().recording().text();
     // Results end up in git, and differences in the log of a build server. A test that already
     // expects a secret goes on passing.
@@ -235,6 +239,7 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
                 *part = hide(*part);
         }
     }
+
     recording.assumptions = expectedErrors(recording.results);
     assumptions.removeDuplicates();
     for (const QString &sentence : std::as_const(assumptions))
@@ -279,6 +284,7 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
         setup.calls = test.calls;
         setup.savedCalls = SavedCalls::Ignored;
     }
+
     const Timestamp start = startOfRecording(test);
     ASSIGN_OR_RETURN(Run firstRun,
                      setup.recorded ? recordCalls(setup, test, stop) : process(setup, test, stop));
@@ -288,6 +294,7 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
         first.calls = test.calls;
     if (!first.obstacle.text.isEmpty())
         return first;
+
     const TimeSpan span{start, QDateTime::currentMSecsSinceEpoch()};
     QStringList changing = clockValues(first.results, setup.channel, test, span);
     if (isRepeatable(setup)) {
@@ -303,6 +310,7 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
                 changing += difference.path();
         }
     }
+
     first.proposedRules = rulesForPaths(changing);
     return first;
 }
@@ -339,6 +347,7 @@ Result<TestOutcome> TestRunner::run(const PreviewSetup &setup, const ChannelTest
         }
         removeConsequences(outcome.differences);
     }
+
     outcome.milliseconds = timer.elapsed();
     return outcome;
 }

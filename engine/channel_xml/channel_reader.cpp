@@ -62,6 +62,7 @@ QString transportOf(const QByteArray &propertiesClass)
         {"smtp.SmtpDispatcherProperties", "SMTP Sender"},
         {"doc.DocumentDispatcherProperties", "Document Writer"},
     };
+
     for (const auto &[className, name] : names) {
         if (propertiesClass.endsWith(className))
             return QLatin1String(name);
@@ -176,6 +177,7 @@ Result<ReadChannel> ChannelReader::read(PropertyTree document)
     m_channel.name = document.trimmed("name");
     if (const auto error = check(document))
         return *error;
+
     m_channel.description = document.string("description");
     m_channel.revision = readRevision(document, 0);
     m_channel.enabled = document.flag("exportData/metadata/enabled", true);
@@ -187,6 +189,7 @@ Result<ReadChannel> ChannelReader::read(PropertyTree document)
     readConnectors(document);
     if (const auto error = checkMetaDataIds())
         return *error;
+
     if (const PropertyTree *properties = wanted(document, "properties", u"the channel"_s))
         readProperties(*properties);
     m_channel.dependencyIds = readDependencyIds(document, "exportData/dependencyIds");
@@ -281,6 +284,7 @@ ConnectorConfig ChannelReader::readConnector(const PropertyTree &tree, Connector
         warn(u"<transportName> is missing in %1; inferred \"%2\" from its properties"_s.arg(
             where, connector.transportName));
     }
+
     connector.transformer = readTransformer(wanted(tree, "transformer", where),
                                             u"the transformer of "_s + where);
     if (!connector.isSource()) {
@@ -292,6 +296,7 @@ ConnectorConfig ChannelReader::readConnector(const PropertyTree &tree, Connector
             connector.responseTransformer = TransformerConfig{
                 {}, connector.transformer.outbound, connector.transformer.outbound, {}, {}};
     }
+
     if (const PropertyTree *filter = wanted(tree, "filter", where))
         connector.filter.rules = readElements(*filter);
     return connector;
@@ -414,6 +419,7 @@ Result<ImportFile> FileReader::read(const PropertyTree &root)
     static const std::set<QByteArray> lists{"list", "set", "channelTags", "codeTemplateLibraries"};
     if (root.name == "channel")
         return readOneChannel(root);
+
     if (items.contains(root.name)) {
         readItem(root);
     } else if (lists.contains(root.name)) {
@@ -435,6 +441,7 @@ Result<ImportFile> FileReader::read(const PropertyTree &root)
                        "<codeTemplateLibrary>, <codeTemplate>, <alertModel> or <map> (global "
                        "scripts, or a configuration map)"_s.arg(text(root.name)));
     }
+
     if (isEmpty() && m_firstError)
         return *m_firstError;
     if (isEmpty())
@@ -543,18 +550,21 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
         if (const PropertyTree *found = configuration.child(list))
             readList(*found);
     }
+
     if (const PropertyTree *scripts = configuration.child("globalScripts");
         scripts && !scripts->children.empty()) {
         m_file.globalScripts = readGlobalScripts(*scripts);
         if (!m_file.globalScripts)
             m_file.warnings += u"The global scripts can't be read and were skipped"_s;
     }
+
     if (const PropertyTree *map = configuration.child("configurationMap");
         map && !map->children.empty()) {
         m_file.configurationMap = readConfigurationMap(*map);
         if (!m_file.configurationMap)
             m_file.warnings += u"The configuration map can't be read and was skipped"_s;
     }
+
     for (const PropertyTree &tree : childrenOf(configuration, "resourceProperties/list"))
         take(readResource(tree), m_file.resources, u"A resource"_s);
     if (const PropertyTree *dependencies = configuration.child("channelDependencies"))
@@ -568,10 +578,12 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
         for (const PropertyTree &column : columns->children)
             m_file.newChannelColumns->push_back(readMetaDataColumn(column));
     }
+
     if (const PropertyTree *plugins = configuration.child("pluginProperties")) {
         m_file.settings = readMillraceSettings(*plugins, m_file.warnings);
         m_file.lookupTables = readLookupTables(*plugins, m_file.warnings);
     }
+
     QStringList leftOut;
     for (const PropertyTree &part : configuration.children) {
         const bool isOwn = (m_file.settings || !m_file.lookupTables.empty())
@@ -579,6 +591,7 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
         if (!taken.contains(part.name) && !isOwn && !part.children.empty())
             leftOut += part.name == "serverSettings" ? u"some serverSettings"_s : text(part.name);
     }
+
     if (!leftOut.isEmpty())
         m_file.warnings +=
             u"These parts of the server configuration are not supported yet: %1"_s.arg(

@@ -124,6 +124,7 @@ Value exportedValue(const PropertyTree &tree)
         return Value(exportedResponse(tree, *status));
     if (type.endsWith("map"))
         return Value(exportedMembers(tree.children));
+
     const PropertyTree *array = type == "java.util.Arrays_-ArrayList" ? tree.child("a") : nullptr;
     if (array || type.endsWith("list") || type.endsWith("set") || type.endsWith("-array")) {
         ValueList items;
@@ -183,6 +184,7 @@ Result<void> readExportedContents(const PropertyTree &tree, ConnectorMessage &ro
             return std::nullopt;
         return Content{part->value("content"), part->trimmed("dataType")};
     };
+
     bool isStatusUnknown = false;
     const auto response = [&](const char *name, QString &dataType) -> std::optional<Response> {
         const std::optional<Content> stored = content(name);
@@ -200,6 +202,7 @@ Result<void> readExportedContents(const PropertyTree &tree, ConnectorMessage &ro
         plain.message = stored->data;
         return plain;
     };
+
     if (row.isSource())
         row.raw = content("raw");
     row.processedRaw = content("processedRaw");
@@ -210,9 +213,11 @@ Result<void> readExportedContents(const PropertyTree &tree, ConnectorMessage &ro
     row.processedResponse = response("processedResponse", row.processedResponseDataType);
     if (isStatusUnknown)
         return invalid(u"a response of connector %1 has an unknown status"_s.arg(row.metaDataId));
+
     row.sent = content("sent");
     if (!row.sent)
         return {};
+
     if (Result<PropertyTree> settings = readXml(row.sent->data)) {
         maskSentSettings(*settings, settings->name);
         if (settings->flag("useScript", false)) // A database script contains its login.
@@ -230,10 +235,12 @@ Result<ConnectorMessage> exportedRow(const PropertyTree &tree)
     row.metaDataId = tree.value("metaDataId").toInt(&hasId);
     if (!hasId || row.metaDataId < 0 || !status)
         return invalid(u"a connector message has no metaDataId or no known status"_s);
+
     for (const PropertyTree &part : tree.children) {
         if (part.flag("encrypted", false))
             return invalid(u"the message is encrypted with OIE's key; export it unencrypted"_s);
     }
+
     row.status = *status;
     row.connectorName = tree.string("connectorName");
     row.chainId = tree.value("chainId").toInt();
@@ -303,6 +310,7 @@ PropertyTree valueElement(const Value &value)
         return responseElement(*response);
     if (const Members *members = value.get<Members>())
         return mapElement("linked-hash-map", **members);
+
     if (const MultiMap *map = MultiMap::in(value)) {
         return {map->kind() == MultiMap::Kind::Headers ? QByteArray(headersClass)
                                                        : QByteArray(parametersClass),
@@ -310,11 +318,13 @@ PropertyTree valueElement(const Value &value)
                 {},
                 {mapElement("delegate", **map->entries().get<Members>())}};
     }
+
     if (const ValueList *items = value.list()) {
         PropertyTree list = element("list");
         std::ranges::transform(*items, std::back_inserter(list.children), valueElement);
         return list;
     }
+
     const char *type = value.get<bool>() ? "boolean"
         : value.get<qint32>()            ? "int"
         : value.get<qint64>()            ? "long"
@@ -346,11 +356,13 @@ void addContentElements(PropertyTree &tree, const ConnectorMessage &row)
         if (!content->dataType.isEmpty())
             tree.children.back().set("dataType", content->dataType.toUtf8());
     };
+
     const auto ofResponse = [](const std::optional<Response> &response, const QString &dataType) {
         return response ? std::optional(Content{
                               writeProperties(responseElement(*response)).trimmed(), dataType})
                         : std::nullopt;
     };
+
     add("raw", "RAW", row.raw);
     add("processedRaw", "PROCESSED_RAW", row.processedRaw);
     add("transformed", "TRANSFORMED", row.transformed);
@@ -384,6 +396,7 @@ PropertyTree connectorElement(const ConnectorMessage &row)
         setAttribute(content, "class", "map");
         tree.children.push_back({name, {}, {}, {element("encrypted", "false"), content}});
     }
+
     const ValueObject metaData = membersOfMap(row.metaData);
     PropertyTree columns = mapElement("metaDataMap", metaData);
     auto entry = columns.children.begin();
@@ -394,6 +407,7 @@ PropertyTree connectorElement(const ConnectorMessage &row)
         else if (written.name == "double")
             written.name = "big-decimal";
     }
+
     tree.children.push_back(std::move(columns));
     const std::pair<QByteArray, QString> errors[] = {
         {"processingErrorContent", row.processingError},
@@ -404,6 +418,7 @@ PropertyTree connectorElement(const ConnectorMessage &row)
         if (!text.isEmpty())
             tree.set(QByteArray(name + "/content"), text.toUtf8());
     }
+
     tree.children.insert(tree.children.end(),
                          {numberElement("errorCode", row.errorCode()),
                           numberElement("sendAttempts", row.sendAttempts),
@@ -437,6 +452,7 @@ Result<MessageDocument> messageFromXml(const QByteArray &xml)
     ASSIGN_OR_RETURN(const PropertyTree root, readXml(xml));
     if (root.name != "message")
         return invalid(u"not a message: the root element must be <message>"_s);
+
     MessageDocument document;
     Message &message = document.message;
     document.serverId = root.trimmed("serverId").left(36); // The size of its column.
@@ -458,11 +474,13 @@ Result<MessageDocument> messageFromXml(const QByteArray &xml)
         row->channelId = message.channelId;
         rows.push_back(std::move(*row));
     }
+
     std::ranges::sort(rows, {}, &ConnectorMessage::metaDataId);
     if (rows.empty() || !rows.front().isSource())
         return invalid(u"the message has no source connector message"_s);
     if (std::ranges::adjacent_find(rows, {}, &ConnectorMessage::metaDataId) != rows.end())
         return invalid(u"two connector messages have the same metaDataId"_s);
+
     if (const PropertyTree *list = root.child("attachments")) {
         ASSIGN_OR_RETURN(document.attachments, attachmentsFromXml(*list));
     }
@@ -522,6 +540,7 @@ std::vector<ListedMessage> findListedMessages(QIODevice &file)
             }
         }
     }
+
     std::ranges::stable_sort(messages, {}, &ListedMessage::id);
     return messages;
 }
@@ -550,6 +569,7 @@ QByteArray messageToXml(const MessageDocument &document)
                   element("content", attachment.content.toBase64()),
                   element("type", attachment.type.toUtf8()), element("encrypt", "false")}});
     }
+
     PropertyTree rows{"connectorMessages", {{"class", "linked-hash-map"}}, {}, {}};
     for (const ConnectorMessage &row : message.connectorMessages)
         rows.children.push_back(

@@ -72,6 +72,7 @@ PropertyTree writeMillraceSettings(const MillraceSettings &settings)
     const auto add = [&properties](const QString &name, const QByteArray &value) {
         properties.children.push_back({"property", {{"name", name.toUtf8()}}, value, {}});
     };
+
     for (const auto &[name, value] : settingValues(settings.workspace))
         add(name, value.toUtf8());
     const PrunerSettings &pruner = settings.pruner;
@@ -83,6 +84,7 @@ PropertyTree writeMillraceSettings(const MillraceSettings &settings)
         {"archiveFolder", pruner.archiveFolder.toUtf8()},
         {"eventDays", pruner.eventDays ? QByteArray::number(*pruner.eventDays) : QByteArray()},
     };
+
     for (const auto &[name, value] : values)
         add(QLatin1String(prunerPrefix) + QLatin1String(name), value);
     PropertyTree plugins = element("pluginProperties");

@@ -115,9 +115,11 @@ void addServerSettings(const PropertyTree &parent, const QByteArray &path, QByte
         uR"((?:host|hostname|url|uri|address|addresslist|port|server|scheme|region|endpoint)"
         uR"(|^driver|^secure|^encryption|^tls|^ssl\w*|^useSTARTTLS)$)"_s,
         QRegularExpression::CaseInsensitiveOption);
+
     // In other forms, such as JDBC and failover URLs, any part can name a server.
     static const QRegularExpression origin(
         uR"(^(?:https?://[^/?#$]+|[\w.@-]*(?::\d+)?)(?=[/?]))"_s);
+
     // Whoever may pose as the server receives them too.
     static const QRegularExpression trustName(
         u"trust|verif|tlsManager|hostKeyChecking|knownHosts|subjectDn|serverSslCert"_s,
@@ -211,6 +213,7 @@ std::map<std::optional<MetaDataId>, QByteArrayList> serversByConnector(const Pro
         if (const PropertyTree *properties = connector.find("properties"))
             addServerSettings(*properties, {}, settings);
     };
+
     const PropertyTree masked = withoutSecrets(document);
     forEachConnectorIn(masked, add);
     QByteArray code;
@@ -258,6 +261,7 @@ bool restoreSecrets(PropertyTree &document, const PropertyTree &source)
         if (servers[secret.connector] == knownServers[secret.connector])
             known[{secret.connector, secret.path}].append(secret);
     }
+
     bool isComplete = true;
     for (const ChannelSecret &secret : findSecrets(document)) {
         QList<ChannelSecret> &candidates = known[{secret.connector, secret.path}];

@@ -89,6 +89,7 @@ QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &
                                  {},
                                  {list("list", workspace.resources, writeResource)}});
     }
+
     root.children.push_back(dependencies(workspace.channels));
     root.children.push_back(writeConfigurationMap(
         "configurationMap", workspace.configurationMap.value_or(ConfigurationMap())));

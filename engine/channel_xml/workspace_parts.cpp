@@ -112,6 +112,7 @@ void writeAlertChannels(PropertyTree &tree, const AlertChannels &channels)
         for (const ChannelId &id : *ids)
             list.push_back(element("string", id.toUtf8()));
     }
+
     const std::vector<PropertyTree> oldEntries = childrenOf(tree, "partialChannels");
     std::vector<PropertyTree> &entries = emptiedList(tree, "partialChannels");
     for (const auto &[id, connectors] : channels.partial) {

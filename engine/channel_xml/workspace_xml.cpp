@@ -133,6 +133,7 @@ PropertyTree writeCodeTemplate(const CodeTemplate &codeTemplate)
             {"class", "com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties"}};
         tree.children.push_back(std::move(properties));
     }
+
     // A plugin's template type is read as drag-and-drop code and must be written back unchanged.
     if (const QByteArray known = tree.value("properties/type").trimmed(); known.isEmpty()
         || known == "FUNCTION" || known == "COMPILED_CODE"
@@ -150,12 +151,14 @@ StoredList<T> readAll(const QByteArray &xml, Result<T> (*readOne)(PropertyTree))
         list.problems += why;
         list.unread.push_back(std::move(tree));
     };
+
     Result<PropertyTree> root = readXml(xml);
     if (!root) {
         isLeft({unreadDocument, {{"encoding", "base64"}}, xml.toBase64(), {}},
                root.error().message);
         return list;
     }
+
     for (size_t i = 0; i < root->children.size(); ++i) {
         PropertyTree &tree = root->children[i];
         if (tree.name == unreadDocument) {
@@ -305,6 +308,7 @@ Result<CodeTemplateLibrary> readCodeTemplateLibrary(PropertyTree document)
     library.name = document.string("name");
     if (library.id.isEmpty() || library.name.trimmed().isEmpty())
         return invalid(u"A code template library has no <id> or no <name>"_s);
+
     library.description = document.string("description");
     library.revision = readRevision(document, 1);
     library.includeNewChannels = document.flag("includeNewChannels", false);
@@ -317,6 +321,7 @@ Result<CodeTemplateLibrary> readCodeTemplateLibrary(PropertyTree document)
                 library.name, codeTemplate.error().message));
         library.templates.push_back(std::move(*codeTemplate));
     }
+
     removeChild(&document, "codeTemplates");
     library.document = std::move(document);
     return library;
@@ -442,11 +447,13 @@ BundledParts takeBundledParts(ChannelConfig &channel)
     PropertyTree *exportData = channel.document.child("exportData");
     if (!exportData)
         return parts;
+
     const auto isLeft = [&](const Error &error) {
         parts.unread += u"Channel \"%1\": this stays in its file and is not used. %2"_s.arg(
             channel.name, error.message);
         return false;
     };
+
     takeOut(*exportData, "codeTemplateLibraries", [&](const PropertyTree &tree) {
         Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(tree);
         if (!library)
@@ -462,6 +469,7 @@ BundledParts takeBundledParts(ChannelConfig &channel)
         parts.libraries.push_back(std::move(*library));
         return true;
     });
+
     takeOut(*exportData, "channelTags", [&](const PropertyTree &tree) {
         Result<ChannelTag> tag = readChannelTag(tree);
         if (!tag)
@@ -494,6 +502,7 @@ PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLib
         if (library.isEnabledFor(channel.id))
             libraryList.children.push_back(writeBundledLibrary(library));
     }
+
     PropertyTree tagList = element("channelTags");
     for (const ChannelTag &tag : tagsOf(tags, channel.id))
         tagList.children.push_back(writeChannelTag(tag));

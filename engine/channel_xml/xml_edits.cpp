@@ -38,10 +38,12 @@ Counterparts findCounterparts(const PropertyTree &parent, const PropertyTree &ot
             }
         }
     };
+
     pairUp(std::equal_to<PropertyTree>());
     pairUp([](const PropertyTree &first, const PropertyTree &second) {
         return first.value("name") == second.value("name");
     });
+
     pairUp([](const PropertyTree &, const PropertyTree &) { return true; });
     return found;
 }
@@ -63,6 +65,7 @@ std::optional<ElementSpan> findRootSpan(const QByteArray &xml)
 {
     if (!xml.isValidUtf8() || xml.contains('\0'))
         return std::nullopt;
+
     using Token = XmlTokenizer::Token;
     XmlTokenizer tokenizer(xml);
     std::vector<ElementSpan> open;

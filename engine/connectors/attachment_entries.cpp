@@ -22,6 +22,7 @@ Result<std::vector<AttachmentEntry>> attachmentEntriesOf(const ConnectorContext 
                       {"message", QString::number(message.message->messageId)}});
         return entries;
     }
+
     // Lists and arrays have JSON as their text, which is all that a queued message keeps of an
     // array.
     const QJsonDocument list = QJsonDocument::fromJson(variable.toText().toUtf8());
@@ -29,6 +30,7 @@ Result<std::vector<AttachmentEntry>> attachmentEntriesOf(const ConnectorContext 
                           u"the attachments variable is not a list of AttachmentEntry objects"_s};
     if (!list.isArray())
         return malformed;
+
     for (const QJsonValue &item : list.array()) {
         if (!item["content"_L1].isString())
             return malformed;

@@ -56,6 +56,7 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
         TcpSender::descriptor(),
         WebServiceSender::descriptor(),
     };
+
     for (ConnectorType &type : types) {
         if (type.mode == ConnectorMode::Destination)
             addLongestIntervalSetting(type);

@@ -51,6 +51,7 @@ bool isResolvedByOie(const ConnectorType &type, const QByteArray &key)
         {u"TCP Listener"_s, {"remoteAddress", "remotePort", "responseAddress", "responsePort"}},
         {u"Web Service Listener"_s, authentication + QByteArrayList{"className", "serviceName"}},
     };
+
     const auto names = namesByConnector.find(type.transportName);
     return key.startsWith("listenerConnectorProperties/")
         || (names != namesByConnector.end()
@@ -84,26 +85,31 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
     const auto warn = [&problems](const QByteArray &path, const QString &text) {
         problems.push_back({ProblemSeverity::Warning, path, text});
     };
+
     if (type.transportName == u"Document Publisher") {
         warn("documentType",
              u"OIE has no Document Publisher, and cannot open this channel. Use a JMS Sender."_s);
     }
+
     if (type.transportName.startsWith(u"AS4 ")) {
         warn(type.mode == ConnectorMode::Source ? "contextPath" : "exchangeProfile",
              u"OIE has no %1, and cannot open this channel."_s.arg(type.transportName));
         return problems;
     }
+
     if (type.transportName == u"SMTP Sender"
         && properties.trimmed("authType", u"NONE"_s) != u"NONE") {
         warn("authType",
              u"OIE has neither this setting nor OAuth for mail. Choose Default, and log in with "
              "a password."_s);
     }
+
     if (properties.flag(oAuthSwitchKey, false)) {
         warn(oAuthSwitchKey,
              u"OIE ignores these OAuth settings, and sends the request without a token. Fetch one "
              "in a script, and put it in an Authorization header."_s);
     }
+
     if (DestinationSettings::from(properties).queueEnabled) {
         const RetrySettings retries = RetrySettings::from(properties);
         if (retries.giveUpAfter > 0) {
@@ -116,6 +122,7 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
                  u"OIE ignores this setting, and always waits for the retry interval."_s);
         }
     }
+
     if (properties.flag(streamingKey, false))
         warn(streamingKey, u"OIE has no streamed attachments. Turn this setting off."_s);
     for (const TlsPlugin &plugin : tlsPlugins()) {
@@ -125,6 +132,7 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
                  "Install the plugin there, or use a TLS proxy."_s);
         }
     }
+
     if (usesEmbeddedBroker(type, properties)) {
         warn("connectionFactoryClass",
              u"OIE has no embedded broker. Enter the settings of a JMS provider."_s);
@@ -136,6 +144,7 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
                 u"OIE cannot use a plain list of addresses. Write failover:(amqp://a,amqp://b)."_s);
         }
     }
+
     for (const PropertySpec &spec : type.properties) {
         const PropertyTree *element = properties.find(spec.key);
         const auto isOfPlugin = [&](const TlsPlugin &tls) { return spec.key.startsWith(tls.path); };

@@ -205,17 +205,20 @@ public:
         if (!renderSecuritySetting(m_context, m_name, variables)
             || !renderSecuritySetting(m_context, m_url, variables))
             return challengeWith("Bearer");
+
         HttpHeaders tokens = nameValues(
             variables.value(m_isInQuery ? u"parameters"_s : u"headers"_s));
         std::erase_if(tokens, [&](const auto &pair) {
             return pair.first != (m_isInQuery ? *name : name->toLower());
         });
+
         // Without a token, there is something to verify only if the URL carries request data.
         const auto isOfRequest = [&variables](const QByteArray &variable) {
             return variables.contains(QString::fromUtf8(variable));
         };
         if (tokens.empty() && std::ranges::none_of(m_url.variables(), isOfRequest))
             return challengeWith("Bearer");
+
         for (auto &token : tokens)
             token.first = *name;
         const Result<HttpResponse> response = verify(*url, tokens);
@@ -224,6 +227,7 @@ public:
                                          : response.error().message;
             return HttpRefusal(503, {ErrorCode::Io, u"the token could not be verified: "_s + why});
         }
+
         // A redirect usually leads to a login page, whose status says nothing about the token.
         if (response->statusCode / 100 == 2)
             return HttpVerdict{.isAccepted = true};

@@ -151,10 +151,12 @@ void HttpSource::authenticateAndHandle(HttpExchange &exchange)
 {
     if (!m_authenticator)
         return handle(exchange);
+
     const HttpRequestHead &request = exchange.request();
     const auto parameters = readParameters(exchange);
     if (!parameters)
         return exchange.refuse(parameters.error());
+
     const auto verdict = m_authenticator->authenticate(exchange,
                                                        requestVariables(request, *parameters));
     if (!verdict)
@@ -162,9 +164,11 @@ void HttpSource::authenticateAndHandle(HttpExchange &exchange)
     if (!std::ranges::all_of(verdict->headers, isHttpToken, &HttpHeaders::value_type::first))
         return exchange.refuse(
             {500, {ErrorCode::Script, u"the authentication script set an invalid header name"_s}});
+
     exchange.addResponseHeaders(verdict->headers);
     if (verdict->isAccepted)
         return handle(exchange);
+
     // Most clients first try without credentials, which is not worth a log entry.
     if (hasHeader(request.headers, "Authorization")) {
         Log::warning("connector.http", u"Credentials were rejected"_s,

@@ -73,12 +73,14 @@ Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
     };
     if (const auto copied = copyContent(source, from, target, part); !copied)
         return failed(copied.error());
+
     struct stat status = {};
     if (fstat(source.fd(), &status) == 0) { // Preserve times and permissions where possible.
         const struct timespec times[2] = {status.st_atim, status.st_mtim};
         futimens(target.fd(), times);
         [[maybe_unused]] const int mode = fchmod(target.fd(), status.st_mode & 07777);
     }
+
     if (const auto synced = syncDescriptor(target.fd(), QFile::decodeName(part)); !synced)
         return failed(synced.error());
     if (::rename(part.constData(), to.constData()) != 0)

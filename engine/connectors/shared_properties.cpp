@@ -258,6 +258,7 @@ std::vector<PropertySpec> pollConnectorSpecs()
                             .shownWhenValues = {"false"},
                             .validate = validate};
     };
+
     return {
         {.key = type,
          .kind = PropertyKind::Choice,

@@ -70,11 +70,13 @@ TlsRequest readTlsElement(const TlsPlugin &plugin, const PropertyTree &element, 
         request.problems.push_back(*problem);
         return request;
     }
+
     request = plugin.read(element, role);
     const TlsConfig &config = request.config;
     const auto warn = [&](const QString &text) {
         request.problems.push_back({ProblemSeverity::Warning, plugin.switchKey, text});
     };
+
     if (role == TlsRole::Server && request.identity.isEmpty())
         request.problems.push_back({ProblemSeverity::Error, request.identity.key,
                                     u"a TLS server needs a local certificate."_s});
@@ -200,6 +202,7 @@ void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
         return roles.size() == 1 ? roles.contains(TlsRole::Server)
                                  : properties.flag("serverMode", mode == ConnectorMode::Source);
     };
+
     for (const TlsPlugin &plugin : tlsPlugins()) {
         const QByteArray prefix = plugin.path + '/';
         addTlsConditions(type, prefix, isServer);
@@ -224,10 +227,12 @@ void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
         type.optionalElements.push_back({plugin.path, prefix + plugin.specs.front().key, {"true"}});
         type.otherSettings.opaque({plugin.path}); // Checked below, and only if it is enabled.
     }
+
     type.missingCertificates = [isServer](const ConnectorContext &context) {
         return certificateWarnings(
             context, isServer(context.config().properties) ? TlsRole::Server : TlsRole::Client);
     };
+
     type.overriddenSettings = [others = type.overriddenSettings,
                                isServer](const PropertyTree &properties) {
         const TlsRole role = isServer(properties) ? TlsRole::Server : TlsRole::Client;
@@ -279,17 +284,21 @@ Result<SharedTls> loadTls(const PropertyTree &properties, const ConnectorLimits 
     std::optional<TlsRequest> request = readTlsRequest(properties, role);
     if (!request)
         return SharedTls();
+
     const auto errorAt = [](const QByteArray &key, const Error &error) {
         return Error{error.code,
                      u"TLS setting %1: %2"_s.arg(QString::fromUtf8(key), error.message)};
     };
+
     for (const SettingProblem &problem : request->problems) {
         if (problem.severity == ProblemSeverity::Error)
             return errorAt(problem.path, {ErrorCode::Invalid, problem.text});
     }
+
     const Result<CertificateBundle> identity = loadCertificateSource(request->identity, limits);
     if (!identity)
         return errorAt(request->identity.key, identity.error());
+
     request->config.identity = *identity;
     for (const CertificateSource &source : request->trusted) {
         const Result<CertificateBundle> bundle = loadCertificateSource(source, limits);

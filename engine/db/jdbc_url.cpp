@@ -207,6 +207,7 @@ std::map<QString, QString> libpqParameters(const std::map<QString, QString> &pro
         else if (name == "socketTimeout"_L1)
             serverOptions += u" -c statement_timeout=%1s"_s.arg(value);
     }
+
     if (requiresTls) // As in the Java driver, an explicit sslmode takes precedence.
         parameters.try_emplace(u"sslmode"_s, trustsAll ? u"require"_s : u"verify-full"_s);
     if (!serverOptions.isEmpty())
@@ -287,6 +288,7 @@ Result<JdbcUrl> parseSqlServerUrl(const QString &rest)
     QRegularExpressionMatch match = server.match(rest);
     if (!match.hasMatch() || match.captured(2).toInt() > 65535)
         return malformed;
+
     JdbcUrl result;
     result.driver = JdbcUrl::Driver::SqlServer;
     result.host = match.captured(1);
@@ -347,6 +349,7 @@ Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
         return parsePostgresUrl(rest);
     if (url.startsWith("jdbc:mysql:"_L1))
         return parseServerUrl(Driver::MySql, rest);
+
     if (url.startsWith("jdbc:mariadb:"_L1)) {
         Result<JdbcUrl> result = parseServerUrl(Driver::MySql, rest);
         if (!result)
@@ -358,6 +361,7 @@ Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
         result->properties.erase(u"serverTimezone"_s); // It converts no value.
         return result;
     }
+
     if (url.startsWith("jdbc:sqlserver:"_L1))
         return parseSqlServerUrl(rest);
     if (url.startsWith("jdbc:jtds:sqlserver:"_L1))
@@ -366,6 +370,7 @@ Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
         return parseOracleUrl(rest);
     if (url.startsWith("jdbc:odbc:"_L1))
         return parseOdbcUrl(rest);
+
     if (url.startsWith(sqlite)) {
         JdbcUrl result;
         result.database = url.mid(sqlite.size()).section(QLatin1Char('?'), 0, 0);
@@ -375,6 +380,7 @@ Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
             result.database = u":memory:"_s;
         return withQuery(result, query);
     }
+
     const QString driver = driverClass.isEmpty() ? QString() : u" (driver %1)"_s.arg(driverClass);
     return Error{
         ErrorCode::Invalid,

@@ -230,12 +230,14 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
     Result<std::map<QByteArray, QByteArray>> parts = partsOf(address);
     if (!parts)
         return parts.error();
+
     const QString name = addressOf(*parts);
     if (!QSqlDatabase::isDriverAvailable(u"QPSQL"_s))
         return Error{
             ErrorCode::Io,
             u"%1 can't be opened: Qt's driver for PostgreSQL is not installed (libqt6sql6-psql)"_s
                 .arg(name)};
+
     auto connection = std::unique_ptr<PostgresConnection>(new PostgresConnection(
         QSqlDatabase::addDatabase(u"QPSQL"_s, QUuid::createUuid().toString()), name));
     QSqlDatabase &db = connection->m_database;
@@ -244,10 +246,12 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
         parts->erase(key);
         return QString::fromUtf8(value);
     };
+
     db.setHostName(take("host"));
     db.setDatabaseName(take("dbname"));
     db.setUserName(take("user"));
     db.setPassword(take("password"));
+
     // Detect a dead peer within 30 seconds. Keepalives do that only for an idle connection. A dead
     // host that is listed first delays each new connection by the timeout for connecting.
     const std::pair<const char *, const char *> defaults[] = {
@@ -266,6 +270,7 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
             ErrorCode::Io,
             u"%1 can't be opened: %2 %3"_s.arg(name, db.lastError().driverText(),
                                                db.lastError().databaseText().simplified())};
+
     connection->m_handle = postgresHandle(db);
     if (!connection->m_handle)
         return Error{ErrorCode::Io, u"%1: Qt's PostgreSQL driver gives no handle"_s.arg(name)};
@@ -423,6 +428,7 @@ Result<void> PostgresConnection::flush()
 {
     if (PQpipelineStatus(m_handle) == PQ_PIPELINE_OFF)
         return {};
+
     Result<void> outcome = PQpipelineSync(m_handle) == 1 ? Result<void>()
                                                          : Result<void>(failure(nullptr));
     for (const MissingRowError &ifMissing : m_posted) {
@@ -438,6 +444,7 @@ Result<void> PostgresConnection::flush()
         // Consume the null result that terminates each statement's results.
         const ResultPointer end(PQgetResult(m_handle));
     }
+
     m_posted.clear();
     const ResultPointer sync(PQgetResult(m_handle));
     if (PQexitPipelineMode(m_handle) != 1) {

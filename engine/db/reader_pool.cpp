@@ -39,6 +39,7 @@ Result<ReaderPool::Loan> ReaderPool::lend(const QString &borrower)
             m_idle.pop_back();
         }
     }
+
     auto failed = qScopeGuard([&] { endLoan(borrower, nullptr); });
     if (connection) {
         connection->joinThread();
@@ -46,6 +47,7 @@ Result<ReaderPool::Loan> ReaderPool::lend(const QString &borrower)
         ASSIGN_OR_RETURN(connection, SqlConnection::open(m_database, DatabaseAccess::ReadOnly));
         RETURN_IF_ERROR(connection->setLockTimeout(LockTimeout::shared));
     }
+
     failed.dismiss();
     return Loan(connection.release(), std::move(giveBack));
 }

@@ -66,6 +66,7 @@ Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &v
             query.bindValue(int(i), values[i]);
         ok = ok && query.exec();
     }
+
     // QSqlQuery::next() returns false both at the end and on a damaged page, so fetch all rows
     // here.
     if (ok && !m_dialect.buffersResults && query.isSelect()) {
@@ -73,6 +74,7 @@ Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &v
         ok = !query.lastError().isValid();
         query.seek(QSql::BeforeFirstRow);
     }
+
     if (!ok)
         return failure(query.lastError());
     return query;

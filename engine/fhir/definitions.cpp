@@ -44,6 +44,7 @@ Types readTypes()
         for (qsizetype at = 3; cells[0] == u"V" && at < cells.size(); ++at)
             valueSets[cells[1]].push_back({cells[2], cells[at]});
     }
+
     Types own;
     std::map<QString, QString> bases;
     Type *current = nullptr;
@@ -59,6 +60,7 @@ Types readTypes()
             addElements(*current, cells, valueSets);
         }
     }
+
     Types types = own;
     for (auto &[name, type] : types) {
         for (QString base = bases[name]; !base.isEmpty(); base = bases[base]) {

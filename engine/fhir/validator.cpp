@@ -149,6 +149,7 @@ private:
             else
                 checkElement(member, *element, memberOf(object, u'_' + name), where);
         }
+
         for (const Element &element : type.elements) {
             const QString &name = element.choice.isEmpty() ? element.name : element.choice;
             if (element.isRequired && !present.contains(name)) {
@@ -221,12 +222,14 @@ private:
                 report(path, u"must be true or false, without quotes"_s);
             return;
         }
+
         if (type.name == u"decimal" || isIntegerType(type.name)) {
             if (node.kind != Kind::Scalar || string || isBoolean)
                 return report(path, u"must be a number, without quotes"_s);
         } else if (!string) {
             return report(path, u"must be a string"_s);
         }
+
         const QString text = string.value_or(QString::fromLatin1(node.scalar));
         if (text.isEmpty())
             report(path, u"is empty; leave it out"_s);

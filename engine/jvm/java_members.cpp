@@ -68,6 +68,7 @@ MemberTable parseMemberTable()
                 {fields[1].toString().split(u' ', Qt::SkipEmptyParts), parseMembers(fields[2])});
         }
     }
+
     for (const QString &name : table.classes.keys()) {
         QStringList ancestors = table.classes[name].parents;
         for (qsizetype i = 0; i < ancestors.size(); ++i)

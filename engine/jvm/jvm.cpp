@@ -62,6 +62,7 @@ Result<JavaVM *> createJvm(const QString &library)
     void *const create = handle ? dlsym(handle, "JNI_CreateJavaVM") : nullptr;
     if (!create)
         return Error{ErrorCode::Io, u"Cannot load Java: "_s + QString::fromLocal8Bit(dlerror())};
+
     QByteArrayList texts{"-Djava.class.path=" + QFile::encodeName(installedJars().join(u':')),
                          "-Djava.awt.headless=true",
                          "-Dfile.encoding=UTF-8",
@@ -70,6 +71,7 @@ Result<JavaVM *> createJvm(const QString &library)
                          "-XX:-UsePerfData", // No file in /tmp, which nothing would remove.
                          "-Xlog:jni*=off", // It would warn of preventExit() on standard output.
                          "-XX:+DisplayVMOutputToStderr"};
+
     // OIE opens these packages, so channels may use their hidden classes.
     for (const char *package : {"java.lang", "java.lang.reflect", "java.math", "java.net",
                                 "java.security", "java.security.cert", "java.text", "java.util",
@@ -140,6 +142,7 @@ Result<RunningJvm *> RunningJvm::instance()
     static std::atomic<RunningJvm *> running = nullptr;
     if (RunningJvm *jvm = running)
         return jvm;
+
     // A JRE may be installed later, but JNI allows only one attempt to start it.
     ASSIGN_OR_RETURN(const QString library, findJvm());
     static const Result<void> started = [&] {
@@ -256,6 +259,7 @@ Result<jclass> Jvm::define(JNIEnv *env, std::span<const JavaClassFile> files, co
         loaderClass,
         env->GetStaticMethodID(loaderClass, "getSystemClassLoader", "()Ljava/lang/ClassLoader;"));
     QString failure = jni::takeException(env);
+
     // A class can be defined only after its superclass and interfaces.
     std::vector<JavaClassFile> pending(files.begin(), files.end());
     const auto tryToDefine = [&](JavaClassFile file) {
@@ -266,10 +270,12 @@ Result<jclass> Jvm::define(JNIEnv *env, std::span<const JavaClassFile> files, co
         env->DeleteLocalRef(defined);
         return defined != nullptr;
     };
+
     while (!pending.empty()) {
         if (std::erase_if(pending, tryToDefine) == 0)
             return Error{ErrorCode::Io, u"Cannot load Millrace's Java classes: "_s + failure};
     }
+
     const jclass found = env->FindClass(name);
     if (!found)
         return javaError(env, u"Cannot load Millrace's Java classes"_s);

@@ -74,10 +74,12 @@ Result<std::optional<MessageDocument>> DocumentLineReader::read(const QByteArray
         addPart(line);
         return std::optional<MessageDocument>();
     }
+
     std::map<QString, Parts> preceding = std::exchange(m_parts, {});
     ASSIGN_OR_RETURN(MessageDocument document, messageFromDocument(line));
     if (preceding.empty() && !line.startsWith(streamedLineStart))
         return std::optional(std::move(document));
+
     const QJsonArray streamed = QJsonDocument::fromJson(line)[u"streamedAttachments"].toArray();
     for (const QJsonValue entry : streamed) {
         const QString id = entry[u"id"].toString();

@@ -55,10 +55,12 @@ Result<qint64> writeEventFile(EventStore &store, EventQuery query, const QString
         count += std::ssize(page);
         query.after = page.back().id;
     }
+
     if (state)
         state = file.commit();
     if (!state)
         return state.error();
+
     control.setCount(count);
     return count;
 }

@@ -232,6 +232,7 @@ private:
             int side;
             bool hasHappened;
         };
+
         std::vector<Absence> absences;
         for (const auto &[feature, counts] : m_features) {
             for (int side : {0, 1}) {
@@ -251,6 +252,7 @@ private:
                     absences.push_back({product, &feature, counts, side, allLack});
             }
         }
+
         std::ranges::stable_sort(absences, {}, &Absence::chance);
         double sum = 0;
         for (const Absence &each : absences) {
@@ -300,18 +302,22 @@ private:
             change.baselineMessages += messages[0];
             change.comparedMessages += messages[1];
         }
+
         const auto allTypes = [&](const auto &meets) {
             return std::ranges::all_of(counts,
                                        [&](const auto &each) { return meets(m_types[each.type]); });
         };
+
         if (part != Part::MessageType && counts.size() == 1 && m_types.size() > 1) {
             change.type = m_types[counts.front().type].name;
             change.typePath = m_types[counts.front().type].path;
         }
+
         if (part == Part::Value && isHl7Path(path) && allTypes([&](const Type &type) {
                 return !type.composites.contains(parentPath(change.path));
             }))
             change.path = change.field = parentPath(path);
+
         // The fields of a new segment make one row.
         const int lacking = kind == Kind::New ? 0 : 1;
         for (QString parent = parentPath(path);
@@ -335,11 +341,13 @@ private:
                               -std::abs(difference), -each.inBaseline - each.inCompared,
                               each.field);
         });
+
         std::map<QString, QString> components;
         std::set<QString> seen;
         const auto isFirst = [&seen](const QStringList &key) {
             return seen.insert(key.join(u'\n')).second;
         };
+
         std::vector<std::pair<int, FieldChange>> rows;
         for (const FieldChange &each : m_changes) {
             const QString kind = QString::number(int(each.kind));
@@ -361,6 +369,7 @@ private:
                 continue; // If one value gains, the others lose.
             rows.emplace_back(2 * isFrequency + !(isFirstOfField && isFirstOfGroup), each);
         }
+
         std::ranges::stable_sort(rows, {}, &std::pair<int, FieldChange>::first);
         std::vector<FieldChange> result;
         for (size_t at = 0; at < std::min(rows.size(), maxFieldChanges); ++at)

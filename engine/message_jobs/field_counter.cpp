@@ -58,10 +58,12 @@ FoundValues valuesOfEr7(const QByteArray &content, const std::vector<FieldRange>
             found.typeName = value.section(u'^', 0, 1);
         found.values.push_back({path, value, at.segment, at.occurrence, at.field, component});
     };
+
     const auto repetitionOf = [](const FieldRange &range) {
         const FieldPath &path = range.path;
         return std::tie(path.segment, path.occurrence, path.field, path.repetition);
     };
+
     for (Range first = ranges.begin(); first != ranges.end();) {
         const Range end = std::find_if(first, ranges.end(), [&](const FieldRange &range) {
             return repetitionOf(range) != repetitionOf(*first);
@@ -91,6 +93,7 @@ FoundValues valuesOfTree(const Outline &outline, FieldSelector::Syntax syntax)
         if (!value.isEmpty())
             found.values.push_back({path, value, path});
     };
+
     std::vector<QString> paths(nodes.size(), isJson ? u"$"_s : QString());
     for (size_t i = 1; i < nodes.size(); ++i) {
         const OutlineNode &node = nodes[i];
@@ -120,6 +123,7 @@ std::optional<FoundValues> valuesOfMessage(const QByteArray &content)
     const auto isComplete = [](const Outline &outline) {
         return !outline.isTruncated && !outline.error;
     };
+
     if (text.startsWith("MSH") || text.startsWith("FHS") || text.startsWith("BHS")) {
         const Outline outline = er7Outline(content, "\r", maxPartsPerMessage);
         if (!outline.isTruncated)
@@ -164,6 +168,7 @@ bool FieldCounter::add(const QByteArray &content)
     // JSON can use IDs as member names, so that each message brings new fields.
     if (!found || m_fieldCount > maxCountedFields)
         return false;
+
     Type &type = m_types[{found->typeName, found->typePath}];
     ++type.messages;
     struct InMessage
@@ -171,6 +176,7 @@ bool FieldCounter::add(const QByteArray &content)
         QSet<QString> values;
         QHash<int, int> repetitions; // By occurrence of the segment.
     };
+
     QHash<const Field *, InMessage> seen;
     for (const FoundValue &each : found->values) {
         const auto [entry, isNew] = type.fields.try_emplace(each.path);
@@ -231,6 +237,7 @@ std::vector<MessageTypeStatistics> FieldCounter::statistics(Detail detail) const
         }
         types.push_back(std::move(result));
     }
+
     std::ranges::stable_sort(types, std::greater(), &MessageTypeStatistics::messages);
     return types;
 }

@@ -59,6 +59,7 @@ std::vector<VolumeInterval> volumeOf(const std::vector<CountedMessage> &newestFi
     constexpr qint64 minute = 60'000, hour = 60 * minute, day = 24 * hour;
     if (newestFirst.empty())
         return {};
+
     const Timestamp first = newestFirst.back().receivedDate;
     const Timestamp last = newestFirst.front().receivedDate;
     qint64 length = ((last - first) / maxIntervals / day + 1) * day;
@@ -67,6 +68,7 @@ std::vector<VolumeInterval> volumeOf(const std::vector<CountedMessage> &newestFi
         if ((last - first) / shorter < maxIntervals)
             length = shorter;
     }
+
     const qint64 offset = QDateTime::fromMSecsSinceEpoch(first).offsetFromUtc() * 1000LL;
     const Timestamp start = first - ((first + offset) % length + length) % length;
     std::vector<VolumeInterval> volume;
@@ -196,6 +198,7 @@ Result<std::vector<ErrorGroup>> groupErrors(MessageReader &reader,
         for (const auto &[cause, group] : groups)
             result.push_back(group);
     }
+
     std::ranges::stable_sort(result, std::greater(), [](const ErrorGroup &group) {
         return std::tuple(group.unresolved, group.count, group.last);
     });

@@ -47,6 +47,7 @@ Result<void> ArchiveWriter::open(ExportRequest::Archive format, const QString &p
             self->m_fileError = written.error();
         return written ? la_ssize_t(size) : -1;
     };
+
     const auto setFormat = format == Archive::Zip ? archive_write_set_format_zip
                                                   : archive_write_set_format_pax_restricted;
     const auto addFilter = format == Archive::TarGz ? archive_write_add_filter_gzip
@@ -56,6 +57,7 @@ Result<void> ArchiveWriter::open(ExportRequest::Archive format, const QString &p
         return archive_write_set_options(handle, "zip:encryption=aes256") == ARCHIVE_OK
             && archive_write_set_passphrase(handle, password.toUtf8().constData()) == ARCHIVE_OK;
     };
+
     return resultOf(setFormat(handle) == ARCHIVE_OK && addFilter(handle) == ARCHIVE_OK
                     && (password.isEmpty() || encrypt())
                     && archive_write_set_bytes_in_last_block(handle, 1) == ARCHIVE_OK

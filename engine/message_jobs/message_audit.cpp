@@ -74,6 +74,7 @@ QString searchCriteria(const MessageQuery &query)
         {query.hasAttachment.has_value(), "attachment"},
         {query.isProcessed.has_value(), "processed"},
     };
+
     for (const auto &[isUsed, name] : others) {
         if (isUsed)
             names += QString::fromLatin1(name);

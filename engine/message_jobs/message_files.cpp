@@ -36,18 +36,22 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
     const auto bytes = [](const std::optional<Content> &content) {
         return content ? std::optional(content->data) : std::nullopt;
     };
+
     const auto message = [](const std::optional<Response> &response) {
         return response ? std::optional(response->message) : std::nullopt;
     };
+
     const auto map = [](const ValueMap &values) {
         QJsonObject object;
         for (auto entry = values.begin(); entry != values.end(); ++entry)
             object.insert(entry.key(), valueToPlainJson(entry.value()));
         return values.isEmpty() ? std::nullopt : std::optional(QJsonDocument(object).toJson());
     };
+
     const auto text = [](const QString &error) {
         return error.isEmpty() ? std::nullopt : std::optional(error.toUtf8());
     };
+
     switch (type) {
     case ContentType::Raw: return bytes(row.raw);
     case ContentType::ProcessedRaw: return bytes(row.processedRaw);
@@ -274,6 +278,7 @@ Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &cha
         source.damage = attachment.error().message;
         source.processingError.prepend(source.damage + u'\n');
     }
+
     document.message = std::move(message);
     return document;
 }

@@ -53,6 +53,7 @@ Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution
         plan[ignoresQuery ? std::vector<MetaDataId>() : wanted.connectors] = ids;
         return plan;
     }
+
     for (size_t start = 0; start < ids.size(); start += summariesPerPage) {
         const auto page = std::span(ids).subspan(start,
                                                  std::min(summariesPerPage, ids.size() - start));
@@ -144,6 +145,7 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
         control.annotate(u"messageIds"_s, messageIdRanges(ids));
         return ids;
     }
+
     control.annotate(u"criteria"_s, searchCriteria(selection.query));
     MessageQuery query = selection.query;
     query.limit = idsPerPage;
@@ -154,6 +156,7 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
             break;
         query.before = page.back();
     }
+
     std::reverse(ids.begin(), ids.end());
     control.annotate(u"messageIds"_s, messageIdRanges(ids));
     return ids;
@@ -165,11 +168,13 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
     const QString note = request.note.trimmed();
     if (resolves && note.isEmpty())
         return Error{ErrorCode::Invalid, u"A note must say how the failure was resolved"_s};
+
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
     ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
                      selectMessages(*reader, request.messages, control));
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
+
     ASSIGN_OR_RETURN(const auto plan, planResolution(*reader, request, ids));
     qint64 count = 0;
     for (const auto &[connectors, messages] : plan) {
@@ -180,6 +185,7 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
                                      request.reach == ResolveRequest::Reach::Path}));
         count += changed;
     }
+
     control.setCount(count);
     return count;
 }

@@ -144,6 +144,7 @@ private:
                    0, sourceMetaDataId, channel.get());
             break;
         }
+
         std::ranges::reverse(messages);
         for (size_t at = 0; at < messages.size(); ++at)
             messages[at].sender = int(at) - 1;
@@ -177,6 +178,7 @@ private:
                     isCut = true;
             }
         }
+
         if (isCut)
             addGap(TraceGap::Kind::TooMany, at);
         else if (const auto channel = m_repository.find(sender.channelId))
@@ -206,6 +208,7 @@ private:
                        at, connector.metaDataId, target.get());
             }
         }
+
         if (m_checkedForRouter.insert(channel.id).second && mentionsRouter(channel.document))
             addGap(TraceGap::Kind::ScriptTargets, at);
     }

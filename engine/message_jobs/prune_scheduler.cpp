@@ -101,6 +101,7 @@ Result<void> writeArchive(MessageReader &reader, const ChannelConfig &channel, c
             line = key.encryptText(*line);
         return line ? file.write(line->append('\n')) : line.error();
     };
+
     for (auto id = ids.begin(); state && id != ids.end(); ++id) {
         const Result<MessageDocument> document = loadDocument(reader, channel.id, *id);
         if (!document && document.error().code == ErrorCode::NotFound)
@@ -109,6 +110,7 @@ Result<void> writeArchive(MessageReader &reader, const ChannelConfig &channel, c
             return document.error();
         state = writeDocumentLines(*document, writeLine);
     }
+
     if (state)
         state = file.commit();
     if (!state && state.error().code != ErrorCode::Stopped)
@@ -191,6 +193,7 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
         ASSIGN_OR_RETURN(const QString local, m_stores.pathMap().toLocal(settings.archiveFolder));
         settings.archiveFolder = local;
     }
+
     std::stop_token stop;
     {
         const std::lock_guard lock(m_mutex);
@@ -202,6 +205,7 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
         m_halt = newStopSource();
         stop = m_halt.get_token();
     }
+
     const QString folder = !settings.archives
         ? QString()
         : QDir(settings.archiveFolder)
@@ -227,6 +231,7 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
             pruneChannel(channel, settings, channel.pruning.archive ? folder : QString(), stop));
         report(reports.back());
     }
+
     if (settings.eventDays && !stop.stop_requested())
         pruneEvents(*settings.eventDays);
     const std::lock_guard lock(m_mutex);
@@ -303,6 +308,7 @@ void PruneScheduler::report(const PruneReport &report)
             attributes.insert(QString::fromLatin1(name),
                               QDateTime::fromMSecsSinceEpoch(*time, Qt::UTC).toString(Qt::ISODate));
     };
+
     threshold("messagesBefore", report.messagesBefore);
     threshold("contentsBefore", report.contentsBefore);
     if (report.isHalted)

@@ -49,6 +49,7 @@ ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRe
         return message.state != MessageFacts::State::FailedAtSource
             || destination.state != DestinationState::Unwanted;
     };
+
     ReprocessDecision decision;
     for (const DestinationFacts &destination : message.destinations) {
         if (isWanted(destination))

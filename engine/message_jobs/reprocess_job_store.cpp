@@ -97,6 +97,7 @@ QString jobToText(const StoredJob &job)
     QJsonArray requests;
     for (const ReprocessRequest &request : job.requests)
         requests.append(choicesToJson(request));
+
     // One digit for each item, or a dot.
     QString results(job.results.empty() ? 0 : job.results.rbegin()->first + 1, u'.');
     for (const auto &[index, result] : job.results)
@@ -140,10 +141,12 @@ Result<StoredJob> jobFromText(const QString &text)
             digit >= 0 && digit < int(ReprocessResult::LeftOut))
             job.results[index] = ReprocessResult(digit);
     }
+
     for (const ReprocessJob::State state : {Running, Paused, Canceled, Interrupted, Finished}) {
         if (json[u"state"].toString() == jobStateName(state))
             job.state = state;
     }
+
     for (const QJsonValue request : json[u"requests"].toArray())
         job.requests.push_back(choicesFromJson(request.toObject()));
     if (job.requests.empty() || job.position < 0)

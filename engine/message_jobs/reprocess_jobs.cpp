@@ -113,6 +113,7 @@ ReprocessResult reprocessResultOf(const MessageSummary &message)
         case SendResult::Routed: return ReprocessResult::Failed;
         }
     }
+
     switch (message.outcome()) {
     case MessageOutcome::Resolved:
     case MessageOutcome::Failed: return ReprocessResult::Failed;
@@ -222,6 +223,7 @@ Result<std::map<qint64, ReprocessResult>> currentResults(const StoredJob &job,
         if (!results.contains(index) && index < job.total)
             missing[message.channelId].push_back(index);
     }
+
     if (missing.empty())
         return results;
     const Result<std::vector<ReprocessItem>> items = jobs.items(job);
@@ -270,6 +272,7 @@ ReprocessJob describeJob(const StoredJob &stored, const ItemResults &made,
         job.messages[message.channelId].add(message.messageId);
     for (const auto &[index, result] : results)
         ++job.results[result];
+
     // A paused job has results past its position, which it will try again.
     const qint64 handled = std::max(stored.position,
                                     results.empty() ? 0 : results.rbegin()->first + 1);
@@ -365,12 +368,14 @@ private:
         ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(m_job.id)); // It may have run meanwhile.
         if (m_job.state == JobState::Finished)
             return Error{ErrorCode::Invalid, u"Job %1 has finished"_s.arg(m_job.id)};
+
         ASSIGN_OR_RETURN(const ItemResults results, m_owner.m_jobs.results(m_job));
         m_job.position = ReprocessJobStore::position(m_job, results);
         m_firstUntried = results.empty() ? 0 : results.rbegin()->first + 1;
         if (!m_job.isRepair()) {
             ASSIGN_OR_RETURN(m_sentByOthers, m_owner.sendsSince(m_job));
         }
+
         SendSet own;
         for (size_t at = size_t(m_job.position); at < m_items.size(); ++at) {
             ReprocessItem item = m_items[at];
@@ -378,6 +383,7 @@ private:
             if (m_sentByOthers.subtractFrom(channel, item) != SendSet::Overlap::All)
                 own.add(channel, item);
         }
+
         m_job.results.erase(m_job.results.lower_bound(m_job.position), m_job.results.end());
         m_job.hasAllResults = false;
         m_job.state = JobState::Running;
@@ -411,6 +417,7 @@ private:
             return m_owner.m_isClosing ? stop(JobState::Interrupted, u"The engine was shut down"_s)
                                        : stop(JobState::Canceled, u"The job was canceled"_s);
         }
+
         const ReprocessItem &item = m_items[size_t(m_job.position)];
         if (const Result<void> ran = reprocess(item); !ran) {
             if (ran.error().code == ErrorCode::Stopped && m_control.isStopped())
@@ -423,6 +430,7 @@ private:
                         Log::reason(ran.error())});
             m_outcome.addFailure(item.messageId, ran.error().message);
         }
+
         ++m_job.position;
         // Each pause needs a new message that has failed, so that resuming always gets further.
         if (m_unsent >= unsentBeforePause && m_job.position > m_firstUntried
@@ -453,10 +461,12 @@ private:
             ++m_outcome.skipped;
             return {};
         }
+
         // Otherwise two repairs could both find that a destination lacks the message.
         const auto turn = m_owner.turnOf(channelId).acquire(m_control.stop);
         if (!turn)
             return Error{ErrorCode::Stopped, JobControl::reason()};
+
         ASSIGN_OR_RETURN(ReprocessStep planned, planner.plan(item.messageId, item.destinations));
         // An earlier item has routed a successor, which has had its attempt and was not in the
         // plan.
@@ -466,6 +476,7 @@ private:
             ++m_outcome.skipped;
             return {};
         }
+
         // A channel that was removed and imported again uses the same IDs for other messages.
         if (m_job.run > 1 && planned.originalReceived > m_job.created)
             return Error{ErrorCode::NotFound, u"it has been deleted, and its ID was used again"_s};
@@ -473,10 +484,12 @@ private:
             ++m_outcome.skipped;
             return {};
         }
+
         const bool runsSource = planned.decision.way != ReprocessDecision::Way::Restart;
         ASSIGN_OR_RETURN(const MessageId sent, send(channelId, std::move(planned)));
         ++m_outcome.done;
         m_outcome.scriptsRanAgain += runsSource ? 1 : 0;
+
         // The caller takes this for a message of the channel that it has named first.
         m_outcome.lastMessageId = item.request == 0 ? sent : 0;
         m_done.push_back(item);
@@ -656,6 +669,7 @@ Result<void> ReprocessJobs::finishSuperseded(const SendSet &finished)
 {
     if (!m_running.empty())
         return {}; // What those are about to send may never be sent.
+
     ASSIGN_OR_RETURN(std::vector<StoredJob> jobs, m_jobs.jobs());
     for (StoredJob &job : jobs) {
         // A job that has not begun is about to.
@@ -899,11 +913,13 @@ void ReprocessJobs::reportInterrupted(EventBus &events)
         Log::warning("engine", text);
         return m_jobs.save(job, ReprocessJobStore::Activity::Active);
     };
+
     const auto warnIfFailed = [](const auto &result) {
         if (!result)
             Log::warning("engine", u"An interrupted job could not be checked"_s,
                          {Log::reason(result.error())});
     };
+
     Result<std::vector<StoredJob>> jobs = m_jobs.jobs();
     warnIfFailed(jobs);
     for (size_t at = 0; jobs && at < jobs->size(); ++at) {

@@ -100,10 +100,12 @@ std::vector<MetaDataId> judgeOutputs(MessageId id, const std::map<MetaDataId, Me
         if (verdict.kind == Kind::Changed)
             changed.push_back(destination);
     }
+
     for (const QString &field : fields) {
         if (plan.differences.size() < maxFields || plan.differences.contains(field))
             ++plan.differences[field];
     }
+
     if (kinds.contains(Kind::Dropped))
         plan.dropped.add(id);
     if (kinds.contains(Kind::Unknown))
@@ -249,11 +251,13 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
         if (leavesOut && overlap == SendSet::Overlap::Some)
             step = planner.plan(id, rest.destinations);
     }
+
     if (!step) {
         ++plan.unreadable;
         selection.items.push_back({id, id, destinations.value_or(planner.requestedDestinations())});
         return;
     }
+
     // A repair of an original leads to the copy that has taken over its failure.
     if (!planned.insert(step->messageId).second) {
         ++plan.copies;
@@ -263,6 +267,7 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
         --selection.leftOut; // The job includes the message that has failed.
         return;
     }
+
     addToPlan(plan, *step);
     if (step->decision.skip == ReprocessDecision::Skip::No) {
         if (request.isRepair())
@@ -304,6 +309,7 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
         // A channel that has never been deployed has no messages.
         return !ids && ids.error().code == ErrorCode::NotFound ? std::vector<MessageId>() : ids;
     };
+
     std::map<ChannelId, std::set<MessageId>> failures;
     for (const ReprocessRequest &request : requests) {
         if (!request.isRepair())
@@ -322,6 +328,7 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
                 failures[channel].insert(failed.begin(), failed.end());
         }
     }
+
     for (auto &[channel, failed] : failures) {
         const auto known = std::ranges::find(
             requests, channel,
@@ -349,6 +356,7 @@ Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections, Me
 {
     if (std::ranges::count_if(selections, [](const auto &each) { return !each.items.empty(); }) < 2)
         return {};
+
     std::set<std::tuple<ChannelId, MessageId, MetaDataId>> running;
     for (const ReprocessSelection &selection : selections) {
         for (const ReprocessItem &item : selection.items) {
@@ -357,9 +365,11 @@ Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections, Me
                 running.emplace(selection.plan.channelId, item.original, destination);
         }
     }
+
     const auto runsAgain = [&running](const MessageOrigin &place) {
         return running.contains({place.channelId, place.messageId, place.metaDataId});
     };
+
     for (ReprocessSelection &selection : selections) {
         ReprocessPlan &plan = selection.plan;
         for (ReprocessItem &item : std::exchange(selection.items, {})) {

@@ -54,6 +54,7 @@ void addChannelMetrics(MetricsText &text, const ChannelSnapshot &channel)
                  withLabel(labels, "state", channelStateName(ChannelState(state)).toLower()),
                  qint64(channel.state == ChannelState(state)));
     }
+
     text.add("millrace_channel_enabled", "Whether the channel is enabled.", labels,
              qint64(channel.enabled));
     text.add("millrace_channel_storage_problem",
@@ -67,6 +68,7 @@ void addChannelMetrics(MetricsText &text, const ChannelSnapshot &channel)
                          "Lifetime statistics of the channel.", labels,
                          channel.statistics.lifetime);
     }
+
     // Also if it is 0, so that an alert on its age notices a silent sender after a restart.
     text.add("millrace_channel_last_message_timestamp_seconds",
              "When the channel last received a message.", labels,
@@ -168,6 +170,7 @@ void addBrokerMetrics(MetricsText &text, const broker::Status &status)
         total.bytes += each.bytes;
         total.consumers += each.consumers;
     }
+
     for (const auto &[address, total] : totals) {
         const MetricLabels labels{{"destination", address}};
         text.add("millrace_broker_messages", "Messages that wait or are unacknowledged.", labels,
@@ -198,19 +201,23 @@ void addUndeliveredMetrics(MetricsText &text, const UndeliveredWork &work)
         series[{item.store, item.name, u"waiting"_s}] += item.waiting;
         series[{item.store, item.name, u"failed"_s}] += item.failed;
     }
+
     for (const auto &[labels, count] : series) {
         const auto &[store, name, state] = labels;
         text.add("millrace_undelivered_messages", "Messages that were accepted and not passed on.",
                  {{"store", undeliveredStoreName(store)}, {"name", name}, {"state", state}}, count);
     }
+
     if (!work.isUnknown(work.waiting())) {
         text.add("millrace_waiting_messages",
                  "All messages that are waiting, as in the status bar.", {}, work.waiting());
     }
+
     if (!work.isUnknown(work.unresolved())) {
         text.add("millrace_failed_messages",
                  "All unresolved failures, each counted where it happened.", {}, work.unresolved());
     }
+
     text.add("millrace_undelivered_outdated",
              "Whether some undelivered messages could not be counted.", {},
              qint64(!work.problem.isEmpty()));

@@ -102,6 +102,7 @@ void MetricsServer::handle(HttpExchange &exchange)
     } else {
         reply.body = "ok\n";
     }
+
     reply.headers.emplace_back("Content-Type", type);
     // A few clients that keep asking without reading would otherwise occupy all connections.
     reply.headers.emplace_back("Connection", "close");

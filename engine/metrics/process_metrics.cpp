@@ -27,6 +27,7 @@ void addProcessMetrics(MetricsText &text)
         text.add("process_resident_memory_bytes", "Resident memory size.", {},
                  field(24) * double(::sysconf(_SC_PAGESIZE)));
     }
+
     text.add("millrace_abandoned_threads", "Abandoned scripts that are still running.", {},
              qint64(AbandonedThread::all().size()));
     if (DIR *folder = ::opendir("/proc/self/fd")) {
@@ -36,6 +37,7 @@ void addProcessMetrics(MetricsText &text)
         ::closedir(folder);
         text.add("process_open_fds", "Open file descriptors.", {}, count);
     }
+
     if (rlimit limit = {}; ::getrlimit(RLIMIT_NOFILE, &limit) == 0)
         text.add("process_max_fds", "The limit of file descriptors.", {}, double(limit.rlim_cur));
 }

@@ -32,17 +32,21 @@ bool AlertTrigger::matches(const ErrorEvent &event) const
 {
     if (!isSupported)
         return false;
+
     const bool isError = event.type != ErrorEventType::Warning;
     if (!(isError && types.count(ErrorEventType::Any)) && !types.count(event.type))
         return false;
+
     // The broker does not know who has sent a message, so its failures may concern any channel.
     const bool isOfBroker = event.channelId.isEmpty()
         && event.type == ErrorEventType::DestinationConnector;
     if (!isOfBroker && !channels.select(event.channelId, event.metaDataId))
         return false;
+
     const Result<JavaRegex> pattern = JavaRegex::compile(regex);
     if (!pattern)
         return false;
+
     // If matching fails, a needless alert is better than a missed one.
     bool isMatch = true;
     (void)withinBudget({.processorTime = std::chrono::seconds(1)}, event.error.size(), {}, [&] {

@@ -129,6 +129,7 @@ QByteArray callJson(const RecordedCall &recorded)
         if (name && isSet)
             members += '"' + QByteArray(name) + "\": " + json;
     };
+
     add(form.requestHeaders, !call.headers.isEmpty(),
         jsonBlock('[', quotedJsonList(call.headers), ']', 3));
     if (call.content)
@@ -147,6 +148,7 @@ QByteArray callJson(const RecordedCall &recorded)
             cells += cellJson(cell);
         rows += '[' + cells.join(", ") + ']';
     }
+
     add("columns", !answer.columns.isEmpty(),
         '[' + quotedJsonList(answer.columns).join(", ") + ']');
     add("rows", !answer.columns.isEmpty(), jsonBlock('[', rows, ']', 3));
@@ -206,6 +208,7 @@ private:
         answer.modified = number(form.modified);
         if (!form.isSql())
             return answer;
+
         answer.columns = texts("columns");
         const QJsonValue rows = take("rows");
         if (!rows.isUndefined() && !rows.isArray())
@@ -272,9 +275,11 @@ private:
                 return Value(json.toDouble());
             return whole == qint32(whole) ? Value(qint32(whole)) : Value(whole);
         }
+
         const QJsonObject tagged = json.toObject();
         if (tagged.size() != 1 || !tagged.begin().value().isString())
             return std::nullopt;
+
         const QString tag = tagged.begin().key();
         const QString given = tagged.begin().value().toString();
         bool isNumber = false;
@@ -285,6 +290,7 @@ private:
             return DecimalValue::of(given);
         if (tag == u"double" && isNumber)
             return Value(number);
+
         const std::optional<QByteArray> bytes = tag == u"base64" ? decoded(given) : std::nullopt;
         return bytes ? std::optional(Value(*bytes)) : std::nullopt;
     }
@@ -365,6 +371,7 @@ Result<CallRecording> CallRecording::read(const QByteArray &json)
     CallRecording recording;
     if (json.trimmed().isEmpty())
         return recording;
+
     const auto invalid = [](const QString &text) { return Error{ErrorCode::Invalid, text}; };
     QJsonParseError error;
     const QJsonDocument document = QJsonDocument::fromJson(json, &error);
@@ -372,6 +379,7 @@ Result<CallRecording> CallRecording::read(const QByteArray &json)
         return invalid(
             u"line %1: %2"_s.arg(json.left(error.offset).count('\n') + 1).arg(error.errorString()));
     }
+
     QJsonObject members = document.object();
     const QJsonValue calls = members.take(u"calls");
     const QJsonValue entries = members.take(u"configuration");
@@ -381,12 +389,14 @@ Result<CallRecording> CallRecording::read(const QByteArray &json)
         return invalid(u"\"%1\" is not known"_s.arg(members.begin().key()));
     if (!entries.isUndefined() && !entries.isObject())
         return invalid(u"\"configuration\" must be an object"_s);
+
     const QJsonObject map = entries.toObject();
     for (auto entry = map.begin(); entry != map.end(); ++entry) {
         if (!entry.value().isString())
             return invalid(u"\"%1\" of \"configuration\" must be a text"_s.arg(entry.key()));
         recording.configuration.insert(entry.key(), entry.value().toString());
     }
+
     for (const QJsonValue &item : calls.toArray()) {
         Result<RecordedCall> call = CallReader(item.toObject()).read();
         if (!call) {

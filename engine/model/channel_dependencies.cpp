@@ -40,6 +40,7 @@ std::vector<ChannelId> ChannelDependencies::cycle() const
         path.pop_back();
         return false;
     };
+
     for (const auto &[id, dependencies] : m_dependencies) {
         if (visit(id))
             return path;

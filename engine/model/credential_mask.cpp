@@ -43,6 +43,7 @@ Value withTextsRewritten(const QString &key, const Value &value, const TextRewri
     }
     if (!value.get<QString>() && !value.get<std::shared_ptr<const ScriptObject>>())
         return value;
+
     const QString text = value.toText();
     const QString rewritten = rewrite(key, text);
     return rewritten == text ? value : Value(rewritten);

@@ -142,6 +142,7 @@ QByteArray unmaskedUrl(const QByteArray &masked, const QByteArray &current)
             return found.isEmpty() ? QByteArray() : found.takeFirst();
         });
     }
+
     SplitUrl split(masked);
     SplitUrl source(current);
     if (!split.userInfo.isEmpty())

@@ -60,6 +60,7 @@ QString reasonInBody(const QString &body)
                                                QRegularExpression::CaseInsensitiveOption);
     if (body.size() > maxBodyLength || body.contains(unreadable))
         return {};
+
     QString text = body.trimmed();
     if (text.startsWith(u'<')) {
         // "Response as XML" wraps the body, and can put the headers in front of it.
@@ -78,6 +79,7 @@ QString reasonInBody(const QString &body)
                                                           : QJsonValue(json.object()));
         text = named.isEmpty() && !json.object().isEmpty() ? text : named;
     }
+
     text = text.simplified();
     // The cut must not divide a word, because Mask does not recognize a part of a name.
     qsizetype end = std::min(text.size(), maxReasonLength);

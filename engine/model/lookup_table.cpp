@@ -139,6 +139,7 @@ Result<LookupTable> readLookupJson(QByteArrayView json)
         json = json.sliced(3);
     if (!json.isValidUtf8())
         return invalidLookup(u"The file is not in UTF-8"_s);
+
     ASSIGN_OR_RETURN(const JsonNode root, parseJson(json));
     const JsonNode *group = lookupFileMember(&root, "\"group\"");
     const JsonNode *rows = lookupFileMember(&root, "\"values\"");
@@ -147,6 +148,7 @@ Result<LookupTable> readLookupJson(QByteArrayView json)
         return invalidLookup(
             u"A lookup table needs the objects \"group\", with a \"name\", and \"values\""_s);
     }
+
     LookupTable table{
         *name, lookupFileText(lookupFileMember(group, "\"description\"")).value_or(QString())};
     for (const JsonNode &row : rows->children) {
@@ -160,6 +162,7 @@ Result<LookupTable> readLookupJson(QByteArrayView json)
             return invalidLookup(u"Row %1 repeats a key"_s.arg(number));
         table.values.insert(key, *value);
     }
+
     RETURN_IF_ERROR(checkLookupTables({table}));
     return table;
 }

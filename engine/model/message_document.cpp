@@ -130,16 +130,19 @@ QJsonObject connectorToJson(const ConnectorMessage &row)
         if (!(row.*member).isEmpty())
             object.insert(key, row.*member);
     }
+
     for (const auto &[key, member] : contentRows) {
         if (row.*member && (isSource || member != &ConnectorMessage::raw))
             object.insert(key, exportedContent(*(row.*member)));
     }
+
     for (const auto &[key, response, dataType] : responseRows) {
         if (!(row.*response))
             continue;
         object.insert(key, storedObject((row.*response)->toStored()));
         object.insert(key + u"DataType"_s, row.*dataType);
     }
+
     for (const auto &[key, member] : mapRows) {
         if (!(row.*member).isEmpty() && (isSource || member != &ConnectorMessage::sourceMap))
             object.insert(key, storedObject(mapToStored(row.*member)));
@@ -155,6 +158,7 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
     if (row.metaDataId < 0 || !status)
         return Error{ErrorCode::Invalid,
                      u"a connector message has no metaDataId or no known status"_s};
+
     row.status = *status;
     row.chainId = object.value(QLatin1String("chainId")).toInt();
     row.orderId = object.value(QLatin1String("orderId")).toInt();
@@ -163,10 +167,12 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
         row.sendResult = sendResultFromName(object.value(QLatin1String("sendResult")).toString())
                              .value_or(assumedSendResult(row.status, row.sendAttempts));
     }
+
     row.doubt = doubtFromName(object.value(QLatin1String("doubt")).toString());
     row.routes = object.value(QLatin1String("routes")).toInt();
     for (const QJsonValue &warning : object.value(QLatin1String("warnings")).toArray())
         row.addWarning(warning.toString());
+
     // An export does not include what a Channel Writer's target has made of the message.
     if (object.value(QLatin1String("sendResult")) == sendResultName(SendResult::Routed))
         row.addDoubt(Doubt::UnstoredTarget);
@@ -178,6 +184,7 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
         if (const QJsonValue content = object.value(key); content.isObject())
             row.*member = contentFromJson(content.toObject());
     }
+
     for (const auto &[key, response, dataType] : responseRows) {
         const QJsonValue stored = object.value(key);
         if (!stored.isObject())
@@ -190,6 +197,7 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
         row.*response = std::move(*read);
         row.*dataType = object.value(key + u"DataType"_s).toString();
     }
+
     for (const auto &[key, member] : mapRows) {
         const QJsonValue stored = object.value(key);
         if (!stored.isObject())
@@ -234,6 +242,7 @@ QByteArray messageToDocument(const MessageDocument &document)
                         {u"type"_s, attachment.type},
                         {u"base64"_s, QString::fromLatin1(attachment.content.toBase64())}});
     }
+
     if (!attachments.isEmpty())
         object.insert(u"attachments"_s, attachments);
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
@@ -248,6 +257,7 @@ Result<MessageDocument> messageFromDocument(const QByteArray &line)
         return Error{
             ErrorCode::Invalid,
             u"not a message: %1 at byte %2"_s.arg(parseError.errorString()).arg(parseError.offset)};
+
     const int version = object.value(versionKey).toInt();
     if (version < 1)
         return Error{ErrorCode::Invalid, u"not a message: there is no %1"_s.arg(versionKey)};
@@ -256,6 +266,7 @@ Result<MessageDocument> messageFromDocument(const QByteArray &line)
                      u"the message was written by a newer version of Millrace "
                      "(format %1; this version supports %2)"_s.arg(version)
                          .arg(documentVersion)};
+
     MessageDocument document;
     Message &message = document.message;
     message.channelId = object.value(QLatin1String("channelId")).toString();
@@ -270,6 +281,7 @@ Result<MessageDocument> messageFromDocument(const QByteArray &line)
         row.channelId = message.channelId;
         message.connectorMessages.push_back(std::move(row));
     }
+
     if (message.connectorMessages.empty() || !message.connectorMessages.front().isSource())
         return Error{ErrorCode::Invalid, u"the message has no source connector message"_s};
     for (const QJsonValue &value : object.value(QLatin1String("attachments")).toArray()) {

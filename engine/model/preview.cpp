@@ -38,6 +38,7 @@ QString scriptLabelOf(const SourceLocation &location)
     case SourceFilterTransformer:
     case DestinationFilterTransformer: break;
     }
+
     if (location.kind == SourceLocation::Kind::Rule)
         return u"filter"_s;
     return location.kind == SourceLocation::Kind::Step ? u"transformer"_s

@@ -38,10 +38,12 @@ QStringList limitsOfReplay(const HistoryCheckReport &report)
         if (count > 0)
             limits += text.arg(count);
     };
+
     for (const UncheckedEdit &edit : report.uncheckedEdits) {
         if (!mayBeTheFix(edit, report))
             limits += uncheckedEditText(edit);
     }
+
     for (const UncheckedMessages &unchecked : report.unchecked)
         limits += uncheckedMessagesText(unchecked);
     add(report.statusesOnly,
@@ -56,6 +58,7 @@ QStringList limitsOfReplay(const HistoryCheckReport &report)
             : u"On the server, another channel may have set it."_s;
         limits += u"%1 has no value here. %2"_s.arg(key.toString(), there);
     }
+
     limits.removeDuplicates();
     if (report.repaired > 0 && report.succeeded == 0)
         limits += u"No message that had succeeded was checked, so the edit may break those."_s;
@@ -69,6 +72,7 @@ QStringList observationsOfReplay(const HistoryCheckReport &report, const Channel
         if (mayBeTheFix(edit, report))
             notes += u"Edited: %1."_s.arg(edit.place);
     }
+
     if (!notes.isEmpty())
         notes +=
             u"Check that each of these edits is meant. Their effects on global maps, alerts, connections and other messages were not compared."_s;
@@ -91,6 +95,7 @@ QStringList observationsOfReplay(const HistoryCheckReport &report, const Channel
                      .arg(connector && !connector->isSource() ? connector->name : u"Source"_s,
                           failure.location.toString());
     }
+
     for (const RepeatedOieDifference &repeated : report.oieDifferences) {
         const QString count = repeated.messages.empty()
             ? QString()
@@ -106,11 +111,13 @@ QString summaryOfReplay(const HistoryCheckReport &report, ReplayVerdict::Kind ki
 {
     if (!report.obstacle.text.isEmpty())
         return report.obstacle.text;
+
     QStringList counts;
     const auto add = [&counts](qint64 count, const QString &text) {
         if (count > 0)
             counts += u"%1 %2"_s.arg(count).arg(text);
     };
+
     if (report.repaired + report.newlyFailing + report.otherOutput > 0) {
         counts += u"%1 repaired, %2 newly failing, %3 with other output, %4 unchanged"_s
                       .arg(report.repaired)
@@ -120,6 +127,7 @@ QString summaryOfReplay(const HistoryCheckReport &report, ReplayVerdict::Kind ki
     } else {
         add(report.unchanged, kind == ReplayVerdict::Kind::Equal ? u"equal"_s : u"unchanged"_s);
     }
+
     add(report.notReproduced, u"not reproduced"_s);
     qint64 unchecked = 0;
     for (const UncheckedMessages &each : report.unchecked)

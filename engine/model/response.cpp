@@ -14,6 +14,7 @@ QByteArray Response::toStored() const
     QByteArray out;
     out.reserve(message.size() + statusMessage.size() + 100);
     out += '{';
+
     // Scripts can tell an empty text from null.
     if (statusMessage.isEmpty() && !statusMessage.isNull())
         out += "\"emptyStatusMessage\":true,";
@@ -22,12 +23,14 @@ QByteArray Response::toStored() const
         appendJsonString(out, QStringView(error));
         out += ',';
     }
+
     if (message.isValidUtf8()) {
         out += "\"message\":";
         appendJsonString(out, QByteArrayView(message));
     } else {
         out.append("\"messageBase64\":\"").append(message.toBase64()).append('"');
     }
+
     out.append(",\"status\":\"")
         .append(statusName(status).toLatin1())
         .append("\",\"statusMessage\":");
@@ -45,6 +48,7 @@ Result<Response> Response::fromStored(const QByteArray &stored)
     if (!document.isObject() || !status)
         return Error{ErrorCode::Corrupt,
                      u"A stored response can't be read: %1"_s.arg(parseError.errorString())};
+
     Response response;
     response.status = *status;
     response.statusMessage = object.value(QLatin1String("statusMessage")).toString();

@@ -23,6 +23,7 @@ bool isEmptyScript(const QString &script)
             rest += script[i];
         }
     }
+
     rest = rest.simplified();
     while (rest.endsWith(QLatin1Char(';')) || rest.endsWith(QLatin1Char(' ')))
         rest.chop(1);

@@ -127,9 +127,11 @@ void appendTagged(QByteArray &out, const Value &value)
                           [&] { appendTagged(out, map->entries()); });
         return;
     }
+
     const auto verbatim = [&out](QLatin1String tag, const QByteArray &json) {
         appendObjectOfOne(out, tag, [&] { out += json; });
     };
+
     const auto text = [&out](QLatin1String tag, const QByteArray &ascii) {
         appendObjectOfOne(out, tag, [&] { appendJsonString(out, QByteArrayView(ascii)); });
     };
@@ -137,6 +139,7 @@ void appendTagged(QByteArray &out, const Value &value)
         return text(tagDecimal, decimal->text().toLatin1());
     if (const SqlDateValue *date = SqlDateValue::in(value))
         return text(tagSqlDate, date->literal().toLatin1());
+
     std::visit(
         Overloaded{
             [&](std::monostate) { out += "null"; },
@@ -192,6 +195,7 @@ QByteArray withMapsAsArrays(const QByteArray &stored)
     QByteArray result = stored;
     if (!stored.contains("\"o\""))
         return result;
+
     JsonTokenizer tokens(stored);
     std::vector<Holds> open;
     QLatin1String tag;
@@ -227,6 +231,7 @@ Value fromTagged(const QJsonValue &json)
     case QJsonValue::Object: break;
     default: return {};
     }
+
     const QJsonObject object = json.toObject();
     if (object.size() == 1) {
         const QString tag = object.begin().key();
@@ -306,6 +311,7 @@ void appendJson(QByteArray &out, const Value &value)
         out += ']';
         return;
     }
+
     if (const auto *object = value.get<std::shared_ptr<const ValueObject>>()) {
         out += '{';
         bool first = true;
@@ -319,10 +325,12 @@ void appendJson(QByteArray &out, const Value &value)
         out += '}';
         return;
     }
+
     if (const DecimalValue *decimal = DecimalValue::in(value)) {
         out += decimal->text().toLatin1();
         return;
     }
+
     // QJsonDocument writes arrays and objects only: write an array of one and take the brackets
     // off.
     const QByteArray wrapped =
@@ -461,6 +469,7 @@ QJsonValue valueToPlainJson(const Value &value)
     }
     if (const auto *number = value.get<double>(); number && !std::isfinite(*number))
         return javaDoubleText(*number);
+
     if (const DecimalValue *decimal = DecimalValue::in(value)) {
         const QString digits = decimal->text();
         if (std::ranges::count_if(digits, [](QChar c) { return c.isDigit(); }) <= DBL_DIG

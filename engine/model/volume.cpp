@@ -23,6 +23,7 @@ std::vector<Timestamp> volumeBoundaries(VolumePeriod period, Timestamp now)
         qint64 minutes;
         size_t count;
     };
+
     // In the order of VolumePeriod.
     constexpr Bars choices[] = {{15, 24}, {30, 48}, {3 * 60, 56}, {24 * 60, 30}};
     const Bars bars = choices[int(period)];
@@ -30,6 +31,7 @@ std::vector<Timestamp> volumeBoundaries(VolumePeriod period, Timestamp now)
         const qint64 offset = QDateTime::fromMSecsSinceEpoch(time).offsetFromUtc() * 1000LL;
         return (time + offset) / (bars.minutes * 60'000);
     };
+
     const auto isBoundary = [&barAt](Timestamp time) { return barAt(time) != barAt(time - 1); };
     Timestamp time = now - now % volumeBucketMillis + volumeBucketMillis;
     while (!isBoundary(time))
@@ -39,6 +41,7 @@ std::vector<Timestamp> volumeBoundaries(VolumePeriod period, Timestamp now)
         if (isBoundary(time))
             boundaries.push_back(time);
     }
+
     std::ranges::reverse(boundaries);
     return boundaries;
 }

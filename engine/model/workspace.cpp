@@ -183,6 +183,7 @@ bool WorkspaceSetting::set(WorkspaceSettings &settings, const QString &text) con
         settings.*(*flag) = isTrue;
         return true;
     }
+
     if (const auto *const columns = std::get_if<Columns>(&value)) {
         auto read = columnsFrom(text);
         if (read)
@@ -193,6 +194,7 @@ bool WorkspaceSetting::set(WorkspaceSettings &settings, const QString &text) con
         settings.*(*string) = text;
         return true;
     }
+
     bool ok = false;
     const int number = text.toInt(&ok);
     if (ok)
@@ -233,6 +235,7 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
         return invalid(u"Scripts can't be limited to %1 seconds"_s.arg(settings.scriptSeconds));
     if (settings.scriptMegabytes < minScriptMegabytes)
         return invalid(u"Scripts need at least %1 MB of memory"_s.arg(minScriptMegabytes));
+
     std::set<QString> names;
     for (const MetaDataColumn &column : settings.newChannelColumns) {
         if (column.name.isEmpty() || !names.insert(column.name.toUpper()).second)
@@ -242,6 +245,7 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
             return invalid(u"\"%1\" is reserved or not a valid column name. "
                            "Use letters, digits and _, beginning with a letter"_s.arg(column.name));
     }
+
     static const QRegularExpression color(uR"(\A(#[0-9a-fA-F]{6})?\z)"_s);
     if (!color.match(settings.environmentColor).hasMatch())
         return invalid(u"environmentColor is empty or has the form #rrggbb, not \"%1\""_s.arg(

@@ -111,6 +111,7 @@ Result<CertificateInfo> describeCertificates(const QString &alias, const Certifi
     ASSIGN_OR_RETURN(const auto certificates, openssl::readCertificates(bundle.certificates));
     if (certificates.empty())
         return Error{ErrorCode::Invalid, u"there is no certificate"_s};
+
     const X509 *first = certificates.front().get();
     unsigned char digest[EVP_MAX_MD_SIZE] = {};
     unsigned size = 0;

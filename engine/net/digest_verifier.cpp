@@ -24,6 +24,7 @@ QByteArray DigestVerifier::newChallenge(const QByteArray &realm, const QByteArra
             m_issued.pop_front();
         }
     }
+
     // A challenge can name only one algorithm. Common clients reject a list.
     QByteArray header = "Digest realm=" + mimeQuoted(realm) + ", nonce=" + mimeQuoted(nonce)
         + ", algorithm=" + m_algorithms.first();

@@ -129,6 +129,7 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
         transfer.set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
     if (acceptsDefaultEncodings(request))
         transfer.set(CURLOPT_HTTP_CONTENT_DECODING, 0L);
+
     // Adding an empty line enables cookies. CURLOPT_COOKIEFILE leaks on reset in libcurl 7.88.
     if (request.keepsCookies)
         transfer.set(CURLOPT_COOKIELIST, "");

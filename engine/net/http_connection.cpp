@@ -102,9 +102,11 @@ std::optional<HttpRefusal> HttpConnection::readHead()
         if (const Result<void> received = receive(); !received)
             return unreadableRequest(received.error());
     }
+
     // Otherwise an empty message would be acknowledged, and its body read as the next request.
     if (hasUnannouncedBody())
         return HttpRefusal(411, {ErrorCode::Invalid, u"the body has no Content-Length"_s});
+
     if (m_head.origin.isEmpty())
         m_head.origin = m_head.local.text().toLatin1();
     m_head.origin.prepend(m_options.tls ? "https://" : "http://");
@@ -180,10 +182,12 @@ Result<QByteArray, HttpRefusal> HttpConnection::readBody(qint64 maxBytes)
     };
     if (m_parser->contentLength().value_or(0) > quint64(maxBytes))
         return tooLarge();
+
     const auto lacksMemory = [this](const Error &error) {
         m_staysOpen = false;
         return HttpRefusal::forMemory(error);
     };
+
     QByteArray bytes = m_wholeBody.value_or(QByteArray(""));
     while (!m_parser->isDone() && bytes.size() <= maxBytes) {
         if (const Result<void> reserved = m_memory.awaitMore(bytes.size()); !reserved)
@@ -196,10 +200,12 @@ Result<QByteArray, HttpRefusal> HttpConnection::readBody(qint64 maxBytes)
             return unreadableRequest(length.error());
         bytes.append(piece, *length);
     }
+
     if (bytes.size() > maxBytes)
         return tooLarge();
     if (const auto reserved = m_wholeBody ? Result<void>() : m_memory.hold(bytes.size()); !reserved)
         return lacksMemory(reserved.error());
+
     m_wholeBody = bytes;
     m_wholeBodySource.emplace(bytes);
     return bytes;
@@ -227,6 +233,7 @@ Result<QByteArray> HttpConnection::formatHead(const HttpReply &reply, qint64 siz
             ' ');
         head += "\r\n";
     }
+
     if (!hasHeader(headers, "Date"))
         head += "Date: " + currentHttpDate() + "\r\n";
     if (statusAllowsBody(reply.statusCode))
@@ -256,6 +263,7 @@ Result<void> HttpConnection::respond(const HttpReply &reply, ByteSource &content
     qint64 left = m_head.method != "HEAD" && statusAllowsBody(reply.statusCode) ? size : 0;
     if (left == 0)
         return send(bytes);
+
     for (; left > 0; bytes.resize(0)) {
         const qsizetype start = bytes.size();
         bytes.resize(start + std::min<qint64>(left, httpPieceBytes));

@@ -17,12 +17,14 @@ Result<QByteArray, HttpRefusal> decodedBodyOf(HttpExchange &exchange, qint64 max
         if (name.compare("Content-Encoding", Qt::CaseInsensitive) == 0)
             codings.append(value.toLower());
     }
+
     const QByteArray coding = codings.join(',');
     // Some clients put their charset in this header.
     if (coding.isEmpty() || coding == "identity" || Charset::find(QString::fromLatin1(coding)))
         return exchange.readBody(maxBytes);
     if (coding != "gzip" && coding != "x-gzip")
         return HttpRefusal(415, {ErrorCode::Invalid, u"the Content-Encoding is not gzip"_s});
+
     ASSIGN_OR_RETURN(const auto body, exchange.readBody(maxBytes));
     Result<void> reserved;
     const Result<QByteArray> content = gunzipped(body, maxBytes, [&](qint64 bytes) {
@@ -33,6 +35,7 @@ Result<QByteArray, HttpRefusal> decodedBodyOf(HttpExchange &exchange, qint64 max
         return HttpRefusal::forMemory(reserved.error());
     if (content)
         return *content;
+
     // OIE answers corrupt data with 500.
     return HttpRefusal(content.error().code == ErrorCode::Exhausted ? 413 : 500,
                        {ErrorCode::Invalid, content.error().message});

@@ -74,11 +74,13 @@ void InFlightBudget::revokeStalledFor(const MemoryReservation &reservation, qint
         return each.m_state == MemoryReservation::State::Receiving
             && now - each.m_since >= each.m_patience;
     };
+
     const Fit current = fit(reservation, limit, stays);
     if (current == Fit::Yes
         || fit(reservation, limit, [&](auto &each) { return stays(each) && !hasStalled(each); })
             != Fit::Yes)
         return;
+
     MemoryReservation *largest = nullptr;
     for (MemoryReservation *each : m_reservations) {
         const bool helps = current == Fit::ExceedsLimit
@@ -87,6 +89,7 @@ void InFlightBudget::revokeStalledFor(const MemoryReservation &reservation, qint
             && (!largest || each->m_held > largest->m_held))
             largest = each;
     }
+
     MILLRACE_CHECK(largest); // Otherwise leaving out the stalled ones could not have made room.
     largest->m_isRevoked = true;
     largest->m_socket.finishReceiving();
@@ -161,6 +164,7 @@ Result<void> MemoryReservation::change(qint64 bytes, qint64 factor, State state)
         release();
         return check();
     }
+
     const qint64 limit = m_budget->m_limit();
     std::unique_lock lock(m_budget->m_mutex);
     RETURN_IF_ERROR(check());
@@ -174,6 +178,7 @@ Result<void> MemoryReservation::change(qint64 bytes, qint64 factor, State state)
         m_growth = 0;
         m_patience = m_budget->m_maxStall + m_allowedSilence;
     }
+
     if (m_wanted > m_held) {
         m_state = State::Waiting;
         const Result<void> found = waitForRoom(lock, limit);
@@ -183,6 +188,7 @@ Result<void> MemoryReservation::change(qint64 bytes, qint64 factor, State state)
             return found;
         }
     }
+
     m_held = m_wanted;
     m_state = state;
     m_since = Clock::now();

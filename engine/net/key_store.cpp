@@ -146,14 +146,17 @@ Result<KeyStoreContent> readJks(const QByteArray &file, const KeyStoreAccess &ac
     constexpr int version = 2;
     constexpr int keyTag = 1;
     const QByteArray body = file.left(file.size() - jksDigestBytes);
+
     // As in Java, certificates can be read without the password.
     if (!access.password.isEmpty()
         && !file.endsWith(jksDigest(access.password, "Mighty Aphrodite" + body)))
         return unreadableKeyStore();
+
     JksFields fields{body};
     fields.bytes(4); // The magic number.
     if (fields.number(4) != version)
         return unreadableKeyStore();
+
     const QString keyPassword = access.keyPassword.isEmpty() ? access.password : access.keyPassword;
     KeyStoreContent content;
     for (qint64 entries = fields.number(4); entries > 0 && fields.ok; --entries) {
@@ -168,6 +171,7 @@ Result<KeyStoreContent> readJks(const QByteArray &file, const KeyStoreAccess &ac
                 openssl::fromDer(&d2i_X509, fields.block()).get());
         }
     }
+
     if (!fields.ok)
         return unreadableKeyStore();
     return content;
@@ -212,6 +216,7 @@ QByteArray extractChain(const QByteArray &keyPem, openssl::Certificates &pool)
     });
     if (leaf == pool.end())
         return {};
+
     X509 *last = leaf->get();
     QByteArray chain = openssl::toPem(last);
     openssl::Certificates issuers;

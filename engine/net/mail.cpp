@@ -115,6 +115,7 @@ Result<MimeHeaders> addressMail(const Mail &mail, MimeHeaders &custom, ComposedM
     ASSIGN_OR_RETURN(const MailAddresses from, parseMailAddresses("From", mail.from));
     if (from.paths.size() != 1)
         return Error{ErrorCode::Invalid, u"From must have exactly one address"_s};
+
     composed.sender = from.paths.first();
     MimeHeaders headers;
     headers.emplace_back("From", from.mailboxes.first());
@@ -132,6 +133,7 @@ Result<MimeHeaders> addressMail(const Mail &mail, MimeHeaders &custom, ComposedM
         if (field != "Bcc" && !addresses.paths.isEmpty())
             headers.emplace_back(field, addresses.mailboxes.join(QByteArray(", ")));
     }
+
     if (composed.recipients.isEmpty())
         return Error{ErrorCode::Invalid, u"the mail has no recipient"_s};
     return headers;

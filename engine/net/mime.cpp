@@ -127,6 +127,7 @@ Result<MimePart> readMimePart(const QByteArray &text)
         if (part.headers.size() > maxMimeHeaders)
             return Error{ErrorCode::Invalid, u"has more than %1 headers"_s.arg(maxMimeHeaders)};
     }
+
     part.body = text.mid(at);
     const QByteArray encoding = transferEncodingOf(part);
     if (encoding == "quoted-printable") {
@@ -165,6 +166,7 @@ Result<MimeMultipart> readMultipart(const QByteArray &body, const QByteArray &bo
     std::optional<BoundaryLine> line = findBoundaryLine(body, delimiter, 0);
     if (boundary.isEmpty() || !line)
         return Error{ErrorCode::Invalid, u"the multipart body has no boundary"_s};
+
     MimeMultipart multipart{body.left(line->start), {}};
     while (!line->isClosing) {
         if (multipart.parts.size() == maxMimeParts) {
@@ -201,6 +203,7 @@ Result<QByteArray> writeMimePart(const MimePart &part)
         }
         appendFoldedHeader(out, QByteArray(name + ": " + value.trimmed()));
     }
+
     out += "\r\n";
     const QByteArray encoding = transferEncodingOf(part);
     if (encoding == "base64")

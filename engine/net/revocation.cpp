@@ -71,6 +71,7 @@ Result<QByteArray> downloadStatus(const QByteArray &url, const QByteArray &ocspR
         request.headers = {{"Content-Type", "application/ocsp-request"}};
         request.body = ocspRequest;
     }
+
     request.redirects = HttpRedirects::Safe;
     request.maxRedirects = 5;
     request.connectTimeout = request.idleTimeout = revocationIdleTimeout;

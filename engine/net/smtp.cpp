@@ -111,6 +111,7 @@ private:
             for (const FileDescriptor &socket : m_sockets)
                 ::shutdown(socket.get(), SHUT_RDWR);
         });
+
         const Result<void> done = m_transfer.perform(cancellation);
         if (m_isAccepted) // libcurl insists on a complete reply with code 250.
             return {};
@@ -118,6 +119,7 @@ private:
             return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
         if (m_isLoginMissing)
             return Error{ErrorCode::Io, u"the server offers no login; it may require STARTTLS"_s};
+
         // Gmail refuses a token with a challenge that has the reason, and libcurl ends there.
         if (isLoginDenied() && m_refusal.isEmpty() && m_challenge) {
             return Error{ErrorCode::Io,
@@ -131,6 +133,7 @@ private:
         }
         if (done || m_refusal.isEmpty())
             return done;
+
         return Error{done.error().code,
                      u"%1 (the server replied: %2)"_s.arg(done.error().message, m_refusal)};
     }
@@ -256,6 +259,7 @@ Result<void> runWithPassword(const SmtpServer &server, const SmtpWork &work)
         if (!untried.contains(other))
             untried << other;
     }
+
     for (;;) {
         SmtpDialog dialog(server, {allowed});
         const Result<void> done = work(dialog);

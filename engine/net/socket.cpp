@@ -209,6 +209,7 @@ Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QStrin
     const Result<AddressList> list = resolveUnlessStopped(host, port, 0, stop);
     if (!list)
         return Error{stop.isRaised() ? ErrorCode::Stopped : ErrorCode::Io, list.error().message};
+
     Error last{ErrorCode::Io, {}};
     for (const addrinfo *address = list->get(); address; address = address->ai_next) {
         Socket socket(newSocket(*address));

@@ -89,6 +89,7 @@ void TcpServer::acceptConnections(Socket listening)
             m_stop.waitFor(std::chrono::milliseconds(100)); // Most likely out of file descriptors.
         }
     }
+
     if (m_options.whenFull != TcpServerOptions::WhenFull::Close)
         return;
     // The system has already taken the data of the connections in its backlog. Closing the port
@@ -99,6 +100,7 @@ void TcpServer::acceptConnections(Socket listening)
     {
         const Socket closing = std::move(listening);
     }
+
     for (Socket &socket : waiting)
         admit(std::move(socket));
 }
@@ -111,6 +113,7 @@ void TcpServer::admit(Socket socket)
     const auto refuse = [&](const QString &why) {
         m_options.failed(connection->peer(), {ErrorCode::Io, why + u"; closed"_s});
     };
+
     const bool refusesWhenFull = m_options.whenFull == TcpServerOptions::WhenFull::Close;
     std::unique_lock lock(m_mutex);
     for (Room room = makeRoom(); room != Room::Free; room = makeRoom()) {
@@ -137,6 +140,7 @@ void TcpServer::admit(Socket socket)
         }
         m_hasRoom.wait_for(lock, std::chrono::milliseconds(20));
     }
+
     m_wasLastRefused = false;
     if (m_options.serving == TcpServerOptions::Serving::InOrder) {
         m_connections.splice(m_connections.end(), added);
@@ -205,6 +209,7 @@ void TcpServer::work(Worker self)
         serve(connection);
         lock.lock();
     }
+
     std::thread previous = std::exchange(m_retired, std::move(*self));
     m_workers.erase(self);
     m_hasRoom.notify_all();

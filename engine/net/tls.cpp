@@ -197,10 +197,12 @@ Result<SharedTls> TlsContext::create(const TlsConfig &config, TlsRole role)
     } else if (role == TlsRole::Server) {
         return Error{ErrorCode::Invalid, u"a TLS server needs a local certificate"_s};
     }
+
     if (config.verifiesPeer && tlsVerifyMode(config, role) != SSL_VERIFY_NONE) {
         ASSIGN_OR_RETURN(auto trusted, createTrustStore(config));
         data.trusted = std::move(trusted);
     }
+
     ASSIGN_OR_RETURN(auto subjects, SubjectFilter::create(config.subjectMatch, config.subject));
     data.subjects = std::move(subjects);
     data.native.reset(SSL_CTX_new(TLS_method()));
@@ -324,6 +326,7 @@ TlsSession::TlsSession(const TlsContext &context, int descriptor, const QString 
         m_error = openssl::takeReason();
         return;
     }
+
     BIO_set_data(bio, this);
     BIO_set_init(bio, 1);
     SSL_set_bio(m_ssl, bio, bio);
@@ -333,6 +336,7 @@ TlsSession::TlsSession(const TlsContext &context, int descriptor, const QString 
         SSL_set_accept_state(m_ssl);
         return;
     }
+
     SSL_set_connect_state(m_ssl);
     SSL_set_msg_callback(m_ssl, &Callbacks::onMessage);
     SSL_set_msg_callback_arg(m_ssl, this);

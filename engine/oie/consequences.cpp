@@ -170,6 +170,7 @@ QStringList consequencesOf(const Replacement &replacement, const ChannelStatus &
             sentences += u"Deploying starts the destination \"%1\", which is stopped."_s.arg(
                 destination);
     }
+
     for (const SharedTemplate &code : replacement.templates) {
         QStringList names = code.users.values();
         names.sort(Qt::CaseInsensitive);

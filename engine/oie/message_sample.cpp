@@ -68,6 +68,7 @@ Result<MessageSample> selectSample(Client &client, const ChannelId &id, int coun
     MessageSample sample{id};
     if (found.empty())
         return sample;
+
     for (const auto &[messageId, message] : found)
         sample.messages.push_back(message);
     const QByteArray range = "&minMessageId=" + QByteArray::number(found.begin()->first)
@@ -113,6 +114,7 @@ Result<std::vector<ListedOnServer>> listProcessed(Client &client, const ChannelI
         if (message.flag("processed", false))
             messages.push_back(std::move(listed));
     }
+
     if (page.children.size() < listedPageSize || lowest == 1)
         lowest = 0;
     return messages;

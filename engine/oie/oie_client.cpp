@@ -90,6 +90,7 @@ Result<HttpResponse> Client::exchange(const HttpRequest &request)
     Result<HttpResponse> response = m_http->send(request, m_cancellation);
     if (response || response.error().code == ErrorCode::Stopped)
         return response;
+
     const QString &reason = response.error().message;
     switch (m_http->lastFailure()) {
     case HttpFailure::ResponseTooLarge: return Error{ErrorCode::Exhausted, reason};
@@ -106,6 +107,7 @@ Result<HttpResponse> Client::exchange(const HttpRequest &request)
         break;
     default: break;
     }
+
     return Error{response.error().code == ErrorCode::Timeout ? ErrorCode::Timeout : ErrorCode::Io,
                  u"The connection to server \"%1\" failed: %2"_s.arg(name(), reason)};
 }
@@ -190,6 +192,7 @@ Result<QByteArray> Client::send(const QByteArray &method, const QByteArray &path
                                                               withoutQuery(path),
                                                               reasonIn(response))};
     }
+
     return Error{ErrorCode::Io,
                  u"The login to server \"%1\" has expired, and so has a new one"_s.arg(name())};
 }

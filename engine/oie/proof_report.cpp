@@ -104,6 +104,7 @@ void removePatientData(HistoryCheckReport &report, const QByteArray &code)
         for (HistoryDifference::Example &example : difference.examples)
             example.difference = {};
     }
+
     for (UncheckedMessages &unchecked : report.unchecked)
         unchecked.detail.clear();
     for (MissingKey &missing : report.missingKeys) {
@@ -132,6 +133,7 @@ QByteArray proofReport(const std::vector<ChannelProof> &channels, const ProofHea
         sections += channelSection(channel, at, heading.patientData);
         ++totals[verdict.title()];
     }
+
     QStringList counts;
     for (const auto &[title, count] : totals)
         counts += u"%1: %2"_s.arg(title).arg(count);

@@ -137,6 +137,7 @@ private:
             if (isTaken)
                 taken.push_back(channel);
         }
+
         add("channels", std::move(taken));
         return {};
     }
@@ -206,6 +207,7 @@ private:
                 && (m_before.stateOf(id) == SyncState::Same
                     || std::ranges::count(imported, id) > 0);
         };
+
         std::vector<CodeTemplateLibrary> libraries = before;
         for (CodeTemplateLibrary &library : libraries) {
             const auto theirs = std::ranges::find(m_server.libraries, library.id,
@@ -226,6 +228,7 @@ private:
                 return isPulled && takesDeletion(code, otherUser);
             });
         }
+
         if (libraries == before)
             return {};
         return workbench.configuration.saveCodeTemplateLibraries(libraries, before).result();
@@ -295,6 +298,7 @@ private:
             else if (m_firstSeen.contains(item.key())) // Ours counts as an edit of theirs.
                 record.base.insert(item.key(), {item.value(), item.value()});
         }
+
         for (const ChannelId &id : m_selected) {
             const ChannelStatus status = m_server.statuses.value(id);
             const PulledChannel last = record.pulled.value(id);
@@ -379,10 +383,12 @@ public:
             if (!sample->messages.empty())
                 samples.push_back(std::move(*sample));
         }
+
         RETURN_IF_ERROR(records.update(m_client.name(), [&serverIds](ServerRecord &record) {
             record.serverIds += serverIds;
             record.serverIds.removeDuplicates();
         }));
+
         for (const MessageSample &sample : samples)
             RETURN_IF_ERROR(pullSample(sample));
         if (m_replaced > 0)
@@ -443,6 +449,7 @@ private:
                 || std::ranges::count(m_request.messageIds, copy.importId) > 0)
                 ids.insert(copy.importId);
         }
+
         ASSIGN_OR_RETURN(const std::vector<ListedOnServer> found,
                          findMessages(m_client, sample.channelId, ids));
         for (const ListedOnServer &listed : found) {
@@ -463,6 +470,7 @@ private:
                 sample.hasAttachments = true;
             }
         }
+
         std::ranges::sort(sample.messages, {}, &ServerMessage::id);
         return {};
     }
@@ -618,6 +626,7 @@ Result<ServerOverview> readOverview(Client &client, const ServerRecords &records
         if (!server.channel(snapshot.id))
             overview.channels.push_back({snapshot.id, snapshot.name});
     }
+
     const std::unique_ptr<MessageReader> reader = workbench.store.openReader();
     for (ServerChannel &channel : overview.channels) {
         const ChannelStatus status = server.statuses.value(channel.id);
@@ -632,6 +641,7 @@ Result<ServerOverview> readOverview(Client &client, const ServerRecords &records
         ASSIGN_OR_RETURN(const auto pulled, pulledMessages(*reader, record, channel.id));
         channel.pulledMessages = std::ssize(pulled);
     }
+
     std::ranges::stable_sort(overview.channels, {}, [](const ServerChannel &channel) {
         return channel.name.toCaseFolded();
     });
@@ -669,6 +679,7 @@ Result<std::vector<ServerFailure>> pulledFailures(const ServerRecord &record, co
     std::vector<ServerFailure> failures;
     if (pulled.empty())
         return failures;
+
     std::set<MessageId> ids;
     for (const ImportedMessage &message : pulled)
         ids.insert(message.id);
@@ -688,6 +699,7 @@ Result<std::vector<ServerFailure>> pulledFailures(const ServerRecord &record, co
             failures.push_back({message.messageId, *message.importId, message.receivedDate,
                                 failed->metaDataId, failed->connectorName});
     }
+
     std::ranges::sort(failures, std::greater(), &ServerFailure::serverId);
     return failures;
 }

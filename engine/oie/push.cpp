@@ -122,6 +122,7 @@ Result<void> replaceLibraries(Client &client, const std::vector<CodeTemplateLibr
         if (std::ranges::count(wanted, library.id, &CodeTemplateLibrary::id) == 0)
             removed.children.push_back(element("string", library.id.toUtf8()));
     }
+
     const QByteArray boundary = QUuid::createUuid().toByteArray(QUuid::Id128);
     QByteArray form;
     for (const auto &[name, part] : {std::pair("libraries", list),
@@ -131,6 +132,7 @@ Result<void> replaceLibraries(Client &client, const std::vector<CodeTemplateLibr
         form += "--" + boundary + "\r\nContent-Disposition: form-data; name=\"" + name
             + "\"\r\nContent-Type: application/xml\r\n\r\n" + writeProperties(part) + "\r\n";
     }
+
     const QByteArray path = "/codeTemplateLibraries/_bulkUpdate?override=false";
     ASSIGN_OR_RETURN(const QByteArray answer,
                      client.send("POST", path, form + "--" + boundary + "--\r\n",
@@ -322,6 +324,7 @@ Result<void> Push::writeTemplate(const PushedItem &item, Version version)
     ASSIGN_OR_RETURN(CodeTemplate current, readTemplate(item));
     if (!isOurTemplate(item, current))
         return changedMeanwhile(what);
+
     if (storedFingerprint(current) != wanted) {
         const QByteArray path = "/codeTemplates/" + QUrl::toPercentEncoding(item.id);
         if (wanted.isEmpty()) {
@@ -510,6 +513,7 @@ Result<QStringList> Push::readWarnings(const ChannelStatus &status)
     if (Libraries pushed = libraries;
         !addToLibraries(pushed, m_record.libraries, m_id) || pushed != libraries)
         return changedMeanwhile(u"the code template libraries"_s);
+
     ASSIGN_OR_RETURN(const ServerRecord record, m_records.read(m_client.name()));
     const PushedItem &channel = m_record.channel;
     const Replacement replacement = m_record.stage == PushStage::Deployed
@@ -585,9 +589,11 @@ Result<QStringList> Push::reviewRedeployment(Direction direction)
     const Result<ChannelStatus> status = settledStatus();
     if (!status)
         return isUnfinished(m_record.stage) ? unfinished(status.error().message) : status.error();
+
     ChannelState &wanted = m_record.stateToKeep;
     const bool isInterrupted = wanted != ChannelState::Undeployed;
     const bool isReplaced = status->deployed != m_record.deployedBefore;
+
     // If the interrupted deployment has not replaced the old one, then someone may have stopped or
     // started that since.
     if (isInterrupted && status->deployed != 0 && !isReplaced)
@@ -600,11 +606,13 @@ Result<QStringList> Push::reviewRedeployment(Direction direction)
         replacement = direction == Direction::Forward ? Replacement{channel.before, channel.after}
                                                       : Replacement{channel.after, channel.before};
     }
+
     // Only a rollback changes templates here. It keeps a new one that another channel may need.
     std::vector<PushedItem> restored = m_record.templates;
     std::erase_if(restored, [direction](const PushedItem &item) {
         return direction == Direction::Forward || item.before.isEmpty();
     });
+
     ChannelStatus running = *status;
     if (wanted == ChannelState::Stopped) // Then no destination is started.
         running.stoppedDestinations.clear();
@@ -613,6 +621,7 @@ Result<QStringList> Push::reviewRedeployment(Direction direction)
         return unfinished(consequences.error().message);
     if (!consequences || !redeploys || status->deployed == 0 || wanted == ChannelState::Stopped)
         return consequences;
+
     QStringList warnings = *consequences;
     // Otherwise it is unknown whether a person or the interruption has left the channel so.
     if (isInterrupted && status->state != wanted && status->state != ChannelState::Started) {

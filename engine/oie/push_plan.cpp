@@ -119,6 +119,7 @@ private:
                     u"The workspace lacks the secret in %1. Enter it first, or it would be lost on the server."_s
                         .arg(QString::fromUtf8(secret.path)));
         }
+
         if (hasFileReference(channel))
             refuse(
                 u"The channel refers to a script in another file, which the server would take for an empty one."_s);
@@ -155,6 +156,7 @@ private:
         if (m_there && isStub(*m_there))
             return refuse(
                 u"The server cannot load its version of this channel, and returns only a stub. A push would destroy the original."_s);
+
         const SyncState state = m_facts.comparison.stateOf(m_id);
         if (state == SyncState::ChangedBoth && !m_facts.comparison.base.contains(m_id))
             refuse(
@@ -170,6 +172,7 @@ private:
                     == 0)
                 refuse(u"The server has another channel with this name."_s);
         }
+
         const QString label = QString::fromLatin1(m_facts.channel.attribute("version"));
         if (QVersionNumber::fromString(label) > QVersionNumber::fromString(server.version))
             warn(
@@ -328,6 +331,7 @@ private:
                 record.templates.push_back(item);
             }
         }
+
         for (const PushedLibrary &before : earlier.libraries) {
             if (std::ranges::count(m_facts.server.libraries, before.id, &CodeTemplateLibrary::id)
                 == 0)

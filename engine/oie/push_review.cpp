@@ -151,6 +151,7 @@ Result<void> proveOtherUsers(const PushPlan &plan, const ServerState &server,
         request.channels.push_back(id);
         versions.emplace(id, ChannelCode{*channel, libraries, server.globalScripts});
     }
+
     if (!versions.empty()) {
         ASSIGN_OR_RETURN(const Proof proof, prove(request, record, workbench, control, versions));
         for (const ChannelProof &other : proof.channels) {
@@ -159,6 +160,7 @@ Result<void> proveOtherUsers(const PushPlan &plan, const ServerState &server,
                 review.harm += u"In the channel \"%1\": %2"_s.arg(other.name, harm);
         }
     }
+
     unchecked.sort(Qt::CaseInsensitive);
     if (!unchecked.isEmpty())
         review.checks +=

@@ -109,9 +109,11 @@ QJsonObject recordToJson(const ServerRecord &record)
                           QString::fromLatin1(channel.code.toBase64()),
                           channel.since};
     };
+
     const auto deployment = [](const KnownDeployment &known) {
         return QJsonArray{known.deployed, known.fingerprint};
     };
+
     const auto versions = [](const Versions &base) { return QJsonArray{base.here, base.there}; };
     return {{u"url"_s, profile.url},
             {u"user"_s, profile.user},
@@ -139,12 +141,15 @@ ServerRecord recordFromJson(const QString &name, const QJsonValue &json)
                              QByteArray::fromBase64(channel[4].toString().toLatin1()),
                              channel[5].toInteger()};
     };
+
     const auto versions = [](const QJsonValue &base) {
         return Versions{base[0].toString(), base[1].toString()};
     };
+
     const auto deployment = [](const QJsonValue &known) {
         return KnownDeployment{known[0].toInteger(), known[1].toString()};
     };
+
     using enum ServerProfile::Access;
     return {{name, json[u"url"].toString(), json[u"user"].toString(), json[u"password"].toString(),
              json[u"certificate"].toString().toLatin1(),

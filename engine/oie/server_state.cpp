@@ -25,6 +25,7 @@ ChannelStatus statusIn(const PropertyTree &tree)
         if (entry.children.size() == 2)
             counts.insert(trimmedText(entry.children[0]), entry.children[1].text.toLongLong());
     }
+
     status.statistics = {counts[u"RECEIVED"_s], counts[u"FILTERED"_s], counts[u"SENT"_s],
                          counts[u"ERROR"_s], tree.number("queued", 0)};
     for (const PropertyTree &connector : childrenOf(tree, "childStatuses"))
@@ -32,6 +33,7 @@ ChannelStatus statusIn(const PropertyTree &tree)
                              connector.number("queued", 0));
     if (status.state == ChannelState::Undeployed)
         return status;
+
     status.deployed = tree.number("deployedDate/time", 1);
     status.hasOtherRevision = tree.number("deployedRevisionDelta", 0) != 0;
     status.hasOtherTemplates = tree.flag("codeTemplatesChanged", false);

@@ -135,6 +135,7 @@ SyncState Comparison::channelState(const ChannelId &id) const
                 && std::ranges::count(library.templates, code, &CodeTemplate::id) > 0;
         });
     };
+
     SyncState state = stateOf(id);
     for (const QString &code : ours + theirs) {
         SyncState part = stateOf(code);

@@ -244,10 +244,12 @@ CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup,
                               .where = {},
                               .text = u"The recorded calls: %1"_s.arg(own.error().message)});
     }
+
     for (const SavedRecording &saved : workspace.recordings) {
         if (saved.recording)
             options.recordings.push_back(*saved.recording);
     }
+
     for (const CallRecording &recording : options.recordings) {
         const QMap<QString, QString> &entries = recording.configuration;
         // A real call needs the real entries, and a masked password could lock an account.
@@ -258,6 +260,7 @@ CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup,
                 options.configuration.insert(entry.key(), entry.value());
         }
     }
+
     m_configuration.replace(options.configuration);
     options.published = writeProperties(withoutSecrets(setup.channel.document));
     for (const CodeTemplate &each : workspace.services.codeTemplates)
@@ -327,12 +330,14 @@ PreviewOutput ChannelPreview::dispatch(RawMessage input, std::span<const Content
 {
     if (!m_problems.empty())
         return {.error = m_problems.front().sentence()};
+
     const LogRedirect redirect(std::bind_front(&ChannelPreview::receiveLogEntry, this));
     const ClockScope clock(m_clock);
     m_trace->calls().setInput(input.content);
     m_trace->skippedFiles() = {};
     if (input.reprocessing)
         m_store.setNextMessageId(input.reprocessing->messageId);
+
     // A stored message has been split off its batch already, and is not in this store to replace.
     const bool isStored = std::exchange(input.reprocessing, std::nullopt)
         || input.sourceMap.contains(MapKey::batchId);
@@ -346,6 +351,7 @@ PreviewOutput ChannelPreview::dispatch(RawMessage input, std::span<const Content
     } else {
         output.error = result.error().message;
     }
+
     for (MemoryMessageStore::Entry &entry : m_store.takeAll(omitted)) {
         if (!entry.attachments.empty())
             output.attachments.emplace(entry.message.messageId, std::move(entry.attachments));

@@ -32,6 +32,7 @@ public:
             m_replies.onSend(*message.properties);
         if (!m_real && m_replies.recorded.contains(id))
             return replay(message, m_replies.recorded.at(id));
+
         const SimulatedReply reply = m_replies.chosen.contains(id) ? m_replies.chosen.at(id)
                                                                    : SimulatedReply();
         Response response;
@@ -50,10 +51,12 @@ public:
             return failure(u"Timeout waiting for the simulated peer"_s);
         case SimulatedReply::Kind::Text: response.message = reply.text; break;
         }
+
         if (response.status == MessageStatus::Sent) {
             response.statusMessage = u"Simulated in a preview"_s;
             response.check = m_validates ? ResponseCheck::Validate : ResponseCheck::None;
         }
+
         if (m_complete)
             m_complete(message, response);
         return response;

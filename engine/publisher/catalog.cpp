@@ -151,6 +151,7 @@ Result<void> Catalog::saveType(DocumentType changed)
         return Error{ErrorCode::Invalid,
                      u"There is no connection named %1"_s.arg(changed.connection)};
     }
+
     ASSIGN_OR_RETURN(const DocumentValidator validator, validatorFor(changed));
     changed.version = 1;
     if (const auto earlier = type(changed.name)) {
@@ -158,6 +159,7 @@ Result<void> Catalog::saveType(DocumentType changed)
         changed.version = old.version
             + (old.format != changed.format || old.schema != changed.schema);
     }
+
     RETURN_IF_ERROR(m_settings.saveSetting(typeCategory, changed.name, settingText(changed)));
     const std::lock_guard lock(m_mutex);
     m_types[changed.name] = std::make_shared<CompiledType>(CompiledType{changed, validator});

@@ -174,6 +174,7 @@ Result<void> Dispatcher::waitForSpace(Lock &lock, const std::function<bool()> &n
             || (m_backlog.documents < m_connection.storeCapacity
                 && m_backlog.bytes < m_options.maxStoredBytes);
     };
+
     const auto deadline = std::chrono::steady_clock::now() + m_options.blockTimeout;
     while (!mayProceed()) {
         if (std::chrono::steady_clock::now() >= deadline)
@@ -187,6 +188,7 @@ Result<void> Dispatcher::waitForSpace(Lock &lock, const std::function<bool()> &n
         if (isCanceled)
             return Error{ErrorCode::Stopped, u"Publishing was interrupted"_s};
     }
+
     if (m_isRetired)
         return Error{ErrorCode::NotFound, u"There is no connection named %1"_s.arg(m_name)};
     startThread();
@@ -368,6 +370,7 @@ bool Dispatcher::fillPage(size_t batchSize, const std::stop_token &stop)
 {
     if (!m_page.empty())
         return true;
+
     Lock lock(m_mutex);
     const qint64 last = m_storing.empty() ? m_store.lastNumber() : *m_storing.begin() - 1;
     lock.unlock();
@@ -377,9 +380,11 @@ bool Dispatcher::fillPage(size_t batchSize, const std::stop_token &stop)
         noteStoreError(documents.error(), stop);
         return false;
     }
+
     m_page.assign(documents->begin(), documents->end());
     if (!m_page.empty())
         return true;
+
     lock.lock();
     if (m_storing.empty() && m_lastReserved <= last) {
         m_backlog = {};

@@ -123,6 +123,7 @@ Result<void> DocumentStore::commit(StoreChanges &changes)
         RETURN_IF_ERROR(addAuditRecord(*write, m_codec, record, now));
         updateSendersOutcome(*write, record);
     }
+
     for (const qint64 number : changes.removed) {
         // A document that leaves the store without an audit record of its end was delivered.
         write->add("DELETE FROM path_entry WHERE kind = ?2 AND outcome = ?3"
@@ -131,6 +132,7 @@ Result<void> DocumentStore::commit(StoreChanges &changes)
                    qint64(storedOutcome(MessageOutcome::Waiting)));
         write->add("DELETE FROM outbound_document WHERE number = ?1", number);
     }
+
     if (changes.clearedEntry != 0)
         write->add("UPDATE publish_audit SET content = NULL WHERE id = ?1", changes.clearedEntry);
     const Result<void> committed = m_writers.wait(m_writers.submit(std::move(write)));
@@ -140,6 +142,7 @@ Result<void> DocumentStore::commit(StoreChanges &changes)
                          record.error, record.document.publisher});
         }
     }
+
     if (m_lastEntry - m_prunedEntry >= entriesBetweenPrunes
         || now - m_prunedTime >= timeBetweenPrunes)
         (void)prune(); // A later commit tries again.
@@ -248,6 +251,7 @@ Result<std::vector<Document>> DocumentStore::read(const QString &connection, qin
     Result<std::vector<Document>> listed = list(connection, after, limit);
     if (!listed)
         return listed;
+
     std::vector<Document> &documents = *listed;
     size_t count = 0;
     for (qint64 bytes = 0;
@@ -256,6 +260,7 @@ Result<std::vector<Document>> DocumentStore::read(const QString &connection, qin
     documents.resize(count);
     if (documents.empty())
         return listed;
+
     std::map<qint64, QByteArray> contents;
     const Result<void> visited = visitRows(
         m_writers,
@@ -266,6 +271,7 @@ Result<std::vector<Document>> DocumentStore::read(const QString &connection, qin
         });
     if (!visited)
         return visited.error();
+
     std::erase_if(documents, [&](const Document &each) { return !contents.contains(each.number); });
     for (Document &document : documents) {
         const auto encoded = m_codec.decode(contents[document.number],
@@ -285,10 +291,12 @@ Result<std::vector<AuditEntry>> DocumentStore::auditLog(const AuditQuery &query)
         sql += u" AND status = ?"_s;
         values << storedStatuses[int(*query.status)];
     }
+
     if (!query.documentType.isEmpty()) {
         sql += u" AND document_type = ?"_s;
         values << query.documentType;
     }
+
     values << std::max(query.limit, 0);
     std::vector<AuditEntry> found;
     const Result<void> visited = visitRows(

@@ -129,6 +129,7 @@ private:
         const auto isOneOf = [&](const QString &names) {
             return names.split(u' ').contains(keyword);
         };
+
         if (isOneOf(u"prefixItems unevaluatedItems unevaluatedProperties dependentRequired "
                     "dependentSchemas minContains maxContains $dynamicRef $recursiveRef"_s))
             refuse(path, "only the keywords of draft 7 are supported");
@@ -262,6 +263,7 @@ Result<void> JsonSchema::validate(const QByteArray &document) const
         RETURN_IF_ERROR(d ? checkMemberNames(*tree) : Result<void>());
     if (!d)
         return {};
+
     valijson::ValidationResults results;
     try {
         const Json value = Json::parse(document.begin(), document.end());
@@ -272,6 +274,7 @@ Result<void> JsonSchema::validate(const QByteArray &document) const
     } catch (const Json::exception &error) {
         return Error{ErrorCode::Invalid, QString::fromUtf8(error.what())};
     }
+
     valijson::ValidationResults::Error first{{}, "The schema does not allow this value."};
     results.popError(first);
     return Error{

@@ -126,6 +126,7 @@ Result<Receipt> Publisher::publish(const PublishRequest &request, const Cancella
         (void)m_store.commit(changes); // The validation error matters more to the publisher.
         return valid.error();
     }
+
     document.recipient = request.recipient;
     document.origin = request.origin;
     ASSIGN_OR_RETURN(const QByteArray encoded, encodeDocument(type, document, request.content));

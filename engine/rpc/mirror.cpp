@@ -12,6 +12,7 @@ Result<void> Mirror::apply(StateUpdate update)
     Conversion conversion{none};
     if (!Codec<SharedState>::decode(update.shared, m_shared, conversion))
         return conversion.error();
+
     for (ChannelSnapshot &snapshot : update.snapshots)
         m_snapshots.insert_or_assign(ChannelId(snapshot.id), std::move(snapshot));
     for (ChannelConfig &channel : update.channels)
@@ -25,6 +26,7 @@ Result<void> Mirror::apply(StateUpdate update)
         if (update.number == 1)
             update.announcements = {true, true, true, ids, ids};
     }
+
     Announcements &all = m_announcements;
     all.workspace |= update.announcements.workspace;
     all.channelList |= update.announcements.channelList;

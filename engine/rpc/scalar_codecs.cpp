@@ -322,9 +322,11 @@ bool Codec<Value>::decode(const QJsonValue &json, Value &value, Conversion &conv
     const auto snapshot = [](const QString &text) -> std::shared_ptr<const ScriptObject> {
         return std::make_shared<ScriptObjectSnapshot>(text);
     };
+
     const auto multiMap = [](MultiMap::Kind kind) {
         return std::bind_front(MultiMap::fromEntries, kind);
     };
+
     value = {};
     Tagged from(json, conversion);
     return json.isNull() || from.read<bool>("boolean", value) || from.read<int>("integer", value)

@@ -152,6 +152,7 @@ void addDebugSessions(Methods &methods, PreviewService &service)
         whenReady(session, future, adopt, forget);
         respond(call, future);
     };
+
     methods.emplace(u"preview.startDebugging"_s,
                     methodWith<PreviewRequest, std::vector<Breakpoint>, DebugStep>(Nothing, start));
     const auto end = [&service, name](const Call &call, DebugSessionId id) {

@@ -44,6 +44,7 @@ void Call::follow(const QFuture<void> &future, const std::function<void()> &onRe
     Session *session = m_session;
     if (!session)
         return;
+
     auto *watcher = new QFutureWatcher<void>(session);
     watcher->setObjectName(m_method); // For Server::finishCalls().
     session->m_running.emplace(watcher, m_id);
@@ -103,6 +104,7 @@ void Session::receive(const QByteArray &line)
                               .arg(parsing.offset)},
                          Fault::ParseError);
     }
+
     QJsonObject request = document.object();
     const QJsonValue id = request.take("id"_L1);
     const QJsonValue method = request.take("method"_L1);
@@ -116,6 +118,7 @@ void Session::receive(const QByteArray &line)
         return call.fail({ErrorCode::Invalid, u"Expected one JSON-RPC 2.0 request per line"_s},
                          Fault::InvalidRequest);
     }
+
     call.m_id = id;
     dispatch(method.toString(), params, call);
 }
@@ -183,6 +186,7 @@ bool Session::runBuiltIn(const QString &name, const QJsonValue &params, const Ca
     } else {
         return false;
     }
+
     if (!conversion.problem.isEmpty())
         call.fail(conversion.error(), Fault::InvalidParams);
     return true;
@@ -193,19 +197,23 @@ void Session::subscribe(Subscription subscription, const QStringList &channelNam
 {
     if (m_state)
         return call.fail({ErrorCode::Invalid, u"The session has already subscribed"_s});
+
     m_state.emplace(m_services, subscription, channelNames);
     connect(&m_services.configuration, &ConfigurationService::workspaceChanged, this, [this] {
         m_state->announcements().workspace = true;
         announce(Scope::Everything);
     });
+
     connect(&m_services.folder, &FolderService::statusChanged, this, [this] {
         m_state->announcements().folder = true;
         announce(Scope::Everything);
     });
+
     connect(&m_services.channels, &ChannelService::channelListChanged, this, [this] {
         m_state->announcements().channelList = true;
         announce(Scope::Everything);
     });
+
     connect(&m_services.channels, &ChannelService::channelsChanged, this,
             [this](const std::vector<ChannelSnapshot> &channels) {
                 for (const ChannelSnapshot &channel : channels)

@@ -185,12 +185,14 @@ QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const
 {
     if (!m_workspace.settings().portabilityWarnings)
         return {};
+
     QStringList warnings;
     const auto add = [&warnings](const QString &owner,
                                  const std::vector<ChannelProblem> &problems) {
         for (const ChannelProblem &problem : problems)
             warnings << owner + problem.sentence();
     };
+
     for (const QByteArray &xml : files) {
         const Result<ImportFile> file = readChannels(xml);
         if (!file) {
@@ -209,6 +211,7 @@ QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const
             checkSharedCodePortability(codeTemplatesOf(file->libraries),
                                        file->globalScripts.value_or(ChannelScripts())));
     }
+
     warnings.removeDuplicates(); // Channels share code templates.
     return warnings;
 }
@@ -232,6 +235,7 @@ std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &
                                 local.error().message + u'.'});
         }
     }
+
     std::ranges::move(checkResourceIds(config, m_workspace.resources()),
                       std::back_inserter(problems));
     return problems;

@@ -139,6 +139,7 @@ void ChannelDeployer::enqueue(const ChannelId &id, const QString &name, const Wo
 {
     if (!m_repository.find(id))
         return done(noSuchChannel(id));
+
     Worker *worker = nullptr;
     if (const std::lock_guard lock(m_mutex); !m_closing) {
         auto &entry = m_workers[id];
@@ -147,6 +148,7 @@ void ChannelDeployer::enqueue(const ChannelId &id, const QString &name, const Wo
         worker = entry.get();
         ++worker->pendingTasks;
     }
+
     if (!worker)
         return done(Error{ErrorCode::Stopped, u"The engine is closing"_s});
     const int generation = worker->generation;
@@ -295,12 +297,14 @@ Result<void> ChannelDeployer::restore(const ChannelId &id, Scope scope)
     const std::optional<InitialState> state = m_record.state(id);
     if (!trusted || !state || isDeployed(id))
         return {}; // The user was faster.
+
     const auto recorded = m_record.versions().find(id);
     if (!recorded) {
         return Error{recorded.error().code,
                      u"Channel \"%1\" was not restored; deploy it again. %2"_s.arg(
                          trusted->name, recorded.error().message)};
     }
+
     DeployedVersion version = *recorded ? **recorded
                                         : DeployedVersion{*trusted, m_compiler.savedCode(id)};
     if (m_repository.needsReview(id)) {
@@ -310,6 +314,7 @@ Result<void> ChannelDeployer::restore(const ChannelId &id, Scope scope)
         Log::warning("engine", u"The previous version runs until the saved one is deployed"_s,
                      {{"channel", trusted->name}});
     }
+
     version.channel.initialState = *state;
     return deploy(version, *recorded ? Task::Restore : Task::Deploy, scope);
 }
@@ -341,6 +346,7 @@ Result<void> ChannelDeployer::deploySaved(const ChannelConfig &requested, Task t
     if (isByScript)
         m_checks.readFolder(requested);
     ASSIGN_OR_RETURN(const ChannelConfig config, m_repository.config(id));
+
     // Deploying approves an import, so it takes a user who has asked for just that.
     if (m_repository.needsReview(id) && (isByScript || task == Task::Start)) {
         return Error{ErrorCode::Invalid,
@@ -349,11 +355,13 @@ Result<void> ChannelDeployer::deploySaved(const ChannelConfig &requested, Task t
                          : u"Channel \"%1\" was only imported; review it, then use deploy"_s.arg(
                                config.name)};
     }
+
     if (scope == Scope::Alone)
         m_checks.warnOfLostRoutes({id});
     // A script cannot accept anything, and must be able to bring back what it has just undeployed.
     if (isByScript && workerFor(id).lastDeployedRevision == config.revision)
         return deploy({config, m_compiler.savedCode(id)}, Task::Deploy, scope);
+
     // The first check spares a running channel. Only the second one sees all that it has queued.
     if (isDeployed(id))
         RETURN_IF_ERROR(m_checks.checkQueues(config, request.acceptedQueues));
@@ -364,6 +372,7 @@ Result<void> ChannelDeployer::deploySaved(const ChannelConfig &requested, Task t
     });
     if (checked)
         return outcome;
+
     if (const auto recorded = m_record.versions().find(id); recorded && *recorded) {
         if (const Result<void> restored = restore(id, scope); !restored)
             return Error{restored.error().code,
@@ -382,10 +391,12 @@ Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, 
         return Error{error.code,
                      u"Channel \"%1\" was not deployed. %2"_s.arg(config.name, error.message)};
     };
+
     // Compile first, so that an invalid version does not take down the running one.
     auto output = m_compiler.compile(config, version.code, workerFor(config.id).globalChannelMap);
     if (const auto *problem = firstError(output.build.problems); problem && isDeployed(config.id))
         return redeployError(config, *problem);
+
     undeploy(config.id, scope);
     if (onceStopped)
         RETURN_IF_ERROR(onceStopped());
@@ -396,6 +407,7 @@ Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, 
     auto opened = Channel::open(std::move(output.build));
     if (!opened)
         return fail(opened.error());
+
     const std::shared_ptr<Channel> channel = std::move(*opened);
     // Register the channel before its deploy script runs, so that a halt can interrupt the script.
     m_deployments.setDeployment(config.id,
@@ -404,15 +416,18 @@ Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, 
         m_deployments.setDeployment(config.id, {});
         return fail(ran.error());
     }
+
     if (const Result<void> approved = m_repository.approve(config); !approved) {
         Log::error("engine",
                    u"The imported version will not be restored after a restart. "_s
                        + approved.error().message,
                    {{"channel", config.name}});
     }
+
     if (task != Task::Restore)
         m_record.add(version);
     workerFor(config.id).lastDeployedRevision = config.revision;
+
     // If only the start fails, the channel stays deployed and stopped.
     Result<void> started;
     if (config.initialState != InitialState::Stopped)
@@ -427,6 +442,7 @@ Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, 
         return Error{
             started.error().code,
             u"Channel \"%1\" was not started. %2"_s.arg(config.name, started.error().message)};
+
     Log::info("engine", u"Channel deployed"_s,
               {{"channel", config.name},
                {"revision", QString::number(config.revision)},

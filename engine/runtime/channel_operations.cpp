@@ -92,12 +92,14 @@ void ChannelOperations::halt(const std::vector<ChannelId> &ids, const Done &done
 {
     if (ids.empty())
         return done({});
+
     struct Progress
     {
         std::mutex mutex;
         size_t finished = 0;
         Failures failures;
     };
+
     const auto progress = std::make_shared<Progress>();
     m_deployer.interrupt(ids);
     for (const ChannelId &id : ids) {
@@ -192,6 +194,7 @@ void ChannelOperations::undeployAll(Done done)
         const std::lock_guard lock(m_mutex);
         superseded = std::exchange(m_superseded, newStopSource());
     }
+
     superseded.request_stop();
     const auto operation = [this](const std::stop_token &stop) {
         m_record.freeze();

@@ -115,14 +115,17 @@ Result<void> DeployedVersions::commit(const QString &user, const WorkspaceCode *
         }
         m_digests = std::move(digests);
     }
+
     const auto isShared = [&](const QString &wanted) {
         return std::ranges::any_of(*m_digests, [&](const auto &entry) {
             return entry.first != user && entry.second == wanted;
         });
     };
+
     const QString old = (*m_digests)[user];
     if (digest == old && changes.empty())
         return {};
+
     if (!old.isEmpty() && !isShared(old))
         changes.push_back({deployedCodeCategory, old, std::nullopt});
     if (code && !isShared(digest))

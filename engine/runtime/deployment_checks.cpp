@@ -117,9 +117,11 @@ WorkspaceCode DeploymentChecks::withoutUnreviewedCode(WorkspaceCode code,
 {
     if (code.libraries.empty())
         return code;
+
     const Result<QStringList> stored = m_workspace.unreviewedCode();
     if (stored && stored->isEmpty())
         return code;
+
     QStringList inUse; // Only a user can have given code to a trusted channel.
     for (const ChannelId &id : m_channels.ids()) {
         if (!m_channels.trusted(id) && std::ranges::count(chosen, id) == 0)
@@ -127,11 +129,13 @@ WorkspaceCode DeploymentChecks::withoutUnreviewedCode(WorkspaceCode code,
         for (const CodeTemplate &each : codeTemplatesOf(id, code.libraries))
             inUse << codeDigest(each);
     }
+
     // Version 1.1 ran unreviewed templates, and channels may depend on them.
     if (const auto ran = m_record.versions().globalDeployCode(); ran && *ran) {
         for (const CodeTemplate &each : codeTemplatesOf((*ran)->libraries))
             inUse << codeDigest(each);
     }
+
     for (CodeTemplateLibrary &library : code.libraries) {
         std::erase_if(library.templates, [&](const CodeTemplate &each) {
             const bool isGlobal = each.type != CodeTemplateType::DragAndDropCode

@@ -35,6 +35,7 @@ std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config,
         ConnectorResource use;
         std::optional<QString> failure;
     };
+
     std::vector<Attempt> attempts;
     for (ConnectorResource &use : connectorResources(config, connectors)) {
         const bool isPeer = use.use.kind == ExternalResource::Kind::Connects
@@ -42,6 +43,7 @@ std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config,
         if (isPeer && !use.use.host.isEmpty() && use.use.port != 0)
             attempts.push_back({std::move(use), {}});
     }
+
     {
         WorkerPool pool; // joins at the end of the block
         for (Attempt &attempt : attempts) {
@@ -51,6 +53,7 @@ std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config,
             });
         }
     }
+
     std::vector<ChannelProblem> problems;
     for (const Attempt &attempt : attempts) {
         if (attempt.failure)

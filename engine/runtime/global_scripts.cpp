@@ -70,6 +70,7 @@ Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCau
         return RevisionLog::Version{
             {HistorySubject::Kind::GlobalScripts}, {}, globalScriptsDocument(scripts)};
     };
+
     const std::lock_guard saving(m_saveMutex);
     RETURN_IF_ERROR(original.check(this->texts()));
     const RevisionLog::Version before = versionOf(this->texts());
@@ -84,6 +85,7 @@ Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCau
             problems << compiled.error().message;
         changes.push_back({storeCategory, place.storeName, texts.*place.text});
     }
+
     RETURN_IF_ERROR(m_store.saveSettings(changes));
     const std::lock_guard lock(m_mutex);
     m_texts = texts;
@@ -128,6 +130,7 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
 {
     if (isEmptyScript(text))
         return;
+
     const auto report = [this](ErrorEventType type, const QString &error) {
         ErrorEvent event;
         event.time = QDateTime::currentMSecsSinceEpoch();
@@ -135,6 +138,7 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
         event.error = error;
         m_events.publish(std::move(event));
     };
+
     std::unique_lock lock(m_mutex);
     const std::stop_token halted = m_halt.get_token();
     lock.unlock();

@@ -137,6 +137,7 @@ MessageRouter::Reply MessageRouter::deliverUnlessHalted(const ChannelId &target,
         std::condition_variable_any replied;
         std::optional<Reply> reply;
     };
+
     const auto call = std::make_shared<Call>();
     const std::stop_token halted = message.trail->halted;
     auto task = [this, call, target, raw = std::move(message),
@@ -150,6 +151,7 @@ MessageRouter::Reply MessageRouter::deliverUnlessHalted(const ChannelId &target,
     };
     if (!m_pool.run(std::move(task)).valid())
         return Error{ErrorCode::Busy, u"No thread could be started to route the message"_s};
+
     std::unique_lock lock(call->mutex);
     if (!call->replied.wait(lock, halted, [&call] { return call->reply.has_value(); }))
         return senderHalted();

@@ -115,6 +115,7 @@ bool PendingChanges::wasReplacedFromOutside(const ChannelId &id, MetaDataId dest
     const Result<std::vector<Revision>> revisions = m_log.revisions(subject);
     if (!revisions)
         return true;
+
     std::optional<ConnectorConfig> fromOutside; // As the next newer revision has brought it.
     for (const Revision &revision : *revisions) {
         const Result<PropertyTree> document = m_log.document(subject, revision.number);

@@ -138,6 +138,7 @@ std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
             warnings.addPolyfills(
                 *AnalysisCache::get(services.analyses, codeTemplate.code, findingsInTemplate));
     }
+
     std::vector<ChannelProblem> problems = warnings.problems();
     for (const ConnectorConfig *connector : runningConnectors(config)) {
         const ConnectorType *type = services.connectors.find(connector->transportName,

@@ -78,6 +78,7 @@ ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup,
     workspace.services.scriptServices.keys = &m_keys;
     if (setup.globalScripts)
         workspace.services.globalScripts = *setup.globalScripts;
+
     // Whoever runs an imported channel has agreed to run what came with it.
     if (!workspace.services.globalScripts.deploy.trimmed().isEmpty()
         && !m_channels.needsReview(setup.channel.id)) {
@@ -86,6 +87,7 @@ ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup,
         workspace.globalTemplates = codeTemplatesOf(
             m_checks.withoutUnreviewedCode(std::move(code), {}).libraries);
     }
+
     if (setup.savedCalls == SavedCalls::Replayed)
         workspace.recordings = savedRecordings(m_tests, setup.channel.id);
     if (setup.recorded.testFlag(SideEffect::Channels)) {
@@ -94,6 +96,7 @@ ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup,
             return openUndeployed(id, setup, depth + 1, stop);
         };
     }
+
     if (setup.maps == PreviewMaps::Empty)
         return workspace;
     workspace.globalMap = copyOf(workspace.services.globalMap);

@@ -30,6 +30,7 @@ std::optional<MemberPath> parse(const QByteArray &expression)
     e4x::Token token = lexer.next(0);
     if (token.kind != e4x::TokenKind::Name)
         return std::nullopt;
+
     MemberPath path;
     path.root = token.text.toByteArray();
     for (token = lexer.next(token.end); token.kind != e4x::TokenKind::End;

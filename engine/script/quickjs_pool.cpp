@@ -386,9 +386,11 @@ std::optional<ScriptFailure> QuickJsPool::runOnScriptThread(std::function<void()
         thread = std::move(m_idleThreads.back());
         m_idleThreads.pop_back();
     }
+
     if (!thread && !(thread = ScriptThread::start()))
         return ScriptFailure{
             ScriptFailure::Kind::OutOfMemory, u"The system allows no more threads"_s, {}, {}};
+
     const RealmUnlocker unlocker; // The caller may be a script too.
     const QString name = script ? script->name : QString();
     const std::optional<ScriptThread::Overrun> overrun = thread->run(
@@ -398,6 +400,7 @@ std::optional<ScriptFailure> QuickJsPool::runOnScriptThread(std::function<void()
         m_idleThreads.push_back(std::move(thread));
         return std::nullopt;
     }
+
     const SourceLocation location = script ? locationInStack(thread->takeStack(), script->program)
                                            : SourceLocation();
     const ScriptFailure failure{

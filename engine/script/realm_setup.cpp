@@ -46,6 +46,7 @@ std::shared_ptr<ScriptRealm> newRealm(const ScriptLimits &limits,
     std::shared_ptr<ScriptRealm> realm = ScriptRealm::create(limits, jvm, RuntimeCode::shared());
     if (!realm || !installApi(realm->host()))
         return nullptr;
+
     HostEnvironment environment{RunControl::shouldStop,
                                 [] { return RunControl::current()->realm()->memoryLeft(); },
                                 limits.memoryBytes,
@@ -58,9 +59,11 @@ std::shared_ptr<ScriptRealm> newRealm(const ScriptLimits &limits,
             trace->addMissingKey({function, key});
         };
     }
+
     realm->host().setEnvironment(std::move(environment));
     if (!realm->jvm().prepare() || (options.trace && !installPreview(realm->host())))
         return nullptr;
+
     realm->finishSetup();
     return realm;
 }

@@ -115,6 +115,7 @@ void *ScriptHeap::resize(JSMallocState *state, void *memory, size_t size)
         release(state, memory);
         return nullptr;
     }
+
     auto *heap = static_cast<ScriptHeap *>(state->opaque);
     const size_t before = usableSize(memory);
     if (size > before && classForRequest(size) < sizeClassCount) {
@@ -125,11 +126,13 @@ void *ScriptHeap::resize(JSMallocState *state, void *memory, size_t size)
         }
         return larger;
     }
+
     if (size > before && !heap->allows(size - before))
         return nullptr;
     void *resized = std::realloc(memory, size);
     if (!resized)
         return nullptr;
+
     heap->m_used += usableSize(resized) - before;
     state->malloc_size = heap->m_used;
     return resized;

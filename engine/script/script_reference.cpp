@@ -564,6 +564,7 @@ QByteArray scriptReferencePage()
         page += "| `" + name.name.toUtf8() + name.signature.toUtf8() + "` | " + cell(name.text)
             + " | " + contextsText(name.contexts) + " |\n";
     }
+
     QString type;
     for (const ScriptMember &member : scriptMembers()) {
         if (member.type != type) {

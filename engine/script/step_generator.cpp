@@ -99,14 +99,17 @@ Result<QByteArray> fileText(const ScriptElement &element, const ScriptAccess &ac
     const QString written = element.properties.trimmed("scriptPath");
     if (written.isEmpty())
         return Error{ErrorCode::Invalid, u"the script path is empty"_s};
+
     const Result<QString> local = access.pathMap().toLocal(written);
     if (!local)
         return Error{ErrorCode::NotFound, local.error().message};
+
     const QString &path = *local;
     if (access.isProtected(QFile::encodeName(path))) {
         return Error{ErrorCode::Invalid,
                      u"scripts with restricted permissions may not use %1"_s.arg(path)};
     }
+
     constexpr qint64 maxScriptBytes = 16 << 20;
     Result<QByteArray> text = QByteArray("throw new Error('The script file was not read');");
     if (access.allowsScriptFile(written))
@@ -117,6 +120,7 @@ Result<QByteArray> fileText(const ScriptElement &element, const ScriptAccess &ac
         return Error{text.error().code,
                      u"the script file %1 cannot be read: %2"_s.arg(path, text.error().message)};
     }
+
     if (text->startsWith("\xEF\xBB\xBF"))
         text->remove(0, 3);
     return text;
@@ -326,11 +330,13 @@ Result<QByteArray> destinationSetFilter(const ScriptElement &step, ElementScope 
     const Result<QByteArray> test = condition(step, field, "getArrayOrXmlLength(" + field + ")");
     if (!test)
         return test;
+
     QByteArray ids;
     if (const PropertyTree *list = step.properties.child("metaDataIds")) {
         for (const PropertyTree &id : list->children)
             ids += (ids.isEmpty() ? "" : ", ") + QByteArray::number(id.text.trimmed().toInt());
     }
+
     const QByteArray behavior = step.properties.value("behavior", "REMOVE").trimmed();
     QByteArray call;
     if (behavior == "REMOVE")
@@ -355,6 +361,7 @@ Result<QByteArray> iteratorRule(const ScriptElement &rule, const ScriptAccess &a
     const IteratorHead head(rule);
     if (head.indexVariable.isEmpty())
         return noIndexVariable();
+
     QByteArray test;
     for (const ScriptElement &child : head.children) {
         if (!child.enabled)
@@ -366,6 +373,7 @@ Result<QByteArray> iteratorRule(const ScriptElement &rule, const ScriptAccess &a
             test += child.ruleOperator == RuleOperator::Or ? " || " : " && ";
         test += "__steps.passes(function () {\n" + script.value() + "\n})";
     }
+
     if (test.isEmpty())
         return QByteArray("return false;");
     // The result that ends the loop.

@@ -25,6 +25,7 @@ bool TextReader::fill()
         Budget::spend(*length / 64);
         m_text += QString(m_decoder.decode(QByteArrayView(piece.data(), *length)));
     }
+
     if (m_mark && m_at - *m_mark > m_markLimit)
         m_mark.reset();
     const qsizetype done = m_mark.value_or(m_at);

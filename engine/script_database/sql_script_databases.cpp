@@ -74,9 +74,11 @@ QVariant toVariant(const Value &value)
         return *v;
     if (const auto *v = value.get<double>())
         return *v;
+
     // Qt SQL would bind a null array or string as NULL.
     if (const auto *v = value.get<QByteArray>())
         return v->isNull() ? QByteArray("") : *v;
+
     const QString text = value.toText();
     return text.isNull() ? u""_s : text;
 }
@@ -324,10 +326,12 @@ OpenedDatabase openDatabase(const ScriptDatabases::Address &address,
     const auto isMissing = [](const OpenedDatabase &database) {
         return !database && database.error().code == ErrorCode::NotFound;
     };
+
     const auto withAdvice = [](const Error &error, const QString &advice) {
         return Error{error.code,
                      error.message + (error.message.endsWith(u'.') ? u" "_s : u". "_s) + advice};
     };
+
     const Result<JdbcUrl> url = builtInUrl(address);
     const Result<JdbcUrl> plain = JdbcUrl::parse(address.url, {});
     const bool usesOdbc = plain
@@ -339,6 +343,7 @@ OpenedDatabase openDatabase(const ScriptDatabases::Address &address,
             needsJdbc || !isMissing(database))
             return database;
     }
+
     OpenedDatabase builtIn = url ? openBuiltIn(*url, address, abandoned)
                                  : OpenedDatabase(url.error());
     if (!needsJdbc && !(usesOdbc && isMissing(builtIn)))
@@ -348,6 +353,7 @@ OpenedDatabase openDatabase(const ScriptDatabases::Address &address,
                           u"To use a JDBC driver, add its JAR file to one of the channel's "
                           "Resources and set the channel's Java setting to JVM."_s);
     }
+
     OpenedDatabase database = openJdbc(address, abandoned);
     if (isMissing(database))
         return withAdvice(database.error(), builtIn.error().message);

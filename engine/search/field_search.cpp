@@ -79,6 +79,7 @@ Result<FieldSelector> FieldSelector::parse(const QString &path)
         return Error{
             ErrorCode::Invalid,
             u"\"%1\" is not a path such as PID-5.1, /Patient/id/@value or $.id"_s.arg(path)};
+
     FieldSelector selector;
     const auto number = [&match](QStringView name) { return match.captured(name).toInt(); };
     selector.m_field = {match.captured(u"segment").toUpper(),

@@ -87,10 +87,12 @@ std::optional<FilterTimeSpan> readTimeSpan(const QString &written, const QDateTi
         const QDateTime utc = QDateTime::fromString(text.toUpper(), Qt::ISODateWithMs);
         return utc.isValid() ? std::optional(between(utc, utc)) : std::nullopt;
     }
+
     static const QRegularExpression gap(u"[ t]+"_s);
     const qsizetype at = text.indexOf(gap);
     if (at < 0)
         return timeOn(now.date(), text);
+
     const QDate day = QDate::fromString(text.first(at), u"yyyy-M-d"_s);
     return day.isValid() ? timeOn(day, text.sliced(at).remove(QLatin1Char('t')).trimmed())
                          : std::nullopt;

@@ -42,6 +42,7 @@ void readKey(const QString &line, int &at, FilterTerm &term)
         term.isNegated = true;
         at = ++end;
     }
+
     const int name = end;
     end += int(FieldSelector::pathLength(line.mid(name)));
     if (end == name) {
@@ -50,6 +51,7 @@ void readKey(const QString &line, int &at, FilterTerm &term)
         while (end < line.size() && mayBeInKey(line[end]))
             ++end;
     }
+
     const QStringView rest = QStringView(line).sliced(end);
     const auto found = std::find_if(std::begin(operators), std::end(operators),
                                     [&rest](const Operator &candidate) {
@@ -57,6 +59,7 @@ void readKey(const QString &line, int &at, FilterTerm &term)
                                     });
     if (found == std::end(operators))
         return;
+
     term.key = line.mid(name, end - name);
     term.op = found->op;
     at = end + int(qstrlen(found->text));

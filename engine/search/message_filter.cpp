@@ -84,6 +84,7 @@ private:
             return MessageFilterTr::tr(
                        "“-” negates status:, has:, processed:, columns and text, but not %1:")
                 .arg(word.word());
+
         const bool takesNumbers = word.key == Id || word.key == Original || word.key == Import
             || word.key == Attempts || word.key == Revision || word.key == Delay;
         const bool isPattern = m_term->op == FilterOperator::Matches
@@ -95,6 +96,7 @@ private:
                 ? MessageFilterTr::tr("%1 takes a colon, or ~ before a regular expression")
                       .arg(word.word())
                 : MessageFilterTr::tr("%1 takes a colon, as in %1:").arg(word.word());
+
         switch (word.key) {
         case Status: return readStatuses();
         case Outcome: return readOutcomes();
@@ -248,6 +250,7 @@ private:
                 number = parsed;
             return ok;
         };
+
         if (isRange) {
             const QString first = value().first(dots);
             const QString last = value().sliced(dots + 2);
@@ -267,6 +270,7 @@ private:
             default: range = {*number, *number};
             }
         }
+
         return range.from && range.to && *range.from > *range.to
             ? MessageFilterTr::tr("%1: the range ends before it begins").arg(key)
             : QString();
@@ -428,6 +432,7 @@ private:
         const FilterOperator op = m_term->op;
         if (op == Less || op == LessOrEqual || op == Greater || op == GreaterOrEqual)
             return readFieldDate();
+
         ContentCondition condition{value(), ContentCondition::Kind::Pattern, fieldContentTypes(),
                                    wanted(op == NotEqual || op == MatchesNot), m_term->key};
         if (op == Matches || op == MatchesNot) {
@@ -447,6 +452,7 @@ private:
         } else {
             condition.kind = ContentCondition::Kind::Text;
         }
+
         m_query.contents.push_back(std::move(condition));
         return {};
     }
@@ -503,6 +509,7 @@ private:
         } else if (const QString problem = readComparison(column, condition); !problem.isEmpty()) {
             return problem;
         }
+
         m_query.columns.push_back(std::move(condition));
         return {};
     }
@@ -534,6 +541,7 @@ private:
             break;
         default: condition.comparison = Comparison::Equal;
         }
+
         switch (column.type) {
         case MetaDataColumnType::String: {
             condition.value = value();

@@ -21,6 +21,7 @@ std::vector<SearchedList> searchedListsOf(const MessageQuery &query)
     const auto isList = [](const auto &condition) {
         return condition.listed.size() > 1 && condition.wanted == Wanted::Present;
     };
+
     std::vector<SearchedList> lists;
     for (size_t at = 0; at < query.contents.size(); ++at) {
         const auto narrow = [at](MessageQuery &each, ListedValues values) {
@@ -30,6 +31,7 @@ std::vector<SearchedList> searchedListsOf(const MessageQuery &query)
         if (isList(query.contents[at]))
             lists.push_back({query.contents[at].listed, narrow});
     }
+
     for (size_t at = 0; at < query.columns.size(); ++at) {
         const auto narrow = [at](MessageQuery &each, ListedValues values) {
             each.columns.at(at).value = patternOfList(values);

@@ -65,6 +65,7 @@ ChangeNotifier::Changes ChangeNotifier::pollChannels()
         }
         current.emplace(channel.id, channel);
     }
+
     if (current.size() != m_lastChannels.size())
         changes.channelList = true;
     m_lastChannels = std::move(current);

@@ -110,6 +110,7 @@ QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &poli
         }
         return {};
     };
+
     return m_runner.change(
         as4ChangeKey,
         {u"Save AS4 configuration"_s,

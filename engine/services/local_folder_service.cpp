@@ -129,10 +129,12 @@ void LocalFolderService::setStatus(FolderStatus status)
     const FolderStatus old = this->status();
     if (status == old)
         return;
+
     {
         const std::lock_guard lock(m_mutex);
         m_status = status;
     }
+
     if (status.issues != old.issues || status.error != old.error)
         ++m_differencesVersion;
     if (!status.error.isEmpty() && status.error != old.error)
@@ -142,10 +144,12 @@ void LocalFolderService::setStatus(FolderStatus status)
             && std::ranges::count(old.issues, issue.item, &FolderIssue::item) == 0)
             Log::warning("engine", u"The workspace and its files differ in "_s + issue.path);
     }
+
     for (const QString &omission : status.omissions) {
         if (!old.omissions.contains(omission))
             Log::warning("engine", omission);
     }
+
     for (const QString &place : status.possibleSecrets) {
         if (!old.possibleSecrets.contains(place))
             Log::warning("engine", u"The workspace's files may contain a secret in "_s + place);
@@ -306,6 +310,7 @@ QFuture<Result<void>> LocalFolderService::setTrust(FolderTrust trust)
             RETURN_IF_ERROR(m_items.approveCode());
         return {};
     };
+
     return m_runner.change(folderChangeKey,
                            {isTrusted ? u"Trust folder"_s : u"Stop trusting folder"_s}, work);
 }

@@ -293,6 +293,7 @@ QFuture<Result<std::vector<ServerReprocessing>>> LocalServerService::reprocess(
                      u"These messages have failed, or their result is unknown: %1"_s.arg(
                          messageIdRanges(failed))};
     };
+
     const QFuture<Result<void>> audited = changeChannel(u"Reprocess on server"_s, name, id, work,
                                                         messageIdRanges(ids));
     return m_runner.run([audited, results]() -> Result<Results> {

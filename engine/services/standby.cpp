@@ -100,6 +100,7 @@ Result<void> Engine::awaitTakeover(const EngineOptions &options,
                      u"The spool is not shared, so AS4 transfers and streamed attachments will not "
                      "be taken over"_s);
     }
+
     for (;;) {
         const Result<void> outlasted = outlastEngine(*connection);
         if (outlasted)

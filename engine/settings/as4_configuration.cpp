@@ -55,6 +55,7 @@ void visitFields(Policy &p, Visitor &v)
         int value = 0;
         v.choice(path, value, only);
     };
+
     v.field(u"name", p.name);
     fixed(u"soap", u"1.2");
     v.field(u"security.sign.enabled", p.security.signs);
@@ -403,6 +404,7 @@ Result<Configuration> configurationFromJson(const QByteArray &json, const Settin
                      u"Invalid JSON at byte %1: %2"_s.arg(error.offset).arg(error.errorString())};
     if (!document.isObject())
         return Error{ErrorCode::Invalid, u"The configuration must be a JSON object"_s};
+
     Configuration result{.settings = settings};
     const QJsonObject root = document.object();
     for (const QString &key : root.keys()) {
@@ -506,6 +508,7 @@ Result<void> validate(const Configuration &configuration)
         if (std::exchange(policies[policy.name], &policy))
             return invalid(u"Two policies are named \"%1\""_s.arg(policy.name));
     }
+
     for (const Profile &profile : configuration.profiles) {
         const Policy *policy = policies.value(profile.policy);
         if (!policy)

@@ -151,15 +151,18 @@ bool resolvesAtStart(const PropertySpec &spec)
     // The names in a list of map variables are taken literally, even one like "${name}".
     if (spec.kind == PropertyKind::TextList && spec.key.endsWith("Variables"))
         return false;
+
     // OIE reads these as numbers, so it could not load a file that has a variable there.
     for (const char *parent : {"sourceConnectorProperties/", "destinationConnectorProperties/",
                                "pollConnectorProperties/"}) {
         if (spec.key.startsWith(parent))
             return false;
     }
+
     // The queue reads these, and not the connector.
     if (spec.key == RetrySettings::giveUpKey || spec.key == RetrySettings::longestIntervalKey)
         return false;
+
     switch (spec.kind) {
     case PropertyKind::Text:
     case PropertyKind::Number:

@@ -323,6 +323,7 @@ SettingSchema &SettingSchema::properties(const std::vector<PropertySpec> &specs,
         }
         declare({spec.key}, isFreeText ? Rule{.form = Form::Text} : rule);
     }
+
     // Only the selected element takes effect, so any other one must be reported.
     for (const PropertySpec &spec : specs) {
         if (spec.kind != PropertyKind::ElementChoice)

@@ -161,6 +161,7 @@ Result<void> BatchApplier::apply(WriteBatch &batch)
         else
             RETURN_IF_ERROR(std::visit([this](auto &which) { return run(which); }, operation));
     }
+
     if (!rows.empty())
         RETURN_IF_ERROR(storeContents(rows));
     return m_tables->isIndexed ? markPending(batch) : Result<void>();
@@ -229,6 +230,7 @@ Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
     RETURN_IF_ERROR(sql->post());
     if (!origin)
         return {};
+
     ASSIGN_OR_RETURN(SqlStatement *const route, statement(Sql::InsertRoute));
     const QByteArray targetChannel = m_tables->channelId.toUtf8();
     route->bindText(1, originChannel);
@@ -266,6 +268,7 @@ Result<void> BatchApplier::expandDeltas(MessageId messageId)
                                                                    : Protection::Checksum));
         expanded.push_back(std::move(whole));
     }
+
     rows.clear(); // PostgreSQL cannot free a query while statements are posted.
     for (const WriteBatch::StoreContent &whole : expanded)
         RETURN_IF_ERROR(run(whole));
@@ -426,6 +429,7 @@ Result<void> BatchApplier::run(const WriteBatch::StoreMetaData &operation)
         any = any || !operation.columns.value(column.name).isNull();
     if (!any)
         return {};
+
     ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::StoreMetaData));
     sql->bind(1, operation.messageId);
     sql->bind(2, qint64(operation.metaDataId));
@@ -437,6 +441,7 @@ Result<void> BatchApplier::run(const WriteBatch::StoreMetaData &operation)
         sql->bindNull(parameter);
         return sql->post();
     }
+
     const auto row = RowIdentity::metaData(m_tables->channelId, operation.messageId,
                                            operation.metaDataId);
     ASSIGN_OR_RETURN(

@@ -143,6 +143,7 @@ Result<void> BatchHandler::beforeCommit(SqlConnection &connection,
         countBatch(item.batch, update.after);
         update.nextId = nextIdAfter(item.batch, update.nextId);
     }
+
     for (auto &[local, update] : m_uncommitted)
         update.change = difference(update.after, update.before);
     return store(connection, m_uncommitted);
@@ -191,6 +192,7 @@ Result<void> BatchHandler::flush(SqlConnection &connection)
         update.change = std::exchange(channel->unwritten, {});
         channel->isFlushDue = false;
     }
+
     SqlTransaction transaction(connection);
     Result<void> state = transaction.begin();
     if (state)
@@ -201,6 +203,7 @@ Result<void> BatchHandler::flush(SqlConnection &connection)
         m_unflushed.clear();
         return {};
     }
+
     // Keep the counts for the next attempt.
     for (const auto &[local, update] : updates) {
         const std::lock_guard lock(update.channel->mutex);

@@ -43,6 +43,7 @@ Result<ValueMap> metaDataOf(const ChannelRows &channel, const QSqlQuery &row,
             RowIdentity::metaData(channel.id, row.value(0).toLongLong(), row.value(1).toInt()));
         decrypted = stored ? mapFromStored(*stored) : Result<ValueMap>(stored.error());
     }
+
     if (!decrypted)
         return Error{decrypted.error().code, u"custom metadata: "_s + decrypted.error().message};
     ValueMap values;

@@ -74,6 +74,7 @@ CompressedValue ContentSharing::prepare(MetaDataId connector, ContentType type,
 {
     if (!holdsMessageText(type))
         return CompressedValue(content);
+
     const std::lock_guard lock(m_mutex);
     const bool mayBeBase = connector == sourceMetaDataId
         && (type == ContentType::Raw || type == ContentType::Encoded);
@@ -87,6 +88,7 @@ CompressedValue ContentSharing::prepare(MetaDataId connector, ContentType type,
         if (mayBeBase)
             m_bases.push_back({type, content});
     }
+
     if (type != ContentType::Raw && type != ContentType::Encoded)
         return CompressedValue(content);
     if (content != m_last.original)

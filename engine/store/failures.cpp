@@ -59,6 +59,7 @@ Result<qint64> resolveInChannel(const ChannelRows &channel, const std::vector<Me
         return connectors.empty() ? QString()
                                   : u" AND %1 IN (%2)"_s.arg(column, sqlList(connectors));
     };
+
     const QString rows = where + isFailedConnector() + isChosen(u"id"_s);
     const QString entries = where + isFailedEntry() + isChosen(u"metadata_id"_s);
     ASSIGN_OR_RETURN(const std::vector<MessageId> affected,
@@ -67,6 +68,7 @@ Result<qint64> resolveInChannel(const ChannelRows &channel, const std::vector<Me
                                     {}));
     if (affected.empty())
         return 0;
+
     const QString change = u" SET resolved_by = %1 WHERE "_s.arg(note ? user : u"NULL"_s);
     SqlConnection &connection = channel.connection;
     RETURN_IF_ERROR(connection.query(u"UPDATE d_mm"_s + local + change + rows));
@@ -80,6 +82,7 @@ Result<qint64> resolveInChannel(const ChannelRows &channel, const std::vector<Me
         for (const MessageId id : affected)
             RETURN_IF_ERROR(storeResolutionNote(channel, id, *note));
     }
+
     RETURN_IF_ERROR(SearchIndex::markPending(connection, channel.local, affected));
     return qint64(affected.size());
 }
@@ -225,6 +228,7 @@ Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection,
         (isWaiting ? channel.waitingLater
                    : channel.failedLater)[entries.value(1).toInt()] = entries.value(3).toLongLong();
     }
+
     std::vector<ChannelAttention> counts;
     for (const auto &[id, local] : channels) {
         // If an entry has a reference, another store counts it too.

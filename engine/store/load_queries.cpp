@@ -334,6 +334,7 @@ Result<std::vector<Result<Message>>> loadTogether(const ChannelRows &channel,
         state = loadContents(channel, ids, omitted, *messages);
     if (!state)
         return state.error();
+
     std::vector<Result<Message>> results;
     for (const MessageId id : fitting) {
         if (const auto found = messages->find(id); found != messages->end())
@@ -354,6 +355,7 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
     ASSIGN_OR_RETURN(Messages messages, loadMessageRows(channel, id));
     if (messages.empty())
         return noSuchMessage(channel, messageId);
+
     Message &message = messages.begin()->second;
     Result<void> loaded = loadConnectorMessages(channel, id, messages);
     if (loaded)
@@ -367,6 +369,7 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
         RETURN_IF_ERROR(addContinuations(channel, outline));
         message.continuations = outline.front().continuations;
     }
+
     if (!loaded) {
         if (loaded.error().code != ErrorCode::Corrupt || message.connectorMessages.empty())
             return Error{
@@ -416,6 +419,7 @@ Result<std::vector<MessageSummary>> outlines(const ChannelRows &channel, const Q
                 row.originalId = optionalNumber(messages.value(6));
         }
     }
+
     RETURN_IF_ERROR(addConnectors(channel, ids, rows));
     std::vector<MessageSummary> result;
     for (auto &[id, row] : rows)
@@ -431,6 +435,7 @@ Result<void> addErrors(const ChannelRows &channel, Summaries &rows)
                         [](const ConnectorSummary &c) { return c.errorCode != 0; }))
             ids += QString::number(id);
     }
+
     if (ids.isEmpty())
         return {};
     ASSIGN_OR_RETURN(QSqlQuery errors,
@@ -540,6 +545,7 @@ Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, c
                      u"channel %1, message %2 has no attachment %3"_s.arg(channel.id)
                          .arg(messageId)
                          .arg(id)};
+
     const int segmentCount = rows.at() + 1;
     const bool isStreamed = rows.value(2).toInt() == SpoolReference::segment;
     Attachment attachment{id, rows.value(0).toString(), {}};
@@ -553,6 +559,7 @@ Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, c
             return damagedAttachment(id, part.error());
         attachment.content += *part;
     }
+
     if (!isStreamed)
         return attachment;
     const Result<Blob> content = spool.open(SpoolReference::fromStored(attachment.content).name);

@@ -775,6 +775,7 @@ Result<void> MessagePaths::prepareRemovalOfAll(const ChannelRows &channel)
             return replacement.replaceMessages(list);
         }));
     }
+
     RETURN_IF_ERROR(channel.connection.query(
         u"DELETE FROM path_entry WHERE (channel_id = ? AND reference IS NULL)"
         " OR (target_channel_id = ? AND target_message_id IS NOT NULL)"_s,

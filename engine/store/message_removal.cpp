@@ -62,6 +62,7 @@ QString removableCondition(LocalChannelId local, const MessageRemoval &removal)
                          QString::number(local),
                          removal.spare == Spare::Waiting ? u"'Q', 'P'"_s : u"'E', 'Q', 'P'"_s);
     }
+
     // Nothing else says that these have failed.
     if (removal.spare == Spare::WaitingOrErrored) {
         condition += u" AND m.id NOT IN (%1)"_s.arg(pathEntryMessages(
@@ -69,6 +70,7 @@ QString removableCondition(LocalChannelId local, const MessageRemoval &removal)
             u"t.outcome = %1 AND t.resolved_by IS NULL AND t.reference IS NULL"_s.arg(
                 storedOutcome(MessageOutcome::Failed))));
     }
+
     if (removal.receivedBefore) {
         condition += u" AND EXISTS (SELECT 1 FROM d_mm%1 s WHERE s.message_id = m.id "
                      "AND s.id = 0 AND s.received_date < %2)"_s.arg(local)
@@ -150,6 +152,7 @@ QByteArray clearingSql(LocalChannelId local, const ClearStatisticsRequest &clear
         if (clearing.includeLifetime)
             zeroes += column + QByteArray("_lifetime = 0");
     }
+
     QByteArrayList rows;
     if (clearing.channelTotals)
         rows += "metadata_id IS NULL";
@@ -159,6 +162,7 @@ QByteArray clearingSql(LocalChannelId local, const ClearStatisticsRequest &clear
         rows += "metadata_id IN (" + sqlList(*clearing.connectors).toLatin1() + ")";
     if (zeroes.isEmpty() || rows.isEmpty())
         return {};
+
     return "UPDATE d_ms" + QByteArray::number(local) + " SET " + zeroes.join(", ") + " WHERE "
         + rows.join(" OR ");
 }

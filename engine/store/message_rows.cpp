@@ -117,6 +117,7 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
         map = std::move(read).value();
         return {};
     };
+
     const auto placeResponse = [&content](std::optional<Response> &response) -> Result<void> {
         Result<Response> read = Response::fromStored(content);
         if (!read)
@@ -124,6 +125,7 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
         response = std::move(read).value();
         return {};
     };
+
     switch (type) {
     case ContentType::Raw: owner.raw = Content{content, dataType}; break;
     case ContentType::ProcessedRaw: owner.processedRaw = Content{content, dataType}; break;

@@ -41,6 +41,7 @@ QueueRows queueRowsOf(LocalChannelId local, const ConnectorMessageQuery &query,
     case MessageStatus::Transformed:
     case MessageStatus::Sent: break;
     }
+
     if (query.afterPlace)
         rows.where += u" AND c.queue_place IS NULL"_s;
     return rows;
@@ -137,6 +138,7 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
         ASSIGN_OR_RETURN(const qint64 size, readContent(channel, contents, *row));
         bytes += size;
     }
+
     if (bytes > query.maxBytes)
         rows.erase(row + 1, rows.end());
     return {};

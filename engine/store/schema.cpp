@@ -426,11 +426,13 @@ Result<int> storedVersion(SqlConnection &connection)
                      firstNumber(connection, connection.dialect().tableCount));
     if (allTables == 0)
         return 0;
+
     ASSIGN_OR_RETURN(
         const auto tables,
         firstNumber(connection, connection.dialect().tableCountLike.arg(u"schema\\_version"_s)));
     if (tables != 1)
         return Error{ErrorCode::Corrupt, u"%1 is not a Millrace database"_s.arg(connection.name())};
+
     ASSIGN_OR_RETURN(const auto version,
                      firstNumber(connection, u"SELECT max(version) FROM schema_version"_s));
     if (version.value_or(0) < 1)
@@ -708,6 +710,7 @@ Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const Ch
     ASSIGN_OR_RETURN(const auto old, localChannelId(connection, channelId));
     if (!old.has_value())
         return Error{ErrorCode::NotFound, u"channel %1 has no tables"_s.arg(channelId)};
+
     ASSIGN_OR_RETURN(const std::vector<MetaDataColumn> columns, metaDataColumns(connection, *old));
     ASSIGN_OR_RETURN(const bool isIndexed, SearchIndex::isEnabled(connection, *old));
     RETURN_IF_ERROR(removeChannelNumber(connection, channelId));
@@ -721,6 +724,7 @@ Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const Ch
         indexed = SearchIndex::enable(connection, *renewed);
     if (!indexed)
         return indexed.error();
+
     const QByteArray number = QByteArray::number(*renewed);
     const Result<void> copied = connection.execute(
         "INSERT INTO d_ms" + number + " SELECT * FROM d_ms" + QByteArray::number(*old)

@@ -117,16 +117,19 @@ Result<void> addMatchingEvents(SqlConnection &connection, const EventQuery &want
         sql += u" AND +date_created < ?"_s;
         values << *wanted.until;
     }
+
     if (wanted.outcome) {
         sql += u" AND outcome = ?"_s;
         values << eventOutcomeName(*wanted.outcome);
     }
+
     if (!wanted.text.isEmpty()) {
         sql += u" AND (lower(name) LIKE lower(?) ESCAPE '\\'"
                " OR lower(attributes) LIKE lower(?) ESCAPE '\\')"_s;
         for (const QString &text : {wanted.text, storedEventText(wanted.text)})
             values << likePattern(u"*%1*"_s.arg(text));
     }
+
     sql += wanted.order == EventQuery::Order::OldestFirst ? u" ORDER BY id LIMIT ?"_s
                                                           : u" ORDER BY id DESC LIMIT ?"_s;
     values << qint64(wanted.limit - std::ssize(found));
@@ -158,6 +161,7 @@ Result<std::vector<ServerEvent>> SqlEventStore::events(const EventQuery &wanted)
         left = {row.value(0).toLongLong(), row.value(1).toLongLong()};
         return {};
     });
+
     left.lowest = std::max(left.lowest, wanted.after + 1);
     if (wanted.before)
         left.highest = std::min(left.highest, *wanted.before - 1);
@@ -175,6 +179,7 @@ Result<std::vector<ServerEvent>> SqlEventStore::events(const EventQuery &wanted)
             return addMatchingEvents(connection, wanted, slice, found);
         });
     }
+
     if (!state)
         return state.error();
     return found;

@@ -72,11 +72,13 @@ Result<SecretKey> prepareSchemaAndKey(SqlConnection &connection, const SqlStoreO
             : Error{ErrorCode::Invalid,
                     u"%1 must be upgraded before it can be read"_s.arg(connection.name())};
     }
+
     // Only version 1 has no key, and has all of its rows rewritten.
     RETURN_IF_ERROR(version == 1 ? checkBeforeUpgrade(connection) : Result<void>());
     const Result<SecretKey> key = version > 1 ? existingKey() : location.findOrCreate();
     if (!key)
         return key;
+
     const Result<void> upgraded = upgradeDatabase(connection, version, ContentCodec(*key));
     return upgraded ? key : Result<SecretKey>(upgraded.error());
 }
@@ -235,6 +237,7 @@ Result<void> awaitJournal(const SqlStoreOptions &options)
     if (SqlConnection::isAddress(options.database)
         || !QFileInfo::exists(journalPath(options.database)))
         return {};
+
     ASSIGN_OR_RETURN(const auto reader,
                      SqlConnection::open(options.database, DatabaseAccess::ReadOnly));
     std::set<qint64> positions;
@@ -251,6 +254,7 @@ Result<void> awaitJournal(const SqlStoreOptions &options)
                          "database: %2"_s.arg(journalPath(options.database), lock.error().message)};
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
+
     return Error{
         ErrorCode::Busy,
         u"The running engine has not moved the latest messages from %1 to the database"_s.arg(
@@ -618,6 +622,7 @@ Result<void> SqlMessageStore::enableSearchIndex(const ChannelId &channelId)
         return indexes ? Result<void>() : indexes.error();
     if (const Result<void> removed = removeSearchIndex(channelId); !removed) // Left by a crash.
         return removed;
+
     return changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
         LocalChannelId local = 0;
         const Result<void> created = inTransaction(connection, [&]() -> Result<void> {
@@ -718,11 +723,13 @@ CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
 {
     if (const Result<void> writable = m_writers->checkWritable(); !writable)
         return CommitTicket(writable.error());
+
     std::shared_ptr<OpenChannel> channel = openedChannel(batch.channelId());
     if (!channel)
         return CommitTicket(notOpen(batch.channelId()));
     if (countAtOnce(*channel, batch))
         return CommitTicket(Result<void>());
+
     // The submitting threads share this work. After a failure, the applier reports the error.
     (void)encodeContents(batch, m_codec);
     auto lease = m_attachments->keep(batch);
@@ -737,6 +744,7 @@ CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
         else if (*journaled)
             return **journaled;
     }
+
     auto write = std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability);
     write->lease = std::move(lease);
     return m_writers->submit(std::move(write));
@@ -758,6 +766,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
         const std::lock_guard lock(channel->mutex);
         return channel->statistics;
     }
+
     // The counters of a channel that is not open can be cached, unless this store is read-only:
     // then another process may be changing them.
     if (m_options.access == DatabaseAccess::ReadWrite) {
@@ -769,6 +778,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
             failed != m_unreadableStatistics.end() && !failed->second.hasExpired())
             return {{}, {}, false};
     }
+
     ChannelStatistics statistics;
     const Result<void> read = m_writers->read(
         [&channelId, &statistics](SqlConnection &connection) -> Result<void> {
@@ -787,6 +797,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
         m_closedStatistics[channelId] = statistics;
         return statistics;
     }
+
     // Callers ask several times a second, and each attempt pauses the writers.
     const QDeadlineTimer nextAttempt(std::chrono::seconds(1));
     if (m_unreadableStatistics.insert_or_assign(channelId, nextAttempt).second)

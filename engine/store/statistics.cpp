@@ -107,6 +107,7 @@ void clearCounters(ChannelStatistics &statistics, const ClearStatisticsRequest &
                 row.lifetime.*counter = 0;
         }
     };
+
     if (clearing.channelTotals)
         clear(statistics.channel);
     for (auto &[connector, row] : statistics.connectors) {

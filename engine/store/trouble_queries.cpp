@@ -40,11 +40,13 @@ Result<void> readRecovery(SqlConnection &connection, LocalChannelId local, Messa
     const QString rows = u"FROM d_mm%1 WHERE id = %2 AND %3"_s.arg(local)
                              .arg(failures.metaDataId)
                              .arg(isOwnMessage(local));
+
     // A Channel Writer has done its work even if its target then fails.
     const QString successes = rows
         + (failures.metaDataId == sourceMetaDataId
                ? u" AND status NOT IN ('E', 'R')"_s
                : u" AND status IN ('S', 'E') AND NOT (%1)"_s.arg(isFailedConnector()));
+
     // Returns the ID and the time of the first success in `order` that has an ID above `after`.
     const auto successAfter = [&](MessageId after, const QString &order) {
         return firstRowNumbers<2>(
@@ -54,6 +56,7 @@ Result<void> readRecovery(SqlConnection &connection, LocalChannelId local, Messa
                                                     QString::number(after + successSearchLength),
                                                     order));
     };
+
     // A success between these two ranges was seen while it was new, and the rules remember it.
     for (const MessageId after :
          std::set{failures.newestId, std::max(failures.newestId, highest - successSearchLength)}) {
@@ -62,6 +65,7 @@ Result<void> readRecovery(SqlConnection &connection, LocalChannelId local, Messa
         if (next[0] > 0)
             return {};
     }
+
     const MessageId searchedFrom = failures.newestId - successSearchLength;
     ASSIGN_OR_RETURN(const auto lastSuccess, successAfter(searchedFrom, u"DESC"_s));
     ASSIGN_OR_RETURN(
@@ -96,6 +100,7 @@ Result<void> addFailureGroups(SqlConnection &connection, const ChannelId &id, Lo
         RETURN_IF_ERROR(readRecovery(connection, local, highest, failures));
         trouble.failures.push_back(failures);
     }
+
     // The messages that have failed only further along their path belong to no connector. Those
     // with a failed transfer or document are listed with its store.
     const QString isOpen = u"outcome = %1 AND resolved_by IS NULL"_s.arg(
@@ -125,6 +130,7 @@ Result<void> addPostprocessorFailures(SqlConnection &connection, const ChannelId
                                         " ORDER BY m.id DESC LIMIT 1"_s.arg(finished, hasFailed)));
     if (lastSuccess[0] == highest)
         return {};
+
     ASSIGN_OR_RETURN(
         const auto failed,
         firstRowNumbers<3>(

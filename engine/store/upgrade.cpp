@@ -199,6 +199,7 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = connection.execute(connection.isSqlite() ? "PRAGMA wal_checkpoint(TRUNCATE)"
                                                          : "VACUUM FULL channel, configuration");
     }
+
     if (state)
         return {};
     return upgradeError(connection, state.error());

@@ -81,6 +81,7 @@ Result<VolumeBuckets> countVolume(SqlConnection &connection, LocalChannelId loca
                    .arg(upTo)
                    .arg(earliest);
     };
+
     const QString errors = rows(from.errors, to.errors)
         + u" AND %1 AND c.status IN ('E', 'F', 'P', 'Q')"_s.arg(isFailedConnector());
     ASSIGN_OR_RETURN(
@@ -166,6 +167,7 @@ void VolumeHistory::queue(const ChannelId &id, const VolumeBuckets &buckets, Tim
             qint64(figures.hasOutage), figures.deployments);
         connectors.insert(key.first);
     }
+
     // A series grows only here, so this bounds it, and an idle engine has nothing to delete.
     for (const MetaDataId connector : connectors) {
         m_write->add("DELETE FROM volume_history WHERE channel_id = ?1 AND metadata_id = ?2"
@@ -226,6 +228,7 @@ Result<std::vector<VolumeSeries>> VolumeHistory::read(
     if (boundaries.size() < 2 || std::ranges::any_of(boundaries, isUneven)
         || std::ranges::adjacent_find(boundaries, std::greater_equal()) != boundaries.end())
         return Error{ErrorCode::Invalid, u"The boundaries must be ascending quarter hours"_s};
+
     SqlTransaction snapshot(m_connection);
     RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
     ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(m_connection));

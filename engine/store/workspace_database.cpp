@@ -26,10 +26,12 @@ Result<QString> checkedSqliteFile(const QString &folder)
     constexpr int smallestPageBytes = 512;
     const QFileInfo file(QDir(folder).filePath(sqliteFileName));
     const bool hasLog = QFileInfo::exists(file.filePath() + u"-wal"_s);
+
     // A crash during the very first start can leave an empty file and nothing else.
     const QStringList signsOfUse{u"database"_s, u"millrace.log"_s, u"millrace.key*"_s};
     if (file.size() == 0 && !hasLog && QDir(folder).entryList(signsOfUse).isEmpty())
         return file.filePath();
+
     QString problem;
     if (!file.exists() && (hasLog || QFileInfo::exists(fileOf(folder))))
         problem = u"missing"_s;
@@ -39,6 +41,7 @@ Result<QString> checkedSqliteFile(const QString &folder)
         problem = u"truncated or not a database"_s;
     if (problem.isEmpty())
         return file.filePath();
+
     return Error{
         ErrorCode::Corrupt,
         u"%1 is %2. Restore a backup with \"millrace restore\", or use an empty folder for a new workspace."_s

@@ -212,6 +212,7 @@ void WriteBatch::importMessage(const Message &message, const std::vector<Attachm
 {
     if (!m_settings.enabled)
         return;
+
     m_operations.push_back(InsertMessage{message.messageId,
                                          message.receivedDate,
                                          true,
@@ -264,6 +265,7 @@ void WriteBatch::importMessage(const Message &message, const std::vector<Attachm
         if (!row.metaData.isEmpty())
             m_operations.push_back(StoreMetaData{row.messageId, row.metaDataId, row.metaData});
     }
+
     for (const Attachment &attachment : attachments)
         m_operations.push_back(StoreAttachment{message.messageId, attachment});
 }
@@ -329,6 +331,7 @@ void WriteBatch::storeErrors(const ConnectorMessage &owner, ErrorKinds kinds)
 {
     if (!m_settings.enabled)
         return;
+
     const struct
     {
         ErrorKind kind;
@@ -339,6 +342,7 @@ void WriteBatch::storeErrors(const ConnectorMessage &owner, ErrorKinds kinds)
         {ErrorKind::Postprocessor, ContentType::PostprocessorError, &owner.postprocessorError},
         {ErrorKind::Response, ContentType::ResponseError, &owner.responseError},
     };
+
     for (const auto &[kind, type, text] : errors) {
         if (!kinds.testFlag(kind))
             continue;
@@ -348,6 +352,7 @@ void WriteBatch::storeErrors(const ConnectorMessage &owner, ErrorKinds kinds)
             putContent(StoreContent{owner.messageId, owner.metaDataId, type, text->toUtf8(),
                                     owner.errorLocations.value(kind).toStored(), false});
     }
+
     const int written = kinds.toInt();
     m_operations.push_back(UpdateErrorCode{owner.messageId, owner.metaDataId,
                                            owner.errorCode() & written,

@@ -92,6 +92,7 @@ TemplateCall readList(TemplateList &list, const QByteArray &method,
             return Done::done(deepCopy(std::make_shared<TemplateList>(list)));
         return {};
     }
+
     if (method == "get" && arguments.size() == 1) {
         if (list.kind == TemplateList::Kind::JavaScript && arguments[0].text() == "length")
             return Done::done(qint32(items.size()));
@@ -101,10 +102,12 @@ TemplateCall readList(TemplateList &list, const QByteArray &method,
         return *index >= 0 && size_t(*index) < items.size() ? Done::done(items[size_t(*index)])
                                                             : outOfBounds(*index, items.size());
     }
+
     if (method == "contains" && arguments.size() == 1)
         return Done::done(listIndexOf(list, arguments[0]) >= 0);
     if (method == "indexOf" && arguments.size() == 1)
         return Done::done(listIndexOf(list, arguments[0]));
+
     if (method == "subList" && arguments.size() == 2) {
         const std::optional<qint64> from = wholeNumber(arguments, 0),
                                     to = wholeNumber(arguments, 1);
@@ -142,12 +145,14 @@ TemplateCall changeList(TemplateList &list, const QByteArray &method,
             items.erase(items.begin() + found);
         return Done::done(found >= 0);
     }
+
     const std::optional<qint64> index = wholeNumber(arguments, 0);
     if (!index
         || !((method == "add" && arguments.size() == 2)
              || (method == "set" && arguments.size() == 2)
              || (method == "remove" && arguments.size() == 1)))
         return {};
+
     const qint64 end = qint64(items.size()) + (method == "add" ? 1 : 0);
     if (*index < 0 || *index >= end)
         return outOfBounds(*index, items.size());
@@ -157,6 +162,7 @@ TemplateCall changeList(TemplateList &list, const QByteArray &method,
     }
     if (method == "set")
         return Done::done(std::exchange(items[size_t(*index)], deepCopy(arguments[1])));
+
     TemplateValue old = std::move(items[size_t(*index)]);
     items.erase(items.begin() + *index);
     return Done::done(std::move(old));
@@ -179,6 +185,7 @@ TemplateCall callMap(TemplateMap &map, const QByteArray &method, const TemplateA
         const TemplateValue *found = map.find(key);
         return found ? *found : TemplateValue();
     };
+
     switch (arguments.size()) {
     case 0:
         if (method == "size")
@@ -269,11 +276,13 @@ TemplateCall callNumber(const TemplateValue &number, const QByteArray &method,
             return Done::done(std::isinf(number.toDouble()));
         return {};
     }
+
     if (arguments[0].isNull())
         return {};
     if (arguments.size() == 1
         && (method == "parseInt" || method == "parseLong" || method == "parseDouble"))
         return parseNumber(method, arguments[0].text());
+
     const std::optional<TemplateValue> other = arguments[0].number();
     if (arguments.size() == 1 && method == "compareTo" && other) {
         const double a = number.toDouble(), b = other->toDouble();
@@ -357,6 +366,7 @@ TemplateCall callByClass(const TemplateValue &receiver, const QByteArray &method
     }
     if (TemplateMap *map = receiver.map())
         return callMap(*map, method, arguments);
+
     const TemplateCall call = receiver.object()->call(method, arguments);
     const TemplateValue data = receiver.object()->data();
     return call.outcome == TemplateCall::Outcome::NoSuchMethod && !data.isNull()

@@ -336,6 +336,7 @@ bool TemplateParser::parseIf(TemplateBlock &block, const Word &word)
         }
         part = *next;
     }
+
     m_isAfterNewline = newlineAtStart && gobbleLineEnd();
     block.push_back(std::move(statement));
     return true;
@@ -408,10 +409,12 @@ bool TemplateParser::finishNamed(TemplateBlock &block, TemplateStatement stateme
     const auto is = [&arguments](size_t i, Argument::Kind kind) {
         return i < arguments.size() && arguments[i].kind == kind;
     };
+
     if (statement.branches.size() > 1 && name != "foreach")
         return fail(u"#else has no matching #if"_s);
     if (name == "macro")
         return addMacro(std::move(statement), std::move(arguments));
+
     if (name == "foreach") {
         if (arguments.size() < 3 || !is(0, Argument::Kind::Reference)
             || !is(1, Argument::Kind::Word) || is(2, Argument::Kind::Word))
@@ -444,6 +447,7 @@ bool TemplateParser::finishNamed(TemplateBlock &block, TemplateStatement stateme
             statement.arguments.push_back(std::move(argument.expression));
         }
     }
+
     block.push_back(std::move(statement));
     return true;
 }
@@ -499,11 +503,13 @@ bool TemplateParser::parseArgument(Argument &argument, const Word &word)
         argument.word = text;
         return true;
     }
+
     m_at = start;
     if (peek(m_at) == '(' || !parsePrimary(argument.expression))
         return fail(u"#%1 takes no such argument"_s.arg(QString::fromUtf8(word.name)));
     if (argument.expression.kind != TemplateExpression::Kind::Reference)
         return true;
+
     argument.kind = Argument::Kind::Reference;
     if (const qsizetype equals = skipWhiteSpace(m_at);
         word.name == "macro" && peek(equals) == '=') {
@@ -580,9 +586,11 @@ TemplateParser::Found TemplateParser::parseReference(TemplateReference &referenc
 {
     if (peek(m_at) != '$')
         return Found::No;
+
     const Nesting nesting(*this);
     if (!nesting)
         return Found::Bad;
+
     const qsizetype start = m_at;
     qsizetype name = start + 1;
     reference.isQuiet = peek(name) == '!';
@@ -592,15 +600,18 @@ TemplateParser::Found TemplateParser::parseReference(TemplateReference &referenc
     if (isBraced)
         ++name;
     const qsizetype end = nameEnd(name);
+
     // Attachment tokens such as ${ATTACH:id} are replaced later.
     if (end == name || (isBraced && peek(end) == ':'))
         return Found::No;
+
     reference.root = m_text.mid(name, end - name);
     m_at = end;
     for (bool isStep = true; isStep;) {
         if (!parseStep(reference, isStep))
             return Found::Bad;
     }
+
     if (isBraced) {
         if (peek(m_at) == '|') {
             ++m_at;
@@ -612,6 +623,7 @@ TemplateParser::Found TemplateParser::parseReference(TemplateReference &referenc
         if (!expect('}'))
             return Found::Bad;
     }
+
     Budget::charge(qint64(sizeof(TemplateStatement)) + m_at - start);
     reference.written = m_text.mid(start, m_at - start);
     return Found::Yes;
@@ -639,6 +651,7 @@ bool TemplateParser::parseStep(TemplateReference &reference, bool &isStep)
     } else {
         return true;
     }
+
     isStep = true;
     reference.steps.push_back(std::move(step));
     return true;
@@ -668,6 +681,7 @@ bool TemplateParser::parseExpression(TemplateExpression &expression, int level)
         return parseUnary(expression);
     if (!parseExpression(expression, level + 1))
         return false;
+
     for (bool isChain = false;; isChain = true) {
         const QByteArrayView rest = QByteArrayView(m_text).sliced(std::min(m_at, m_text.size()));
         const Operator *found = std::find_if(std::begin(operators), std::end(operators),
@@ -695,6 +709,7 @@ bool TemplateParser::parseUnary(TemplateExpression &expression)
     const Nesting nesting(*this);
     if (!nesting)
         return false;
+
     m_at = skipWhiteSpace(m_at);
     const qsizetype start = m_at;
     const QByteArrayView rest = QByteArrayView(m_text).sliced(std::min(m_at, m_text.size()));
@@ -711,6 +726,7 @@ bool TemplateParser::parseUnary(TemplateExpression &expression)
         if (!parseUnary(expression.operands.front()))
             return false;
     }
+
     Budget::charge(qint64(sizeof(TemplateExpression)) + m_at - start);
     expression.written = m_text.mid(start, m_at - start);
     m_at = skipWhiteSpace(m_at);
@@ -738,6 +754,7 @@ bool TemplateParser::parsePrimary(TemplateExpression &expression)
     }
     if (isDigit(c) || c == '-' || c == '.')
         return parseNumber(expression);
+
     for (const auto &[word, value] : {std::pair("true", true), std::pair("false", false)}) {
         if (startsWithOperator(rest, word)) {
             expression.constant = value;
@@ -754,12 +771,14 @@ bool TemplateParser::parseList(TemplateExpression &expression)
     const Nesting nesting(*this);
     if (!nesting)
         return false;
+
     expression.kind = Kind::List;
     m_at = skipWhiteSpace(m_at + 1);
     if (peek(m_at) == ']') {
         ++m_at;
         return true;
     }
+
     for (;;) {
         expression.operands.emplace_back();
         if (!parseExpression(expression.operands.back()))
@@ -781,12 +800,14 @@ bool TemplateParser::parseMap(TemplateExpression &expression)
     const Nesting nesting(*this);
     if (!nesting)
         return false;
+
     expression.kind = Kind::Map;
     m_at = skipWhiteSpace(m_at + 1);
     if (peek(m_at) == '}') {
         ++m_at;
         return true;
     }
+
     for (;;) {
         for (const bool isKey : {true, false}) {
             expression.operands.emplace_back();
@@ -818,6 +839,7 @@ bool TemplateParser::parseString(TemplateExpression &expression)
         content += quote;
         ++start;
     }
+
     if (quote == '"')
         content = withUnicodeEscapes(content);
     if (quote == '"' && (content.contains('$') || content.contains('#'))) {
@@ -834,6 +856,7 @@ bool TemplateParser::parseString(TemplateExpression &expression)
     } else {
         expression.constant = content;
     }
+
     m_at = start;
     return true;
 }
@@ -845,6 +868,7 @@ bool TemplateParser::parseNumber(TemplateExpression &expression)
         while (isDigit(peek(m_at)))
             ++m_at;
     };
+
     if (peek(m_at) == '-')
         ++m_at;
     skipDigits();
@@ -854,6 +878,7 @@ bool TemplateParser::parseNumber(TemplateExpression &expression)
         ++m_at;
         skipDigits();
     }
+
     if (peek(m_at) == 'e' || peek(m_at) == 'E') {
         const qsizetype digits = m_at + (peek(m_at + 1) == '+' || peek(m_at + 1) == '-' ? 2 : 1);
         if (isDigit(peek(digits))) {
@@ -862,6 +887,7 @@ bool TemplateParser::parseNumber(TemplateExpression &expression)
             skipDigits();
         }
     }
+
     const QByteArray written = m_text.mid(start, m_at - start);
     bool ok = false;
     if (const qint64 value = written.toLongLong(&ok); isWhole && ok) {
@@ -870,6 +896,7 @@ bool TemplateParser::parseNumber(TemplateExpression &expression)
         expression.constant = isInteger ? TemplateValue(qint32(value)) : TemplateValue(value);
         return true;
     }
+
     expression.constant = written.toDouble(&ok);
     return ok || fail(u"'%1' is not a number"_s.arg(QString::fromUtf8(written)));
 }

@@ -267,6 +267,7 @@ TemplateRenderer::Flow TemplateRenderer::renderMacro(const TemplateMacro &macro,
             : macro.parameters[i].defaultValue.get();
         values.push_back(given ? evaluate(*given) : TemplateValue());
     }
+
     std::vector<std::unique_ptr<Scoped>> parameters;
     if (!call.branches.empty()) { // #@name … #end
         QByteArray body;
@@ -275,10 +276,12 @@ TemplateRenderer::Flow TemplateRenderer::renderMacro(const TemplateMacro &macro,
         parameters.push_back(std::make_unique<Scoped>(*this, bodyName));
         parameters.back()->set(body);
     }
+
     for (size_t i = 0; i < values.size(); ++i) {
         parameters.push_back(std::make_unique<Scoped>(*this, macro.parameters[i].name));
         parameters.back()->set(std::move(values[i]));
     }
+
     const std::shared_ptr<const TemplateBlock> body = macro.body;
     const Flow flow = hasFailed() ? Flow::Stop : renderBlock(*body, out);
     while (!parameters.empty()) // Restore in reverse order, since names may repeat.
@@ -321,12 +324,14 @@ void TemplateRenderer::assign(const TemplateReference &target, const TemplateVal
             Budget::refund(text->size());
         return;
     }
+
     TemplateValue holder = lookUp(target.root);
     for (size_t i = 0; i + 1 < target.steps.size() && !holder.isNull(); ++i)
         holder = takeStep(holder, target.steps[i]).value_or(TemplateValue());
     const TemplateStep &last = target.steps.back();
     if (holder.isNull() || last.kind == TemplateStep::Kind::Method || hasFailed())
         return;
+
     const TemplateValue key = last.kind == TemplateStep::Kind::Index
         ? evaluate(last.arguments.front())
         : TemplateValue(last.name);
@@ -457,6 +462,7 @@ std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &val
         arguments.push_back(evaluate(argument));
     if (hasFailed())
         return std::nullopt;
+
     static const QByteArrayList quick = {"get", "size", "isEmpty",     "add",
                                          "set", "put",  "containsKey", "getOrDefault"};
     qint64 work = step.kind != Kind::Method
@@ -468,6 +474,7 @@ std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &val
                                            : 4 * argument.weight(); // lists and maps may be copied
     if (!spend(work))
         return std::nullopt;
+
     Budget::spend(64); // Some methods format dates or compile patterns.
     TemplateCall call;
     switch (step.kind) {

@@ -223,6 +223,7 @@ bool equalValues(const TemplateValue &left, const TemplateValue &right)
             || std::equal(a->items.begin(), a->items.end(), b->items.begin(), b->items.end(),
                           equalValues);
     }
+
     if (const TemplateMap *a = left.map()) {
         const TemplateMap *b = right.map();
         return a == b
@@ -232,6 +233,7 @@ bool equalValues(const TemplateValue &left, const TemplateValue &right)
                        return other && equalValues(entry.second, *other);
                    }));
     }
+
     if (const TemplateObject *a = left.object())
         return a == right.object()
             || (!a->data().isNull() && equalValues(a->data(), right.object()->data()));

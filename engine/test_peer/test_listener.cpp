@@ -48,10 +48,12 @@ Result<void> TestListener::start(const TestListenerAddress &address)
                      u"The port must be between 1 and 65535, not %1"_s.arg(address.port)};
     if (address.host.isEmpty()) // That would mean all interfaces.
         return Error{ErrorCode::Invalid, u"The local address is empty"_s};
+
     const auto failed = [this](const SocketAddress &peer, const Error &error) {
         TestExchange refused = beginExchange(peer);
         finish(refused, error.message);
     };
+
     if (address.protocol == TestProtocol::Http) {
         const auto ignore = [](const SocketAddress &) {};
         return m_httpServer.start({.address = {address.host, quint16(address.port)},
@@ -61,11 +63,13 @@ Result<void> TestListener::start(const TestListenerAddress &address)
                                    .connected = ignore,
                                    .disconnected = ignore});
     }
+
     ASSIGN_OR_RETURN(Socket opened, Socket::listenOn(address.host, quint16(address.port)));
     const auto serve = [this](TcpConnection &connection) {
         serveMllp(connection);
         connection.socket().finishSending();
     };
+
     return m_mllpServer.start(std::move(opened),
                               {.maxConnections = 64,
                                .whenFull = TcpServerOptions::WhenFull::Close,
@@ -121,6 +125,7 @@ void TestListener::serveMllp(TcpConnection &connection)
             exchange = beginExchange(peer);
         }
     }
+
     if (pending.isEmpty())
         return;
     exchange.message = {{}, {}, pending, pending};
@@ -156,6 +161,7 @@ void TestListener::answerHttp(HttpExchange &http)
     const Result<QByteArray, HttpRefusal> body = readDecodedBody(http, maxTestMessageBytes);
     if (!body)
         return http.refuse(body.error());
+
     exchange.message = httpTestMessage(QString::fromLatin1(head.method),
                                        head.method + ' ' + head.target + ' ' + head.protocol,
                                        head.headers, *body);
@@ -168,6 +174,7 @@ void TestListener::answerHttp(HttpExchange &http)
         (void)http.respond({}, nothing, 1);
         return;
     }
+
     HttpReply response;
     response.statusCode = reply.kind == TestReply::Kind::Nack ? 500
         : reply.kind == TestReply::Kind::Reject               ? 400
@@ -177,6 +184,7 @@ void TestListener::answerHttp(HttpExchange &http)
         response.body = content ? *content : QByteArray();
         response.headers.emplace_back("Content-Type", "text/plain; charset=UTF-8");
     }
+
     const QByteArray status = QByteArray::number(response.statusCode);
     exchange.reply = httpTestMessage(QString::fromLatin1(status),
                                      "HTTP/1.1 " + status + ' '

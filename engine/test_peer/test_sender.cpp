@@ -45,6 +45,7 @@ Result<void> exchangeByMllp(const TestRequest &request, const std::stop_token &s
     if (!format.canCarry(request.content))
         return Error{ErrorCode::Invalid,
                      u"The message contains the start or end bytes of an MLLP frame"_s};
+
     exchange.peer = request.address;
     exchange.message = mllpTestMessage(request.content, format.frame(request.content));
     StopSignal stopped;
@@ -55,6 +56,7 @@ Result<void> exchangeByMllp(const TestRequest &request, const std::stop_token &s
         exchange.problem = socket.error().message;
         return {};
     }
+
     FrameReader reader(format, maxTestMessageBytes);
     QByteArray buffer(64 << 10, Qt::Uninitialized);
     TestMessage &reply = exchange.reply;
@@ -70,6 +72,7 @@ Result<void> exchangeByMllp(const TestRequest &request, const std::stop_token &s
             return {};
         }
     }
+
     reply.content = reply.bytes;
     exchange.problem = missingReplyText(outcome, *socket, reply, request.timeout);
     return {};
@@ -83,6 +86,7 @@ Result<void> exchangeByHttp(const TestRequest &request, const std::stop_token &s
         || (url.scheme() != "http"_L1 && url.scheme() != "https"_L1))
         return Error{ErrorCode::Invalid,
                      u"The address is not a URL such as http://127.0.0.1:8081/"_s};
+
     HttpRequest http;
     http.method = request.method.toUpper();
     http.url = url.toEncoded();
@@ -94,6 +98,7 @@ Result<void> exchangeByHttp(const TestRequest &request, const std::stop_token &s
                 u"Header %1 does not have the form \"Name: value\""_s.arg(http.headers.size() + 1)};
         http.headers.emplace_back(line.left(colon).trimmed(), line.mid(colon + 1).trimmed());
     }
+
     if (http.method != "GET" && http.method != "HEAD") {
         http.body = request.content;
         if (!hasHeader(http.headers, "Content-Type"))
@@ -102,6 +107,7 @@ Result<void> exchangeByHttp(const TestRequest &request, const std::stop_token &s
         return Error{ErrorCode::Invalid,
                      u"A %1 request cannot have content"_s.arg(QLatin1String(http.method))};
     }
+
     http.connectTimeout = http.idleTimeout = request.timeout;
     http.maxResponseBytes = maxTestMessageBytes;
     exchange.peer = url.adjusted(QUrl::RemoveUserInfo).authority();
@@ -115,6 +121,7 @@ Result<void> exchangeByHttp(const TestRequest &request, const std::stop_token &s
         exchange.problem = response.error().message;
         return {};
     }
+
     exchange.reply = httpTestMessage(QString::number(response->statusCode), response->statusLine,
                                      response->headers, response->body);
     exchange.isNegative = response->statusCode >= 400 || isNegativeAcknowledgment(response->body);

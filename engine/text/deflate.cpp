@@ -83,6 +83,7 @@ InflateResult inflateBytes(QByteArrayView data, DeflateFormat format, qsizetype 
             result.status = Status::Stopped;
         }
     }
+
     result.consumed = qsizetype(stream.total_in);
     return result;
 }

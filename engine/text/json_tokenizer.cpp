@@ -15,6 +15,7 @@ JsonTokenizer::Token JsonTokenizer::next()
     m_begin = m_end;
     if (m_end == size)
         return Token::EndOfInput;
+
     switch (m_input[m_end++]) {
     case '{':
     case '[': return Token::Open;

@@ -54,6 +54,7 @@ private:
             m_problem = u"too large or too deeply nested"_s;
             return false;
         }
+
         const Token token = m_tokens.next();
         if (token == Token::String)
             return takeString(node.scalar);
@@ -61,6 +62,7 @@ private:
             node.scalar = m_tokens.text().toByteArray();
             return isJsonLiteral(node.scalar);
         }
+
         const bool isObject = m_tokens.text() == "{";
         node.kind = isObject ? JsonNode::Kind::Object : JsonNode::Kind::Array;
         Token separator = m_tokens.peek() == Token::Close ? m_tokens.next() : Token::Comma;
@@ -84,6 +86,7 @@ void appendJsonNode(QByteArray &out, const JsonNode &node, JsonLayout layout, qs
         out += node.scalar;
         return;
     }
+
     const bool isObject = node.kind == JsonNode::Kind::Object;
     const auto addSpace = [&](qsizetype level) {
         if (layout == JsonLayout::Compact)
@@ -96,6 +99,7 @@ void appendJsonNode(QByteArray &out, const JsonNode &node, JsonLayout layout, qs
         else
             out.append('\n').append(2 * level, ' ');
     };
+
     out += isObject ? '{' : '[';
     for (const JsonNode &child : node.children) {
         if (out.size() > JsonNode::maxOutputBytes)
@@ -108,6 +112,7 @@ void appendJsonNode(QByteArray &out, const JsonNode &node, JsonLayout layout, qs
             out.append(child.name).append(layout == JsonLayout::Compact ? ":" : " : ");
         appendJsonNode(out, child, layout, depth + 1);
     }
+
     addSpace(depth);
     out += isObject ? '}' : ']';
 }
@@ -132,6 +137,7 @@ std::optional<QString> unquoteJson(QByteArrayView quoted)
 {
     if (!quoted.startsWith('"'))
         return std::nullopt;
+
     const QString source = QString::fromUtf8(quoted);
     QString text;
     qsizetype i = 1;

@@ -119,10 +119,12 @@ Result<void> CertificateStore::add(const CertificateImport &request)
     const QString alias = request.alias.trimmed();
     if (!oneLine.match(alias).hasMatch())
         return Error{ErrorCode::Invalid, u"an alias must be one line of 1 to 200 characters"_s};
+
     for (const QByteArray &file : request.files) {
         if (request.files.size() > 1 && !file.contains("-----BEGIN "))
             return Error{ErrorCode::Invalid, u"only PEM files can be imported together"_s};
     }
+
     ASSIGN_OR_RETURN(const CertificateBundle bundle,
                      parseKeyStore(request.files.join('\n'), request.access));
     ASSIGN_OR_RETURN(const CertificateInfo info, describeCertificates(alias, bundle));
@@ -135,6 +137,7 @@ Result<void> CertificateStore::add(const CertificateImport &request)
                 ErrorCode::Invalid,
                 u"the file has no private key, so that of \"%1\" would be lost"_s.arg(alias)};
     }
+
     RETURN_IF_ERROR(m_settings.saveSetting(certificateCategory, alias, bundleToSetting(bundle)));
     reportExpiry(info);
     const std::lock_guard lock(m_mutex);

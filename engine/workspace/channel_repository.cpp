@@ -284,9 +284,11 @@ Result<QStringList> ChannelRepository::saveRevision(ChannelConfig config, Origin
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\": the channels would depend on each other: %2"_s.arg(
                          config.name, cycle)};
+
     auto warnings = unbundle(config);
     if (!warnings)
         return warnings;
+
     std::optional<RevisionLog::Version> before;
     if (const ConfigPtr old = find(config.id)) {
         before = versionOf(*old);
@@ -299,6 +301,7 @@ Result<QStringList> ChannelRepository::saveRevision(ChannelConfig config, Origin
                last && *last >= config.revision) { // Continue the history of a deleted channel.
         setRevision(config, int(std::min<qint64>(*last + 1, std::numeric_limits<int>::max())));
     }
+
     // The mark comes first, so that a crash cannot leave an imported channel trusted.
     if (origin == Origin::UntrustedFile)
         RETURN_IF_ERROR(markForReview(config.id, trusted(config.id)));
@@ -353,6 +356,7 @@ Result<void> ChannelRepository::remove(const ChannelId &id)
         if (!kept)
             return kept;
     }
+
     RETURN_IF_ERROR(TestRepository::removeChannel(m_store, id));
     RETURN_IF_ERROR(SampleRepository::removeChannel(m_store, id));
     RETURN_IF_ERROR(m_store.removeStoredChannel(id));
@@ -362,6 +366,7 @@ Result<void> ChannelRepository::remove(const ChannelId &id)
         m_channels.erase(id);
         ++m_version;
     }
+
     RETURN_IF_ERROR(m_store.removeSetting(modifiedCategory, id));
     return clearReviewMark(id);
 }

@@ -25,6 +25,7 @@ std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
     case ErrorEventType::PostprocessorScript: script = u"postprocessor"_s; break;
     default: return std::nullopt;
     }
+
     ServerEvent event;
     event.time = error.time;
     event.name = u"Error executing %1 script"_s.arg(script);
@@ -32,6 +33,7 @@ std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
     event.outcome = EventOutcome::Failure;
     event.attributes.insert(u"channel"_s, error.channelName);
     event.attributes.insert(u"channelId"_s, error.channelId);
+
     // An error about a message may quote it, and events outlive messages.
     event.attributes.insert(u"error"_s,
                             error.messageId ? errorCategory(errorSummary(error.error))

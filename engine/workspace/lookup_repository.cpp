@@ -149,10 +149,12 @@ Result<void> LookupRepository::put(const LookupTables &wanted)
         }
         next[table.name] = dated;
     }
+
     for (const LookupTable &old : tables()) {
         if (!next.contains(old.name))
             changes.push_back({lookupCategory, lookupSettingName(old.name), std::nullopt});
     }
+
     if (changes.empty())
         return {};
     RETURN_IF_ERROR(m_store.saveSettings(changes));

@@ -420,6 +420,7 @@ Result<void> WorkspaceRepository::removeChannel(const ChannelId &channel)
         if (tag.channels.erase(channel) > 0)
             memberships << u"tag "_s + tag.id;
     }
+
     std::vector<CodeTemplateLibrary> allLibraries = libraries();
     for (CodeTemplateLibrary &library : allLibraries) {
         if (library.enabledChannels.erase(channel) > 0)
@@ -427,6 +428,7 @@ Result<void> WorkspaceRepository::removeChannel(const ChannelId &channel)
         if (library.disabledChannels.erase(channel) > 0)
             memberships << u"disabled "_s + library.id;
     }
+
     RETURN_IF_ERROR(m_store.saveSetting(membershipsCategory, channel, memberships.join(u'\n')));
     return put(std::move(allGroups), std::move(allTags), std::move(allLibraries));
 }
@@ -441,11 +443,13 @@ Result<void> WorkspaceRepository::restoreChannel(const ChannelId &channel)
         if (memberships.contains(QString(u"group "_s + group.id)))
             moveToGroup(allGroups, {channel}, group.id);
     }
+
     std::vector<ChannelTag> allTags = tags();
     for (ChannelTag &tag : allTags) {
         if (memberships.contains(QString(u"tag "_s + tag.id)))
             tag.channels.insert(channel);
     }
+
     std::vector<CodeTemplateLibrary> allLibraries = libraries();
     for (CodeTemplateLibrary &library : allLibraries) {
         if (memberships.contains(QString(u"enabled "_s + library.id)))

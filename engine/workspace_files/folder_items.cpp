@@ -168,6 +168,7 @@ std::vector<ChannelId> FolderItems::channelsAffectedBy(
 {
     if (key.kind == FolderItemKind::Channel)
         return {key.id};
+
     const std::vector<CodeTemplateLibrary> libraries = m_sources.workspace.libraries();
     const ChannelScripts scripts = m_sources.globalScripts.texts();
     const Result<ImportFile> file = proposed
@@ -187,6 +188,7 @@ std::vector<ChannelId> FolderItems::channelsAffectedBy(
         default: return false;
         }
     };
+
     std::vector<ChannelId> ids;
     for (const ChannelRepository::ConfigPtr &channel : m_sources.channels.all()) {
         if (isAffected(*channel))
@@ -207,6 +209,7 @@ std::vector<FolderItems::Setting> FolderItems::settingsIn(const PropertyTree &se
                            known && known->value == entry.value});
         }
     }
+
     if (const PropertyTree *list = settings.find("resourceProperties/list")) {
         const std::vector<LibraryResource> ours = m_sources.workspace.resources();
         for (const PropertyTree &element : list->children) {
@@ -229,11 +232,13 @@ PropertyTree FolderItems::sharedDocument(FolderItemKind kind) const
         return m_sources.messaging.as4();
     if (kind == FolderItemKind::LookupTables)
         return lookupDocumentOf(m_sources.workspace.lookups().tables());
+
     PropertyTree list{"list", {}, {}, {}};
     if (kind == FolderItemKind::GlobalScripts) {
         const PropertyTree scripts = globalScriptsDocument(m_sources.globalScripts.texts());
         return scripts == globalScriptsDocument({}) ? PropertyTree() : scripts;
     }
+
     if (kind == FolderItemKind::CodeTemplates) {
         for (const CodeTemplateLibrary &library : m_sources.workspace.libraries())
             list.children.push_back(writeCodeTemplateLibrary(library));
@@ -271,12 +276,14 @@ Result<FolderItems::Outcome> FolderItems::store(const FolderKey &key, const Fold
         current = *find(key);
         return outcome;
     }
+
     RETURN_IF_ERROR(storeChannel(key.id, proposed.document, trust, current));
     if (proposed.tags)
         RETURN_IF_ERROR(storeTags(key.id, *proposed.tags));
     current->tags = tagsOf(m_sources.workspace.tags(), key.id);
     if (proposed.tests == current->tests)
         return Outcome::Stored;
+
     const auto replaced = m_sources.tests.modify(key.id, [&](FileSet &tests) -> Result<void> {
         if (tests != current->tests)
             return changedMeanwhile();
@@ -285,6 +292,7 @@ Result<FolderItems::Outcome> FolderItems::store(const FolderKey &key, const Fold
     });
     if (!replaced)
         return replaced.error();
+
     current->tests = proposed.tests;
     return Outcome::Stored;
 }

@@ -376,6 +376,7 @@ Result<void> FolderSync::compareSettings(QStringList &omissions)
         omissions << settings.error().message;
         return {};
     }
+
     ASSIGN_OR_RETURN(const std::optional<QString> stored,
                      m_store.setting(seenSettingsCategory, seenSettingsName));
     const QJsonObject before =
@@ -392,6 +393,7 @@ Result<void> FolderSync::compareSettings(QStringList &omissions)
                      "file to take the change, or link the folder again to ignore it."_s.arg(
                          setting.path, setting.key);
     }
+
     if (stored && seen == before)
         return {};
     return m_store.saveSetting(seenSettingsCategory, seenSettingsName,
@@ -404,6 +406,7 @@ FolderStatus FolderSync::synchronize(Direction direction)
     Result<Pairs> pairs = readPairs(status.issues);
     if (!pairs)
         return {m_tree.root(), pairs.error().message, {}};
+
     std::vector<AddressVariable> variables;
     for (const auto &[key, pair] : *pairs) {
         if (!pair.workspace || direction == Direction::WriteOnly || m_layout->keepsSecrets())
@@ -411,6 +414,7 @@ FolderStatus FolderSync::synchronize(Direction direction)
         for (const QString &name : variablesInSecretAddresses(pair.workspace->document))
             variables.push_back({name, key.id, pair.workspace->name()});
     }
+
     // Trust does not cover this, since a running channel can send its secret to the new address.
     const auto holdForSecrets = [&](const FolderKey &key,
                                     const Pair &pair) -> std::optional<FolderIssue> {
@@ -426,6 +430,7 @@ FolderStatus FolderSync::synchronize(Direction direction)
         const bool hasOwnChanges = digestOf(key, pair.workspace) != pair.agreed.workspace;
         return describe(key, pair, hasOwnChanges ? Conflict : NeedsReview, danger);
     };
+
     for (auto &[key, pair] : *pairs) {
         std::optional<FolderIssue> issue = holdForSecrets(key, pair);
         if (!issue)
@@ -438,12 +443,14 @@ FolderStatus FolderSync::synchronize(Direction direction)
             m_seen.insert(table);
         passOnSharedFiles(pair, *pairs);
     }
+
     if (const Result<void> moved = followGroups(*pairs); !moved)
         status.error = moved.error().message;
     for (const auto &[key, pair] : *pairs) {
         if (pair.found)
             status.possibleSecrets += possibleSecretsIn(*pair.found, pair.agreed.secrets);
     }
+
     explainNamesSetAside(status.issues);
     status.omissions = m_layout->omissions();
     if (const Result<void> compared = compareSettings(status.omissions); !compared)
@@ -462,6 +469,7 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
     if (key.kind == FolderItemKind::Channel && pair.workspace && !pair.found
         && pair.agreed.files.isEmpty() && !pair.agreed.workspace.isEmpty())
         return describe(key, pair, Kind::SetAside);
+
     const QByteArray ours = digestOf(key, pair.workspace);
     const FileSet theirs = filesOf(pair.found);
     const bool isWorkspaceChanged = ours != pair.agreed.workspace;
@@ -475,6 +483,7 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
         markAgreed(key, pair);
         return std::nullopt;
     }
+
     if (isWorkspaceChanged) {
         // A table that the workspace has lacked since it was opened may be damaged, not deleted.
         if (key.kind == FolderItemKind::LookupTables && pair.found) {
@@ -499,10 +508,12 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
         return written ? std::nullopt
                        : std::optional(describe(key, pair, Kind::Error, written.error().message));
     }
+
     if (!pair.found && standingConsent(key) == FolderItems::Consent::None)
         return describe(key, pair, Kind::Deleted);
     if (direction == Direction::WriteOnly)
         return std::nullopt;
+
     if (!pair.found) {
         if (const auto removed = m_items.remove(key, UndeliveredMessages::Protect); !removed)
             return describe(key, pair, Kind::Error, removed.error().message);
@@ -510,9 +521,11 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
         markAgreed(key, pair);
         return std::nullopt;
     }
+
     const auto outcome = takeFiles(key, pair, standingConsent(key));
     if (!outcome)
         return describe(key, pair, Kind::Error, outcome.error().message);
+
     return *outcome == FolderItems::Outcome::Stored
         ? std::nullopt
         : std::optional(describe(key, pair, Kind::NeedsReview));
@@ -533,9 +546,11 @@ std::optional<FolderItem> FolderSync::combined(const FolderKey &key, const Pair 
     const auto xml = m_store.setting(agreedDocumentsCategory, settingNameOf(key));
     if (!pair.workspace || !pair.found || !xml || !*xml)
         return std::nullopt;
+
     const FolderItem &ours = *pair.workspace;
     const FolderItem &theirs = *pair.found->item;
     const Result<PropertyTree> base = readXml((*xml)->toUtf8());
+
     // A new secret that the files leave out shows in neither version. Storing restores it.
     const FolderItem first = asInFiles(key, ours);
     const FolderItem second = m_layout->normalized(key.kind, theirs);
@@ -544,6 +559,7 @@ std::optional<FolderItem> FolderSync::combined(const FolderKey &key, const Pair 
         : std::nullopt;
     if (!document)
         return std::nullopt;
+
     // Normalizing may have sorted the libraries, whose order decides between functions of one name.
     if (key.kind == FolderItemKind::CodeTemplates) {
         const std::vector<PropertyTree> &inFiles = theirs.document.children;
@@ -552,6 +568,7 @@ std::optional<FolderItem> FolderSync::combined(const FolderKey &key, const Pair 
             return std::ranges::find(inFiles, idOfLibrary(library), idOfLibrary) - inFiles.begin();
         });
     }
+
     const auto hasAgreedTests = [&pair](const FolderItem &side) {
         const QString &folder = pair.found->testsFolder;
         QMap<QString, QByteArray> agreed;
@@ -708,6 +725,7 @@ Result<void> FolderSync::followGroups(Pairs &pairs) const
     const auto groups = pairs.find({FolderItemKind::Groups});
     if (groups == pairs.end() || !groups->second.replaced)
         return {};
+
     for (auto &[key, pair] : pairs) {
         if (key.kind != FolderItemKind::Channel || !pair.found || !pair.found->item)
             continue;
@@ -810,6 +828,7 @@ FolderIssue FolderSync::describe(const FolderKey &key, const Pair &pair, FolderI
         if (const Result<FoundItem> place = arrange(key, pair, nullptr))
             issue.path = place->path;
     }
+
     issue.error = error;
     issue.version = digestOf(key, pair.workspace) + '/' + fileSetDigest(filesOf(pair.found));
     if (ours)
@@ -824,6 +843,7 @@ FolderIssue FolderSync::describe(const FolderKey &key, const Pair &pair, FolderI
              first &&second ? differingPaths(first->files, second->files) : QStringList())
             issue.changedFiles << pair.found->folder + path;
     }
+
     issue.channels = m_items.channelsAffectedBy(
         key, pair.found && !theirs ? pair.found->item.error() : Result<const FolderItem *>(theirs));
     issue.canKeepWorkspace = ours || !pair.agreed.files.isEmpty();

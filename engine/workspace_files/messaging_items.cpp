@@ -154,6 +154,7 @@ Result<void> MessagingItems::replaceAs4(const PropertyTree &document) const
                 u"The profile \"%1\" has unfinished or undelivered transfers"_s.arg(old.name)};
         }
     }
+
     for (as4::Profile &profile : wanted.profiles) {
         const auto old = findItemBy(before->profiles, &as4::Profile::name, profile.name);
         if (profile.pullUser.isEmpty()
@@ -165,11 +166,13 @@ Result<void> MessagingItems::replaceAs4(const PropertyTree &document) const
                      u"Enter the pull password of this AS4 profile; files do not have it"_s,
                      {{"profile", profile.name}});
     }
+
     // A renamed profile would otherwise match the same messages as its predecessor.
     for (const as4::Profile &old : before->profiles) {
         if (!hasItemNamed(wanted.profiles, old.name))
             RETURN_IF_ERROR(m_as4Service.removeProfile(old.name, Unconditional()).result());
     }
+
     RETURN_IF_ERROR(m_as4Service.save(wanted.policies, wanted.profiles, Unconditional()).result());
     for (const as4::Policy &old : before->policies) {
         if (!hasItemNamed(wanted.policies, old.name))

@@ -106,6 +106,7 @@ Result<FolderItem> readFolderItem(const FolderTree &tree, FoundItem &found)
             found.files.insert(path, *content);
         return content;
     };
+
     if (kind == FolderItemKind::LookupTables) {
         ASSIGN_OR_RETURN(const QStringList names, tree.names(found.folder));
         for (const QString &name : names) {
@@ -115,6 +116,7 @@ Result<FolderItem> readFolderItem(const FolderTree &tree, FoundItem &found)
         ASSIGN_OR_RETURN(const PropertyTree document, lookupDocumentFromFiles(found.files));
         return FolderItem{document};
     }
+
     if (kind == FolderItemKind::As4) {
         ASSIGN_OR_RETURN(const QByteArray json, read(mainFile));
         RETURN_IF_ERROR(checkForConflictMarkers(mainFile, json));
@@ -123,16 +125,19 @@ Result<FolderItem> readFolderItem(const FolderTree &tree, FoundItem &found)
             return Error{ErrorCode::Invalid, u"%1: %2"_s.arg(mainFile, document.error().message)};
         return FolderItem{*document};
     }
+
     ASSIGN_OR_RETURN(PropertyTree document, joinDocument(mainFile, read));
     if (const char *root = itemPlaces[int(kind)].rootElement; document.name != root) {
         return Error{ErrorCode::Invalid,
                      u"%1: the root element must be <%2>"_s.arg(mainFile, QLatin1String(root))};
     }
+
     FolderItem item{withoutRevisions(std::move(document))};
     if (kind != FolderItemKind::Channel)
         return item;
     if (item.document.trimmed("id").isEmpty())
         return Error{ErrorCode::Invalid, u"%1: the channel has no <id>"_s.arg(mainFile)};
+
     ASSIGN_OR_RETURN(const FileSet tests, readTestFiles(tree, found));
     return FolderItem{withStepNumbers(std::move(item.document)), tests};
 }

@@ -47,6 +47,7 @@ Document readDocument(const FolderTree &tree, const QString &path)
     });
     if (firstError)
         return {path, files, *firstError};
+
     if (joined)
         migrateExport(*joined);
     return {path, files, std::move(joined)};
@@ -104,6 +105,7 @@ Result<FolderItem> librariesItem(const std::vector<Document> &documents)
         else
             templates.emplace(document.tree->trimmed("id"), *document.tree);
     }
+
     for (Document &library : libraries) {
         std::vector<PropertyTree> members;
         for (const PropertyTree &member : membersOf(*library.tree)) {
@@ -305,10 +307,12 @@ Result<std::vector<FoundItem>> readItems(const FolderTree &tree)
                 addChannel(tree, {document.path, document.files, member}, all);
         }
     }
+
     if (tree.exists(globalScriptsFile)) {
         addSharedItem(GlobalScripts, {readDocument(tree, globalScriptsFile)}, globalScriptsItem,
                       all);
     }
+
     ASSIGN_OR_RETURN(const QStringList templateFiles, xmlFilesIn(tree, templatesFolder));
     addSharedItem(CodeTemplates,
                   readDocuments(tree, templateFiles, "codeTemplateLibrary", "codeTemplate"),

@@ -72,6 +72,7 @@ Result<PropertyTree> MirthSyncLayout::readSettings() const
             return Error{ErrorCode::Invalid, u"%1: the settings can't refer to it"_s.arg(path)};
         return m_tree.read(path);
     };
+
     PropertyTree settings{"serverConfiguration", {{"version", writtenVersion}}, {}, {}};
     if (m_tree.exists(configurationMapFile)) {
         ASSIGN_OR_RETURN(PropertyTree map, joinDocument(configurationMapFile, read));
@@ -83,6 +84,7 @@ Result<PropertyTree> MirthSyncLayout::readSettings() const
         if (!map.children.empty())
             settings.children.push_back(std::move(map));
     }
+
     if (m_tree.exists(resourcesFile)) {
         ASSIGN_OR_RETURN(PropertyTree list, joinDocument(resourcesFile, read));
         // A plugin's kind of resource must not make the whole folder unusable; see omissions().

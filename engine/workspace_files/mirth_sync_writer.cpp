@@ -278,6 +278,7 @@ Result<void> Writer::addGroups(const PropertyTree &list)
                          "replace it. Correct it by hand."_s.arg(file.key())};
         }
     }
+
     for (const Present &present : m_documents) {
         const auto group = std::ranges::find(list.children, idOf(present.root), idOf);
         const std::vector<PropertyTree> kept = membersOf(
@@ -292,6 +293,7 @@ Result<void> Writer::addGroups(const PropertyTree &list)
             }
         }
     }
+
     keepFilesOf(list.children);
     for (const PropertyTree &group : list.children) {
         add(pathFor(channelsFolder, group, u"/index.xml"_s), group,
@@ -352,9 +354,11 @@ void Writer::addLibraries(const PropertyTree &list)
         for (const PropertyTree &member : membersOf(present.root))
             earlierFolders[idOf(member)] = parentOf(present.path);
     }
+
     keepFilesOf(list.children);
     for (const PropertyTree &library : list.children)
         keepFilesOf(membersOf(library));
+
     // The workspace has never had a template that no library lists, so it cannot have deleted it.
     for (const Present &present : m_documents) {
         if (!isIndexFile(present.path) && !earlierFolders.contains(idOf(present.root))
@@ -366,6 +370,7 @@ void Writer::addLibraries(const PropertyTree &list)
             }
         }
     }
+
     for (const PropertyTree &library : list.children)
         addLibrary(library, earlierFolders);
 }

@@ -143,6 +143,7 @@ const PropertyTree *settingElement(const PropertyTree &channel, const ProblemLoc
     case ProblemPart::Summary: break;
     default: return nullptr;
     }
+
     for (; owner && !path.isEmpty(); path.truncate(std::max<qsizetype>(0, path.lastIndexOf('/')))) {
         const PropertyTree *property = location.part == ProblemPart::Properties
             ? owner->find(QByteArray("properties/" + path))
@@ -198,6 +199,7 @@ QStringList withNewestChannelsLast(QStringList files)
 {
     if (files.size() < 2)
         return files;
+
     std::map<ChannelId, std::multimap<int, QString>> revisions;
     for (const QString &file : std::as_const(files)) {
         const Result<QByteArray> xml = authoring::readExportFile(file);
@@ -206,6 +208,7 @@ QStringList withNewestChannelsLast(QStringList files)
                 revisions[channel.id].emplace(channel.revision, file);
         }
     }
+
     QSet<QString> hasOutdated;
     QSet<QString> hasNewest;
     for (const auto &[id, copies] : revisions) {
@@ -216,6 +219,7 @@ QStringList withNewestChannelsLast(QStringList files)
                 hasNewest << file;
         }
     }
+
     std::ranges::stable_sort(files, {}, [&](const QString &file) {
         return int(hasNewest.contains(file)) - int(hasOutdated.contains(file));
     });
@@ -257,6 +261,7 @@ QStringList useLastCopies(std::vector<FoundItem> &items)
         }
         kept.push_back(std::move(*each));
     }
+
     items = std::move(kept);
     return notes;
 }
@@ -291,9 +296,11 @@ std::map<QString, QString> useNewestTemplates(std::vector<ExportedFile> &files, 
         PropertyTree element;
         CodeTemplate code;
     };
+
     const auto rank = [](const Newest &each) {
         return std::pair(!each.file->hasChannels, each.code.revision);
     };
+
     std::map<std::pair<QString, QString>, Newest> newest;
     std::vector<std::pair<ExportedFile *, PropertyTree>> trees;
     for (ExportedFile &file : files) {
@@ -302,6 +309,7 @@ std::map<QString, QString> useNewestTemplates(std::vector<ExportedFile> &files, 
         if (Result<PropertyTree> root = readXml(file.xml))
             trees.emplace_back(&file, std::move(*root));
     }
+
     for (auto &tree : trees) {
         forEachLibraryTemplate(
             tree.second,
@@ -312,6 +320,7 @@ std::map<QString, QString> useNewestTemplates(std::vector<ExportedFile> &files, 
                     known = std::move(copy);
             });
     }
+
     std::map<QString, QString> sources;
     for (auto &tree : trees) {
         ExportedFile &file = *tree.first;
@@ -336,6 +345,7 @@ std::map<QString, QString> useNewestTemplates(std::vector<ExportedFile> &files, 
         if (isChanged)
             file.xml = writeProperties(tree.second);
     }
+
     notes.removeDuplicates();
     return sources;
 }
@@ -382,6 +392,7 @@ Result<ProjectFolder> ProjectFolder::read(const QString &root)
             project.m_items.push_back(std::move(found));
         }
     }
+
     if (const Result<PropertyTree> settings = layout->readSettings())
         project.m_settings = *settings;
     else
@@ -400,6 +411,7 @@ Result<ProjectFolder> ProjectFolder::readExports(const QString &path)
     const QFileInfo top(path);
     if (!top.exists())
         return Error{ErrorCode::NotFound, u"%1: there is no such file or folder"_s.arg(path)};
+
     const QStringList files = top.isDir() ? exportsIn(QDir(top.absoluteFilePath()), maxDepth)
                                           : QStringList(path);
     if (files.isEmpty()) {
@@ -407,6 +419,7 @@ Result<ProjectFolder> ProjectFolder::readExports(const QString &path)
                      u"%1 has neither files that OIE has exported, nor the layout of Millrace or "
                      "mirthSync"_s.arg(path)};
     }
+
     ProjectFolder project;
     project.m_root = path;
     for (const QString &file : withNewestChannelsLast(files))
@@ -416,6 +429,7 @@ Result<ProjectFolder> ProjectFolder::readExports(const QString &path)
     std::ranges::stable_partition(project.m_items, [&project](const FoundItem &found) {
         return std::ranges::find(project.m_exports, found.path, &ExportedFile::path)->hasChannels;
     });
+
     project.m_omissions = useLastCopies(project.m_items);
     // Any file can have code templates, and placeOfTemplate() takes the last item that has one.
     std::map<QString, FoundItem> unchanged;
@@ -426,6 +440,7 @@ Result<ProjectFolder> ProjectFolder::readExports(const QString &path)
                                    .path = file.path});
         unchanged.emplace(file.path, project.m_items.back());
     }
+
     for (const auto &[id, source] : useNewestTemplates(project.m_exports, project.m_omissions))
         project.m_items.emplace_back(unchanged.at(source)).key.id = id; // Only for that template.
     return project;
@@ -440,11 +455,13 @@ void ProjectFolder::addExport(const QString &file, const QString &shownPath)
             {content.error().code, u"%1: %2"_s.arg(shownPath, content.error().message)});
         return;
     }
+
     if (content->skipped > 0) {
         m_errors.push_back(
             {ErrorCode::Invalid,
              u"%1: only a part can be read. %2"_s.arg(shownPath, content->warnings.join(u"; "_s))});
     }
+
     m_exports.push_back({shownPath, *xml, !content->channels.empty()});
     FoundItem found{
         .key = {}, .files = {{shownPath, *xml}}, .mainFile = shownPath, .path = shownPath};
@@ -453,6 +470,7 @@ void ProjectFolder::addExport(const QString &file, const QString &shownPath)
         found.item = FolderItem{channel.document};
         m_items.push_back(found);
     }
+
     if (content->globalScripts) {
         found.key = {FolderItemKind::GlobalScripts};
         found.item = FolderItem{globalScriptsDocument(*content->globalScripts)};
@@ -588,10 +606,12 @@ Result<QString> ProjectFolder::saveTest(const ChannelId &channel, const ChannelT
                      u"exported files have no place for tests. Import them, and link the workspace "
                      "to a folder with \"millrace folder --link DIR\""_s};
     }
+
     const auto found = std::ranges::find(m_items, FolderKey{FolderItemKind::Channel, channel},
                                          &FoundItem::key);
     if (found == m_items.end())
         return Error{ErrorCode::NotFound, u"The folder has no channel with the id "_s + channel};
+
     FileSet &present = found->item->tests;
     FileSet wanted = present;
     ASSIGN_OR_RETURN(const QString name, writeTest(wanted, test));
@@ -601,10 +621,12 @@ Result<QString> ProjectFolder::saveTest(const ChannelId &channel, const ChannelT
         if (!present.contains(file.key()) || present.value(file.key()) != file.value())
             RETURN_IF_ERROR(tree.write(folder + file.key(), file.value()));
     }
+
     for (const QString &path : present.keys()) {
         if (!wanted.contains(path))
             RETURN_IF_ERROR(tree.remove(folder + path));
     }
+
     present = wanted;
     return QString(folder + name);
 }

@@ -150,6 +150,7 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
             u"The changes were not applied, because someone else has changed the workspace "
             "during the review. Import the file again."_s};
     }
+
     assignLibraries(file, m_workspace.libraries());
     const bool isTrusted = origin == ChannelRepository::Origin::User;
     RETURN_IF_ERROR(trackUnreviewedCode(file, accepted));
@@ -168,6 +169,7 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         }
         return saved.ok();
     };
+
     // The global scripts come first, because they decide which libraries would run.
     if (const auto scripts = file.globalScripts
             ? screen.globalScripts(m_globalScripts.texts(), *file.globalScripts)
@@ -178,6 +180,7 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
             outcome.warnings << *saved;
         }
     }
+
     if (isTrusted) {
         if (!file.libraries.empty() && succeeded(m_workspace.importLibraries(file.libraries)))
             outcome.libraries = namesOf(file.libraries);
@@ -186,6 +189,7 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         outcome.libraries = namesOf(file.libraries);
         outcome.warnings << *notes;
     }
+
     if (!file.groups.empty() && succeeded(m_workspace.importGroups(file.groups)))
         outcome.groups = namesOf(file.groups);
     if (!file.tags.empty() && succeeded(m_workspace.importTags(file.tags)))
@@ -196,6 +200,7 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         if (succeeded(m_workspace.importConfigurationMap(entries)))
             outcome.configurationEntries = int(entries.size());
     }
+
     if (const LookupTables tables = screen.lookupTables(m_workspace.lookups().tables(),
                                                         file.lookupTables);
         !tables.empty() && succeeded(m_workspace.lookups().import(tables)))
@@ -205,11 +210,13 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         if (alert && succeeded(m_alerts.save(*alert)))
             outcome.alerts << alert->name;
     }
+
     for (const LibraryResource &proposed : file.resources) {
         const auto resource = screen.resource(m_workspace.resources(), proposed);
         if (resource && succeeded(m_workspace.importResource(*resource)))
             outcome.resources << resource->name;
     }
+
     succeeded(importSettings(file, screen));
     for (const ChannelConfig &inFile : file.channels) {
         const ChannelConfig config = withSecretsOf(m_channels.find(inFile.id), inFile);
@@ -220,6 +227,7 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
             outcome.warnings << *saved;
         }
     }
+
     outcome.held = screen.held();
     outcome.version = versionFor(file);
     if (lastError && importedNothing(outcome))
@@ -248,6 +256,7 @@ Result<bool> WorkspaceFiles::admitReplacement(const ImportFile &file, ImportPart
             || lacksAnyOf(file.libraries, current)
             || lacksAnyOf(codeTemplatesOf(file.libraries), codeTemplatesOf(current));
     }
+
     if (!accepted.contains(part) && (goesBeyondImport || !screen.held().empty()))
         return false;
     const Result<void> tracked = trackUnreviewedCode(file, accepted);
@@ -448,6 +457,7 @@ Result<QByteArray> WorkspaceFiles::exportWorkspace() const
             && (!setting.isSmtpOAuth() || settings.usesSmtpOAuth()))
             file.smtpSettings[setting.name] = setting.text(settings);
     }
+
     file.settings = MillraceSettings{settings, prunerSettings};
     return writeServerConfiguration(
         file, QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));

@@ -267,6 +267,7 @@ Ptr<xmlDoc> parse(const QByteArray &text, CData cdata, const QByteArray &path)
     const Ptr<xmlParserCtxt> context(xmlNewParserCtxt());
     if (!context || text.size() > INT_MAX || !checkAttributeCounts(text))
         return nullptr;
+
     qint64 scanBytesLeft = (64 << 20) + Budget::inputFactor * text.size();
     context->_private = &scanBytesLeft;
     context->sax->getEntity = findEntity;

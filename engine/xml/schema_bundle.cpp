@@ -47,6 +47,7 @@ Result<QByteArray> bundleSchemaFiles(const QByteArray &xsd, const QString &path)
     names.removeDuplicates();
     if (names.size() == 1 || !unbundleSchemaFiles(xsd).mainPath.isEmpty())
         return xsd;
+
     QByteArray bundle = xsd + "\n<?schema-file " + main.fileName().toUtf8() + "?>\n";
     for (qsizetype i = 1; i < names.size(); ++i) {
         const QString name = names[i];

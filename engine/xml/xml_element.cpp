@@ -63,12 +63,14 @@ void appendElementTree(QByteArray &xml, const XmlElement &element,
         xml += ' ' + key + "=\"" + xmlAttributeEscaper.escaped(value) + '"';
         declarations.remove(key);
     }
+
     for (auto each = declarations.cbegin(); each != declarations.cend(); ++each)
         xml += ' ' + each.key() + "=\"" + xmlAttributeEscaper.escaped(each.value()) + '"';
     if (element.text.isEmpty() && element.children.empty()) {
         xml += "/>";
         return;
     }
+
     xml += '>';
     xmlTextEscaper.append(xml, element.text);
     for (const XmlElement &child : element.children) {

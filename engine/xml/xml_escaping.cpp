@@ -135,6 +135,7 @@ std::optional<XmlSyntaxError> appendDecodedXml(std::string &out, QByteArrayView 
             && (c == '\r' || (c == '&' && content != XmlContent::CData)
                 || ((c == '\n' || c == '\t') && content == XmlContent::Attribute));
     };
+
     std::string_view rest(raw.data(), size_t(raw.size()));
     for (;;) {
         const auto plain = size_t(std::find_if(rest.begin(), rest.end(), isSpecial) - rest.begin());

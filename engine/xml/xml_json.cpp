@@ -131,6 +131,7 @@ private:
         m_nodeCount += 1 + qsizetype(m_reader.attributes().size());
         if (m_reader.depth() > JsonNode::maxDepth || m_nodeCount > JsonNode::maxNodes)
             return failure(u"it is too large or too deeply nested"_s);
+
         Budget::charge(qint64(sizeof(JsonNode) * (1 + m_reader.attributes().size())));
         JsonNode element = namedObject("", m_reader.name());
         addAttributes(element);
@@ -147,6 +148,7 @@ private:
             children.push_back(std::move(*child));
             texts.emplace_back();
         }
+
         const QByteArray text = texts.join();
         if (!children.empty() && !text.trimmed().isEmpty()) {
             element.children.push_back(mixedContent(texts, std::move(children)));
@@ -271,6 +273,7 @@ private:
             m_problem = u"the result is too large"_s;
         if (!m_problem.isEmpty())
             return;
+
         const QByteArray tag = qualifiedName(name, node);
         Budget::charge(2 * (tag.size() + depth)); // Each item of an array repeats the name.
         newLine(depth);
@@ -280,6 +283,7 @@ private:
             if (key.startsWith('@') && key != "@xmlnsprefix")
                 writeAttribute(key.sliced(1), member);
         }
+
         m_xml += '>';
         textEscaper.append(m_xml, textOf(node.scalar));
         bool hasChildren = false;
@@ -294,6 +298,7 @@ private:
                 writeChildren(key, member, depth + 1);
             }
         }
+
         if (hasChildren)
             newLine(depth);
         m_xml += "</" + tag + '>';

@@ -39,12 +39,14 @@ Result<QByteArray> xmlUtilDecode(const QByteArray &text, const QList<bool> &)
 {
     if (!text.contains('&'))
         return QByteArray();
+
     static const QRegularExpression unterminated(uR"(\A&#?\w+\z)"_s);
     if (text.size() < 16 && unterminated.match(QString::fromLatin1(text)).hasMatch()) {
         const QByteArray entity = text + ';';
         const QByteArray decoded = *xmlUtilDecode(entity, {});
         return decoded == entity ? text : decoded;
     }
+
     // Adjacent numeric references are decoded together, because they may be a surrogate pair.
     static const QRegularExpression references(uR"((?:&#\w+;)++|&\w+;)"_s);
     QByteArray result;
@@ -131,6 +133,7 @@ XmlJsonUtilMethod findXmlJsonUtilMethod(QByteArrayView name, qsizetype flagCount
         qsizetype maxFlags;
         XmlJsonUtilMethod method;
     };
+
     static constexpr Overloads table[] = {
         {"XmlUtil.decode", 0, 0, xmlUtilDecode},
         {"XmlUtil.encode", 0, 0, xmlUtilEncode},
@@ -143,6 +146,7 @@ XmlJsonUtilMethod findXmlJsonUtilMethod(QByteArrayView name, qsizetype flagCount
         {"JsonUtil.toXml", 0, 0, jsonUtilToXml},
         {"JsonUtil.toXml", 2, 2, jsonUtilToXml},
     };
+
     for (const Overloads &entry : table) {
         if (name == entry.name && flagCount >= entry.minFlags && flagCount <= entry.maxFlags)
             return entry.method;

@@ -81,6 +81,7 @@ Result<void> XmlSchema::validate(const QByteArray &document) const
         return firstSchemaError(errors);
     if (!d)
         return {};
+
     // The parameter is `auto` because it became const in libxml2 2.12.
     const xmlStructuredErrorFunc keepFirst = [](void *target, auto error) {
         QString &text = *static_cast<QString *>(target);
@@ -90,6 +91,7 @@ Result<void> XmlSchema::validate(const QByteArray &document) const
             QString::fromUtf8(schemaErrorPath(static_cast<const xmlNode *>(error->node))),
             QString::number(error->line), QString::fromUtf8(error->message).trimmed().left(1000));
     };
+
     QString problem;
     const libxml::Ptr<xmlSchemaValidCtxt> context(xmlSchemaNewValidCtxt(d->schema.get()));
     xmlSchemaSetValidStructuredErrors(context.get(), keepFirst, &problem);

@@ -119,21 +119,26 @@ bool XmlTokenizer::readAttribute(const char *separator)
         fail(position, message);
         return false;
     };
+
     const QByteArrayView name = readName();
     const auto label = [name] { return "the attribute " + std::string(name.begin(), name.end()); };
     if (name.isEmpty())
         return reject(m_at, "a name is expected");
+
     skipWhiteSpace();
     if (!skip('='))
         return reject(m_at, "= is expected after " + label());
     if (m_attributes.size() == maxAttributes)
         return reject(separator, "more than " + std::to_string(maxAttributes) + " attributes");
+
     Budget::spend(1);
     if (isDuplicate(name))
         return reject(separator, label() + " appears twice");
+
     skipWhiteSpace();
     if (!skip('"') && !skip('\''))
         return reject(m_at, "a quoted value is expected");
+
     const char quote = m_at[-1];
     const char *const value = m_at;
     m_at = std::find_if(value, m_limit, [quote](char c) { return c == quote || c == '<'; });
@@ -141,6 +146,7 @@ bool XmlTokenizer::readAttribute(const char *separator)
         return reject(value, "attribute value is not closed");
     if (!skip(quote))
         return reject(m_at, "< is not allowed in an attribute value");
+
     m_attributes.push_back({name, QByteArrayView(value, m_at - 1)});
     return true;
 }

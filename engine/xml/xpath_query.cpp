@@ -139,6 +139,7 @@ std::optional<XPathProblem> checkXPathNames(const QString &query)
         QString function;
         int argumentCount = 0;
     };
+
     std::vector<Parenthesis> open;
     for (const QRegularExpressionMatch &match : tokens.globalMatch(query)) {
         const QString token = match.captured();
@@ -170,6 +171,7 @@ std::optional<XPathProblem> checkXPathNames(const QString &query)
             return XPathProblem{u"it is nested too deeply"_s, match.capturedStart()};
         open.push_back({function});
     }
+
     if (!open.empty())
         return XPathProblem{u"a ) is missing"_s, query.size()};
     return std::nullopt;

@@ -40,6 +40,7 @@ void ContentPreview::showContent()
 {
     if (!m_content)
         return;
+
     StageContent stage;
     stage.content = Content{m_content->body, {}};
     std::shared_ptr<const PatientMask> mask;
@@ -48,16 +49,19 @@ void ContentPreview::showContent()
         message.connectorMessages.emplace_back().raw = stage.content;
         mask = std::make_shared<PatientMask>(message);
     }
+
     m_pane->setContent(stage, m_content->isHarmless ? nullptr : mask);
     m_properties->clear();
     if (const QString &error = m_content->error; !error.isEmpty()) {
         setFullValue(new QTreeWidgetItem(m_properties, QStringList{tr("Error")}), 1,
                      mask ? maskedError(error) : error);
     }
+
     for (const auto &[name, value] : std::as_const(m_content->properties)) {
         setFullValue(new QTreeWidgetItem(m_properties, QStringList{name}), 1,
                      mask ? mask->hidden(value) : value);
     }
+
     m_properties->resizeColumnToContents(0);
     m_properties->setVisible(m_properties->topLevelItemCount() > 0);
 }

@@ -157,6 +157,7 @@ QWidget *FormDialog::addSize(const QString &label, qint64 &value)
             std::min(std::ldexp(number->value(), 10 * unit->currentIndex()), double(maxNumber)));
         review();
     };
+
     connect(number, &QDoubleSpinBox::valueChanged, this, set);
     connect(unit, &QComboBox::currentIndexChanged, this, set);
     auto *row = new QHBoxLayout(field);
@@ -276,6 +277,7 @@ void FormDialog::reviewExcept(const QWidget *beingTyped)
         if (row.label)
             row.label->setVisible(row.applies());
     }
+
     if (!m_validate)
         return;
     m_error->hide();
@@ -288,6 +290,7 @@ void FormDialog::reviewExcept(const QWidget *beingTyped)
         if (m_wasSubmitted || !value.isValid() || !value.read(field).toString().isEmpty())
             texts.emplace(field, problem.text);
     }
+
     for (const auto &[field, row] : m_rows)
         showProblem(field, texts[field]);
 }

@@ -27,6 +27,7 @@ RowTable::RowTable(const QString &name, const QString &title, const std::vector<
         titles << column.title;
         widths << column.width;
     }
+
     setObjectName(name);
     setAccessibleName(title);
     m_model = new StateModel(titles, numbers, -1, this);

@@ -33,11 +33,13 @@ void listChannel(AlertChannels &watched, const QTreeWidgetItem *channel,
         else
             (isWatched(connector) ? connectors.enabled : connectors.disabled).insert(connector);
     }
+
     if (id.isEmpty()) {
         watched.newChannelSource = !connectors.enabled.empty();
         watched.newChannelDestination = connectors.newDestinations;
         return;
     }
+
     watched.enabled.erase(id);
     watched.disabled.erase(id);
     watched.partial.erase(id);

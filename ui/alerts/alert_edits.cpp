@@ -149,6 +149,7 @@ void AlertEdits::saveNext(std::vector<Edit> edits)
             Q_EMIT saved();
         return;
     }
+
     const Edit edit = edits.front();
     edits.erase(edits.begin());
     whenReady(this,

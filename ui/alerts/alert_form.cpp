@@ -197,6 +197,7 @@ void AlertForm::connectFields()
     connect(m_name, &QLineEdit::textEdited, this, [this](const QString &text) {
         edit(u"name"_s, [&](Alert &alert) { alert.name = text; });
     });
+
     connect(m_enabled, &QCheckBox::toggled, this,
             [this](bool isOn) { edit({}, [&](Alert &alert) { alert.enabled = isOn; }); });
     connect(m_types, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
@@ -212,12 +213,15 @@ void AlertForm::connectFields()
             alert.trigger.types.insert(type);
         });
     });
+
     connect(m_channels, &AlertChannelTree::edited, this, [this](const AlertChannels &watched) {
         edit({}, [&](Alert &alert) { alert.trigger.channels = watched; });
     });
+
     connect(m_regex, &QLineEdit::textEdited, this, [this](const QString &text) {
         edit(u"triggerRegex"_s, [&](Alert &alert) { alert.trigger.regex = text; });
     });
+
     connect(m_conditions, &AlertConditionsForm::edited, this,
             [this](const AlertConditions &conditions, const QString &field) {
                 edit(field, [&](Alert &alert) { alert.conditions = conditions; });
@@ -234,9 +238,11 @@ void AlertForm::connectFields()
         Q_EMIT edited(authoring::withoutAction(m_alert, size_t(m_group->currentIndex()), index),
                       {});
     });
+
     connect(m_subject, &QLineEdit::textEdited, this, [this](const QString &text) {
         editGroup(u"actionSubject"_s, [&](AlertActionGroup &group) { group.subject = text; });
     });
+
     connect(m_template, &QPlainTextEdit::textChanged, this, [this] {
         // Highlighting emits the signal too.
         if (m_isShowing || !m_template->document()->isModified())
@@ -279,6 +285,7 @@ void AlertForm::setAlert(const Alert &alert)
         m_types->item(row)->setCheckState(
             alert.trigger.types.contains(ErrorEventType(row)) ? Qt::Checked : Qt::Unchecked);
     }
+
     m_channels->setChannels(alert.trigger.channels);
     showFieldText(m_regex, alert.trigger.regex);
     m_conditions->setConditions(alert.conditions);

@@ -251,6 +251,7 @@ void AlertsPage::showAlerts(const QString &idToSelect)
         }
         m_list->setCurrentItem(m_list->topLevelItem(current));
     }
+
     m_splitter->setVisible(!alerts.empty());
     m_empty->setVisible(alerts.empty());
     for (QAction *action : {m_remove, m_export, m_exportAll})

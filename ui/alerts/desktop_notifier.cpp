@@ -33,6 +33,7 @@ void DesktopNotifier::poll()
         return;
     if (std::ranges::none_of(m_configuration.alerts(), &Alert::notifiesDesktop))
         return m_lastEvent.reset();
+
     EventQuery query;
     query.order = EventQuery::Order::NewestFirst;
     query.after = m_lastEvent.value_or(0);
@@ -55,6 +56,7 @@ void DesktopNotifier::poll()
         if (!lines.isEmpty())
             show(lines);
     };
+
     m_isReading = true;
     whenReady(this, m_monitor.serverEvents(query), take, [this] { m_isReading = false; });
 }

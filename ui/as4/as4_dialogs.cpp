@@ -100,6 +100,7 @@ public:
         const auto &original = trackOriginal(m_policy, [this](const as4::Configuration &stored) {
             return findNamed(stored.policies, m_policy.name);
         });
+
         m_dialog->addCheck(tr("Compress each payload with gzip"), m_policy.compressesPayloads);
         addSecurity();
         addReceipts();
@@ -272,6 +273,7 @@ public:
         const auto &original = trackOriginal(m_profile, [this](const as4::Configuration &stored) {
             return findNamed(stored.profiles, m_profile.name);
         });
+
         open([this] { return problems(); },
              [this, &original] {
                  as4::Configuration seen;
@@ -363,6 +365,7 @@ private:
         const Condition usesTls = [this, connects] {
             return connects() && m_profile.url.startsWith(u"https:", Qt::CaseInsensitive);
         };
+
         Choices authorities = aliases(Key::Any);
         authorities.front().label = tr("The system's authorities");
         placeOptional("http.trustedCertificate",
@@ -401,11 +404,13 @@ private:
         const Condition hasUser = [this, hasUserField] {
             return hasUserField() && !m_profile.pullUser.isEmpty();
         };
+
         place("pull.password", field, hasUser);
         m_finishers.push_back([&password, keepsPassword, hasUser](as4::Profile &profile) {
             if (hasUser() && (!password.isEmpty() || !keepsPassword))
                 profile.pullPassword = password;
         });
+
         const Condition pulls = [this] { return is(as4::Direction::Inbound, as4::Binding::Pull); };
         place("pull.intervalSec",
               m_dialog->addNumber(tr("Pull interval (s)"), m_profile.pullIntervalSeconds, 1),

@@ -28,6 +28,7 @@ As4Page::As4Page(As4Service &service, const ConfigurationService &workspace,
                           bar().show(MessageBar::Kind::Error, configuration.error().message);
                   });
     });
+
     m_transfers = new TransfersTab(context, this);
     connect(m_transfers, &TransfersTab::navigationRequested, this, &Page::navigationRequested);
     addTab(AdminTabId::Transfers, tr("Transfers"), m_transfers);

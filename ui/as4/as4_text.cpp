@@ -97,6 +97,7 @@ QByteArray As4Text::maskedEnvelope(const QByteArray &envelope)
     const auto localName = [](const QByteArray &name) {
         return QString::fromUtf8(name.sliced(name.indexOf(':') + 1));
     };
+
     const auto hide = [](QByteArray &text) { text = masked(QString::fromUtf8(text)).toUtf8(); };
     const std::function<void(PropertyTree &, int, bool)> visit = [&](PropertyTree &element,
                                                                      int depth, bool isInHeader) {
@@ -111,9 +112,11 @@ QByteArray As4Text::maskedEnvelope(const QByteArray &envelope)
         for (PropertyTree &child : element.children)
             visit(child, depth + 1, isInHeader);
     };
+
     Result<PropertyTree> root = authoring::readElement(envelope);
     if (!root)
         return masked(QString::fromUtf8(envelope)).toUtf8();
+
     visit(*root, 0, false);
     return writeProperties(*root);
 }

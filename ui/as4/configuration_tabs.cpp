@@ -74,12 +74,14 @@ As4ConfigurationTab::As4ConfigurationTab(const As4Context &context, const QStrin
         if (!path.isEmpty())
             importFrom(path);
     });
+
     addCommand(u"export"_s + noun, tr("Export all…"), u"export"_s, [this, filter] {
         const QString path = QFileDialog::getSaveFileName(this, tr("Export AS4 configuration"),
                                                           u"as4.json"_s, filter);
         if (!path.isEmpty())
             exportTo(path);
     });
+
     m_table->setPlaceholder(placeholder);
     setBody(m_table);
     connect(m_table, &RowTable::keysChanged, this, &As4ConfigurationTab::showSelection);

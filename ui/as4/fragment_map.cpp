@@ -74,11 +74,13 @@ void FragmentMap::arrange()
         m_columns = std::max(1, available / pitch);
         return (count() + m_columns - 1) / m_columns * pitch + 2 * mapMargin;
     };
+
     // Large cells may take two rows. Only small ones are worth more space.
     const int smallest = std::max(4, scaled(4, this));
     const auto limit = [this](int pitch) {
         return scaled(pitch > scaled(8, this) ? 48 : 96, this);
     };
+
     int pitch = scaled(20, this);
     while (pitch > smallest && heightAt(pitch) > limit(pitch))
         --pitch;

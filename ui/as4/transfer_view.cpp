@@ -111,6 +111,7 @@ QWidget *TransferView::makeHead()
         });
         return action;
     };
+
     m_exportSource = add(u"exportSource"_s, tr("Export source message…"), u"export"_s,
                          [this] { exportSourceMessage(); });
     m_saveReceipt = add(u"saveReceipt"_s, tr("Save receipt…"), u"file"_s,

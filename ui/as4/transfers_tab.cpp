@@ -88,6 +88,7 @@ QWidget *TransfersTab::makeList()
                             {tr("Time"), 116},
                             {tr("Error"), 80}},
                            list);
+
     // The message ID and the error share the space that is left.
     m_table->horizontalHeader()->setMinimumSectionSize(scaled(76, this));
     m_table->horizontalHeader()->setSectionResizeMode(transferIdColumn, QHeaderView::Stretch);
@@ -113,6 +114,7 @@ QWidget *TransfersTab::makeList()
             m_pageStarts.removeLast();
         applyQuery();
     });
+
     connect(m_older, &LinkButton::clicked, this, [this] {
         const As4Feed &feed = m_context.feed;
         if (feed.hasOlder() && !m_pageStarts.contains(feed.transfers().back().id))
@@ -185,6 +187,7 @@ void TransfersTab::refresh()
         m_toSelect = 0;
         m_table->selectRow(0);
     }
+
     m_table->viewport()->update(); // The delegates show more than the rows hold.
     m_newer->setVisible(!m_pageStarts.isEmpty());
     m_older->setVisible(feed.hasOlder());

@@ -52,6 +52,7 @@ AuditTab::AuditTab(const BrokerContext &shared, QWidget *parent)
         m_list->reset();
         load();
     };
+
     connect(m_status, &QComboBox::currentIndexChanged, this, applyFilter);
     connect(m_type, &QLineEdit::textChanged, this, applyFilter);
     connect(m_list, &ContentList::rowsRequested, this, &AuditTab::load);

@@ -105,6 +105,7 @@ void BrokerDialogs::editDestination(const BrokerContext &context,
         dialog->addText(tr("Name"), name.name);
         dialog->addEnum(tr("Kind"), name.kind, {tr("Queue"), tr("Topic")});
     }
+
     dialog->addNumber(tr("Maximum messages"), settings.maxNumMsgs, unlimited);
     dialog->addNumber(tr("Maximum total bytes"), settings.maxTotalMsgBytes, unlimited);
     dialog->addNumber(tr("Maximum bytes per message"), settings.maxBytesPerMsg, unlimited);
@@ -118,6 +119,7 @@ void BrokerDialogs::editDestination(const BrokerContext &context,
         dialog->addNumber(tr("Backup consumers of a queue"), settings.maxNumBackupConsumers,
                           unlimited);
     }
+
     dialog->addNumber(tr("Unacknowledged messages per consumer"), settings.consumerFlowLimit, 1);
     dialog->addNumber(tr("Maximum redeliveries"), settings.maxRedeliveries, unlimited);
     dialog->addNumber(tr("Redelivery delay (ms)"), settings.redeliveryDelay, 0);
@@ -272,6 +274,7 @@ void BrokerDialogs::editConnection(const BrokerContext &context,
         dialog->addText(tr("Trusted certificate"), connection.trustedCertificate,
                         tr("An alias. Optional."));
     }
+
     dialog->addNumber(tr("Capacity of the store (documents)"), connection.storeCapacity, 1);
     dialog->addNumber(tr("Batch size"), connection.batchSize, 1, std::numeric_limits<int>::max());
     const auto &original = dialog->trackOriginal(

@@ -60,6 +60,7 @@ void ClientsTab::refresh()
              {key, each.clientId, each.address.isEmpty() ? tr("This program") : each.address,
               each.user, grouped(each.producers), grouped(each.consumers), shortTime(each.since)}});
     }
+
     std::vector<StateRow> consumers;
     for (const broker::ConsumerStatus &each : status().consumers) {
         const QString key = QString::number(each.id);
@@ -69,6 +70,7 @@ void ClientsTab::refresh()
               each.isActive ? tr("Active") : tr("Standby"), grouped(each.credit),
               grouped(each.unacknowledged), grouped(each.acknowledged), each.selector}});
     }
+
     std::vector<StateRow> transactions;
     for (const broker::TransactionStatus &each : status().transactions) {
         const QString key = QString::number(each.id);
@@ -76,6 +78,7 @@ void ClientsTab::refresh()
                                 {key, clients.value(each.connection), grouped(each.sends),
                                  grouped(each.acknowledgements), shortTime(each.since)}});
     }
+
     m_close->setEnabled(!connections.empty());
     m_rollBack->setEnabled(!transactions.empty());
     m_connections->setPlaceholder(unlessStopped(tr("No clients are connected.")));

@@ -42,9 +42,11 @@ DestinationsTab::DestinationsTab(const BrokerContext &shared, QWidget *parent)
     m_edit = addCommand(u"editDestination"_s, tr("Edit…"), u"settings"_s, [this] {
         BrokerDialogs::editDestination(context(), selection().destination, this);
     });
+
     m_send = addCommand(u"sendMessage"_s, tr("Send…"), u"send"_s, [this] {
         BrokerDialogs::sendMessage(context(), selection().destination->name, this);
     });
+
     addPauseCommand();
     m_purge = addCommand(u"purge"_s, tr("Purge"), u"halt"_s, [this] { purge(); });
     m_remove = addCommand(u"removeDestination"_s, tr("Remove"), u"trash"_s, [this] { remove(); });
@@ -125,6 +127,7 @@ void DestinationsTab::refresh()
         if (subscription.destination.kind == broker::DestinationKind::Topic)
             subscriptions.emplace(subscription.destination, &subscription);
     }
+
     std::vector<StateRow> rows;
     for (const broker::DestinationStatus &destination : status().destinations) {
         if (destination.origin == broker::Origin::System)
@@ -135,6 +138,7 @@ void DestinationsTab::refresh()
             rows.push_back(rowOf(*each->second, {}));
         subscriptions.erase(first, last);
     }
+
     for (const auto &[pattern, subscription] : subscriptions)
         rows.push_back(rowOf(*subscription, pattern.name));
     m_table->setPlaceholder(unlessStopped(tr("There are no queues or topics.")));

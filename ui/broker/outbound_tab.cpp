@@ -47,6 +47,7 @@ OutboundTab::OutboundTab(const BrokerContext &shared, QWidget *parent)
         m_documents->reset();
         showSelection();
     });
+
     connect(m_table, &RowTable::activated, m_edit, &QAction::trigger);
     onMaskChanged(this, [this] { refresh(); });
     connect(m_documents, &ContentList::rowsRequested, this, &OutboundTab::loadDocuments);

@@ -81,23 +81,28 @@ void QueueBrowser::follow(const BrokerFeed &feed, broker::SubscriptionId id, con
         m_subscription = 0;
         return reset(notice);
     }
+
     if (std::exchange(m_subscription, id) != id) {
         m_counters.clear();
         m_readTime = 0;
         reset();
     }
+
     if (found->messages == 0) {
         m_counters.clear();
         return reset(tr("No messages are waiting."));
     }
+
     QList<qint64> counters{found->messages, found->unacknowledged};
     for (const broker::DestinationStatus &destination : status.destinations) {
         if (destination.name == found->destination)
             counters << destination.messagesIn;
     }
+
     const bool isDue = counters != m_counters && std::abs(status.time - m_readTime) >= rereadMillis;
     if (isLoading() || (!isDue && feed.changeCount() == m_changeCount))
         return;
+
     m_counters = counters;
     m_readTime = status.time;
     m_changeCount = feed.changeCount();
@@ -137,6 +142,7 @@ StateRow QueueBrowser::rowOf(const broker::QueuedMessage &queued) const
                                 : time.toLongLong()),
                  byteSize(queued.size)}};
     }
+
     return {key,
             {key, timeOrDash(message.creationTime), byteSize(queued.size),
              QString::number(message.header.priority), grouped(message.header.deliveryCount),
@@ -149,12 +155,14 @@ PreviewContent QueueBrowser::contentOf(const broker::QueuedMessage &queued)
 {
     if (!queued.damage.isEmpty())
         return {{}, {}, queued.damage};
+
     const AmqpMessage &message = queued.message;
     PreviewContent content{message.body};
     for (const QVariantMap &map : {message.properties, message.annotations}) {
         for (auto entry = map.begin(); entry != map.end(); ++entry)
             content.properties.emplace_back(entry.key(), amqpValueText(entry.value()));
     }
+
     const std::pair<QString, QString> fields[] = {
         {tr("Message ID"), amqpValueText(message.messageId)},
         {tr("Correlation ID"), amqpValueText(message.correlationId)},

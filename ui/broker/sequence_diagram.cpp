@@ -116,6 +116,7 @@ void SequenceDiagram::setTrace(const broker::MessageTrace &trace)
                                           [step](const Arrow &arrow) { return arrow.step < step; });
         m_arrows.insert(earlier.base(), {step, nullptr});
     }
+
     std::vector<StateRow> rows;
     for (const Arrow &arrow : m_arrows) {
         QString text = u"%1. %2"_s.arg(int(arrow.step)).arg(stepText(arrow.step));
@@ -123,6 +124,7 @@ void SequenceDiagram::setTrace(const broker::MessageTrace &trace)
             text = tr("%1 (consumer %2)").arg(text).arg(arrow.event->consumer);
         rows.push_back({QString::number(rows.size()), {text, timeText(arrow)}});
     }
+
     setRows(std::move(rows));
     viewport()->update();
 }

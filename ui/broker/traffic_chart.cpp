@@ -80,6 +80,7 @@ void TrafficChart::addLine(const TrafficHistory &history, qint64 TrafficSample::
             m_peak = std::max(m_peak, value);
         }
     }
+
     line.legend = line.legend.arg(value != unknown ? grouped(std::llround(value)) : u"–"_s);
     m_lines.push_back(std::move(line));
 }

@@ -56,6 +56,7 @@ std::vector<PropertySpec> specsOf(const QString &type)
              .help = AttachmentSettings::tr("The type of the attachment, such as application/pdf."),
              .use = PropertyUse::Template}};
     }
+
     if (type == QLatin1String("Regex")) {
         return {{.key = patternsKey,
                  .kind = PropertyKind::NameValues,
@@ -64,6 +65,7 @@ std::vector<PropertySpec> specsOf(const QString &type)
                  .help = AttachmentSettings::tr("A regular expression and the MIME type of the "
                                                 "content captured by its first group.")}};
     }
+
     if (type == QLatin1String("JavaScript")) {
         return {
             {.key = scriptKey,
@@ -92,9 +94,11 @@ PropertyTree treeOf(const AttachmentHandlerConfig &handler)
         else
             tree.children.push_back({it.key().toUtf8(), {}, it.value().toUtf8(), {}});
     }
+
     std::sort(keys.begin(), keys.end(), [](const QString &a, const QString &b) {
         return numberOf(a, patternName) < numberOf(b, patternName);
     });
+
     for (const QString &key : keys) {
         const QString type = handler.properties.value(patternTypeName
                                                       + key.mid(patternName.size()));
@@ -105,6 +109,7 @@ PropertyTree treeOf(const AttachmentHandlerConfig &handler)
              {},
              {{"string", {}, handler.properties.value(key).toUtf8(), {}}, std::move(values)}});
     }
+
     tree.children.push_back(std::move(patterns));
     return tree;
 }

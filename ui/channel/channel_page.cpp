@@ -84,6 +84,7 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageServi
         showView(View::Summary);
         m_summary->goTo(u"dataTypes"_s);
     });
+
     dataTypes->setObjectName(u"page.dataTypes"_s);
     m_showHelp = new QAction(tr("Help and variables"), this);
     m_showHelp->setObjectName(u"page.fieldHelp"_s);
@@ -102,6 +103,7 @@ void ChannelPage::connectParts()
             m_bar->dismiss(); // Any external change has been loaded or overwritten.
         Q_EMIT titleChanged();
     });
+
     connect(m_document.get(), &ChannelDocument::saved, m_bar, &MessageBar::dismiss);
     connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
         const auto compare = [this] {
@@ -112,13 +114,16 @@ void ChannelPage::connectParts()
             m_bar, tr("The channel was changed elsewhere."), [this] { m_document->reload(); },
             compare);
     });
+
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_bar->show(MessageBar::Kind::Error, tr("The channel could not be saved."), error.message);
     });
+
     connect(&m_channels, &ChannelList::listChanged, this, [this, id] {
         if (!m_channels.find(id))
             Q_EMIT subjectRemoved();
     });
+
     connect(&m_problems, &ProblemList::changed, this, [this](const QString &channel) {
         if (channel == m_document->id())
             showProblems();
@@ -186,10 +191,12 @@ QWidget *ChannelPage::makeDestinations()
         Q_EMIT moved();
         Q_EMIT statusTextChanged();
     });
+
     connect(m_destinations, &DestinationsView::stepsRequested, this, &ChannelPage::openSteps);
     connect(m_destinations, &DestinationsView::editFailed, this, [this](const QString &reason) {
         m_bar->show(MessageBar::Kind::Error, tr("The destinations were not changed."), reason);
     });
+
     connect(m_destinations, &DestinationsView::pastedWithNotes, this,
             [this](const QStringList &notes) {
                 m_bar->show(MessageBar::Kind::Info, tr("Pasted."), notes.join(u'\n'));
@@ -373,6 +380,7 @@ void ChannelPage::showView(View name)
 {
     if (name == m_view)
         return;
+
     QWidget *&view = m_made[name];
     if (!view) {
         view = makeView(name);
@@ -384,9 +392,11 @@ void ChannelPage::showView(View name)
         connect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::syncWithDocument);
         insertIntoTabOrder(m_views, view);
     }
+
     m_view = name;
     const bool wasEntered = view->focusWidget();
     m_views->setCurrentWidget(view);
+
     // The stack hands the focus to the first widget, which on Summary is a link of the route.
     if (view == m_summary && !wasEntered && view->isAncestorOf(QApplication::focusWidget()))
         view->setFocus();

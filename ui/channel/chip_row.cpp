@@ -50,6 +50,7 @@ protected:
             painter.setBrush(*m_color);
             painter.drawEllipse(QRectF(scaled(9, this), (height() - dot) / 2, dot, dot));
         }
+
         painter.setPen(tokens[Token::Text]);
         const QRect textRect = rect().adjusted(scaled(m_color ? 22 : 10, this), 0,
                                                -scaled(22, this), 0);
@@ -86,6 +87,7 @@ void ChipRow::setChips(const std::vector<Chip> &chips, const std::vector<Chip> &
     m_add->setVisible(!others.empty() || m_freeText == FreeText::Yes);
     if (chips == m_chips && m_buttons.size() == chips.size())
         return;
+
     m_chips = chips;
     for (QWidget *button : m_buttons)
         button->deleteLater(); // This may be running in the button's own signal.
@@ -100,6 +102,7 @@ void ChipRow::setChips(const std::vector<Chip> &chips, const std::vector<Chip> &
         button->show();
         m_buttons.push_back(button);
     }
+
     updateGeometry();
     arrange(width(), Apply::Yes);
 }

@@ -167,6 +167,7 @@ void ConnectorPane::syncWithDocument()
         updateVariables();
         return;
     }
+
     // Rebuild later, because the field that caused the change may still be emitting its signal.
     if (!m_isRebuilding) {
         m_isRebuilding = true;
@@ -262,6 +263,7 @@ void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
         return (target == Url || target == Host || target == Folder || target == RemoteFolder)
             && spec.shownWhenKey.isEmpty() && m_form->isUnfolded(propertiesPrefix + spec.key);
     });
+
     std::map<QByteArray, QHBoxLayout *> lines;
     for (const ConnectorActionInfo &action : type.actions) {
         const bool staysAtSetting = m_form->isUnfolded(propertiesPrefix + action.afterKey)
@@ -278,6 +280,7 @@ void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
             new ConnectorActionButton(m_document, m_id, type, action, run, line->parentWidget()), 1,
             Qt::AlignTop);
     }
+
     for (const auto &[key, line] : lines)
         m_form->addBelow(key, line->parentWidget());
 }
@@ -352,6 +355,7 @@ void ConnectorPane::changeType(int row)
                                               : nullptr;
     if (!type || name == connector->transportName)
         return;
+
     const ConnectorTypeInfo *before = findConnectorType(m_types, connector->transportName,
                                                         connector->mode);
     const auto change = [this, id = m_id, type, before](std::optional<int> port) {
@@ -365,6 +369,7 @@ void ConnectorPane::changeType(int row)
             });
         MILLRACE_CHECK(done.ok());
     };
+
     const auto portSpec = std::ranges::find(type->properties, listenerPortKey, &PropertySpec::key);
     // A listener keeps its port, since the new type's default may be taken or need privileges.
     const int currentPort = int(connector->properties.number(listenerPortKey, 0));
@@ -401,6 +406,7 @@ void ConnectorPane::markFields()
             .emplace(propertiesPrefix + location.item.toUtf8(),
                      problem.text.at(0).toUpper() + problem.text.mid(1));
     }
+
     m_settingError->setText(settingError);
     m_settingError->setVisible(!settingError.isEmpty());
     m_form->setExternalProblems(std::move(sentences));

@@ -54,6 +54,7 @@ QString filterText(const ConnectorConfig &connector, const ChannelConfig &channe
         groups.last() += isNamedCode ? stepTitle(rule.properties, channel)
                                      : stepSummary(rule.properties, channel);
     }
+
     const QString orWord = ConnectorTextTr::tr(" or ");
     QStringList alternatives;
     for (QStringList &group : groups) {

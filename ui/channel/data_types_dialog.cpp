@@ -78,6 +78,7 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &c
         if (spec.key == (m_shown.isInbound() ? "inboundDataType" : "outboundDataType"))
             completeDataTypeChange(tree, m_shown.list(), m_shown.side(), typeName(m_shown));
     });
+
     fill();
     m_list->setCurrentRow(0);
     m_list->setFocus();
@@ -118,6 +119,7 @@ void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &i
     const DataTypeDescription *type = findDataType(m_types, typeName(m_shown));
     if (!type)
         return;
+
     const auto apply = [&](PropertyTree &document) {
         const PropertyTree original = *m_shown.transformerIn(document);
         for (const DataTypeSlot &slot : m_typeSlots) {
@@ -134,6 +136,7 @@ void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &i
             }
         }
     };
+
     const auto done = m_document.edit(tr("Apply data type"), apply);
     MILLRACE_CHECK(done.ok());
 }
@@ -180,6 +183,7 @@ void DataTypesDialog::fill()
                              {{destination.metaDataId, Part::ResponseIn},
                               {destination.metaDataId, Part::ResponseOut}});
     }
+
     const bool isSame = typeSlots == m_typeSlots;
     if (!isSame) {
         const QSignalBlocker blocker(m_list);
@@ -188,6 +192,7 @@ void DataTypesDialog::fill()
             m_list->addItem(QString());
         m_typeSlots = typeSlots;
     }
+
     const QString parts[] = {tr("Inbound"), tr("Outbound"), tr("Response inbound"),
                              tr("Response outbound")};
     for (size_t at = 0; at < m_typeSlots.size(); ++at) {
@@ -198,6 +203,7 @@ void DataTypesDialog::fill()
         m_list->item(int(at))->setText(u"%1 · %2: %3"_s.arg(
             name, parts[int(m_typeSlots[at].part)], typeLabel(m_types, typeName(m_typeSlots[at]))));
     }
+
     if (!isSame && !m_typeSlots.empty())
         m_list->setCurrentRow(0);
 }

@@ -68,6 +68,7 @@ public:
                 Qt::AlignVCenter | Qt::AlignLeft,
                 QString::number(index.data(DestinationTableModel::ChainRole).toInt()));
         }
+
         // The chain's bracket has corners in its first and last rows.
         const bool isAlone = begins && ends;
         painter->setPen(QPen(tokens[isAlone ? Token::Control : Token::Accent], isAlone ? 1 : 2));

@@ -69,6 +69,7 @@ void DestinationTableModel::syncWithDocument()
     const auto has = [](const std::vector<MetaDataId> &list, MetaDataId id) {
         return std::find(list.begin(), list.end(), id) != list.end();
     };
+
     for (int row = int(m_ids.size()) - 1; row >= 0; --row) {
         if (has(ids, m_ids[size_t(row)]))
             continue;
@@ -76,6 +77,7 @@ void DestinationTableModel::syncWithDocument()
         m_ids.erase(m_ids.begin() + row);
         endRemoveRows();
     }
+
     for (size_t row = 0; row < ids.size(); ++row) {
         if (has(m_ids, ids[row]))
             continue;
@@ -84,6 +86,7 @@ void DestinationTableModel::syncWithDocument()
         m_ids.insert(m_ids.begin() + at, ids[row]);
         endInsertRows();
     }
+
     // The set of rows now matches, but their order may differ.
     for (size_t row = 0; row < ids.size(); ++row) {
         if (m_ids[row] == ids[row])
@@ -94,6 +97,7 @@ void DestinationTableModel::syncWithDocument()
         m_ids.insert(m_ids.begin() + int(row), ids[row]);
         endMoveRows();
     }
+
     m_chains = chainNumbers(m_document.channel());
     if (!m_ids.empty())
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCountValue - 1));

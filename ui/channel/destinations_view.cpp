@@ -197,9 +197,11 @@ std::vector<DestinationCommand> destinationCommands()
     const auto isNotFirst = [](const ChannelConfig &channel, const Ids &ids) {
         return !ids.empty() && ids.front() != channel.destinations.front().metaDataId;
     };
+
     const auto isNotLast = [](const ChannelConfig &channel, const Ids &ids) {
         return !ids.empty() && ids.back() != channel.destinations.back().metaDataId;
     };
+
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
     return {{u"duplicateDestination"_s, DestinationsView::tr("Duplicate"),
              DestinationsView::tr("Duplicate destination"), u"copy"_s, key("Ctrl+D"), isAny},
@@ -250,6 +252,7 @@ void DestinationsView::makeCommands()
         m_table->addAction(action);
         m_commands += action;
     }
+
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     followMenuClicks(m_table);
 }

@@ -26,6 +26,7 @@ JavaModeField::JavaModeField(ChannelDocument &document, ConfigurationService &co
     m_choice->setObjectName(u"javaChoice"_s);
     m_choice->setTextFormat(Qt::PlainText);
     m_choice->setWordWrap(true);
+
     // A long class name must not widen the column.
     QSizePolicy policy = m_choice->sizePolicy();
     policy.setHorizontalPolicy(QSizePolicy::Ignored);
@@ -85,6 +86,7 @@ void JavaModeField::showChoice(const JavaChoice &choice)
     case Reason::Class: text = tr("Uses the JVM for the class %1.").arg(subject); break;
     case Reason::Driver: text = tr("Uses the JVM for the JDBC driver %1.").arg(subject); break;
     }
+
     const bool isUnmet = !choice.usesJvm && choice.reason != Reason::None;
     if (isUnmet && choice.reason != Reason::Setting)
         text = tr("%1 is not available. See Problems.").arg(subject);

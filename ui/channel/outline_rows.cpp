@@ -93,6 +93,7 @@ std::vector<OutlineRow> outlineRows(const EditedChannel &edited, const ChannelLi
                         destination.enabled});
         addStepRows(rows, id, destination);
     }
+
     const ChannelScripts &scripts = channel.scripts;
     const QStringList texts{scripts.preprocessing, scripts.postprocessing, scripts.deploy,
                             scripts.undeploy};

@@ -154,6 +154,7 @@ SentPreview::SentPreview(Previews &previews, const ChannelId &channel, const Cha
         QSettings().setValue(sentPreviewKey, m_isFolded);
         setFolded(!m_isFolded);
     });
+
     connect(&m_session, &PreviewSession::stateChanged, this, &SentPreview::showResult);
     connect(&previews, &Previews::optionsChanged, this, &SentPreview::showResult);
 }
@@ -220,6 +221,7 @@ void SentPreview::showResult()
         return showNotice({});
     if (const QString why = whyNoResult(m_session); !why.isEmpty())
         return showNotice(mask.sentence(why));
+
     const Message &message = run->messages().front();
     const ConnectorMessage *own = findConnector(message, m_destination);
     if (!own || !own->sent) {
@@ -229,6 +231,7 @@ void SentPreview::showResult()
         return showNotice(stageContent(message, run->channel, {m_destination, ContentType::Sent})
                               .maskedReason(mask.known().get()));
     }
+
     const auto present = [this, ticket, run, own, mask](const PreparedRequest &prepared) {
         if (ticket.isStale())
             return;
@@ -264,6 +267,7 @@ void SentPreview::showResult()
         m_text->setPlainText(lines.join(u'\n'));
         m_text->verticalScrollBar()->setValue(position);
     };
+
     runInlineOrAsync(
         this, own->sent->data.size(),
         [run, own, known = mask.known()] { return prepareRequest(*own, known.get()); }, present);

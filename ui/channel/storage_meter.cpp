@@ -80,6 +80,7 @@ std::array<double, storageRowCount> messageBytes(const Message &message)
                 + double(connector.processingError.size() + connector.postprocessorError.size()
                          + connector.responseError.size()));
     }
+
     for (const AttachmentInfo &attachment : message.attachments)
         add(StorageRow::Attachments, double(attachment.size));
     return bytes;
@@ -95,6 +96,7 @@ void StorageMeter::measure()
 {
     if (m_isMeasuring)
         return;
+
     m_isMeasuring = true;
     MessageQuery query;
     query.channelId = m_id;

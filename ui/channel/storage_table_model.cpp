@@ -172,10 +172,12 @@ QString StorageTableModel::contentSentence(const ChannelConfig &channel)
         return tr("Keeps only statistics, so you can count messages, but not look them up, queue, "
                   "recover or reprocess them.");
     }
+
     if (channel.encryption.content)
         kept = tr("%1 (encrypted)").arg(kept);
     if (removesAll)
         return tr("Keeps %1 until it is completed, so %2.").arg(kept, allowed);
+
     return channel.removeContentOnCompletion
         ? tr("Keeps %1 unless it is filtered, so %2.").arg(kept, allowed)
         : tr("Keeps %1, so %2.").arg(kept, allowed);
@@ -281,6 +283,7 @@ QVariant StorageTableModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+
     const auto row = StorageRow(index.row());
     const int column = index.column();
     const bool isMode = column >= firstMode && column < costColumn;
@@ -291,6 +294,7 @@ QVariant StorageTableModel::data(const QModelIndex &index, int role) const
             && (column == 0 || (isMode && allStorageModes[size_t(column - firstMode)] == m_mode));
     if (row == StorageRow::Meaning && column > 0)
         return {};
+
     if (isMode) {
         const StorageMode mode = allStorageModes[size_t(column - firstMode)];
         const Cell cell = cellOf(row, StorageSettings::forMode(mode));
@@ -305,6 +309,7 @@ QVariant StorageTableModel::data(const QModelIndex &index, int role) const
                                                             : tr("no"));
         return {};
     }
+
     if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole)
         return {};
     return column == 0 ? rowTitle(row) : column == costColumn ? costText(row) : afterText(row);

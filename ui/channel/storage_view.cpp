@@ -75,6 +75,7 @@ public:
             painter->fillRect(QRect(cell.right(), cell.top(), 1, cell.height()),
                               tokens[Token::Accent]);
         }
+
         const QString text = index.data().toString();
         const int padding = scaled(8, option.font);
         if (!isMode) {
@@ -140,6 +141,7 @@ protected:
             painter->fillRect(QRect(rect.right(), rect.top(), 1, rect.height()),
                               tokens[Token::Accent]);
         }
+
         painter->setFont(isChosen ? semibold(font()) : font());
         painter->setPen(tokens[isChosen || section == 0 ? Token::Text : Token::Text2]);
         const auto alignment = isMode                  ? Qt::AlignHCenter
@@ -328,6 +330,7 @@ QLayout *StorageView::makeCompletionRow()
         });
         lower->addWidget(m_removals[at]);
     }
+
     lower->addStretch();
     auto *rows = new QVBoxLayout;
     rows->setSpacing(scaled(4, this));
@@ -363,6 +366,7 @@ QLayout *StorageView::makeEncryptionRow()
         follow();
         row->addWidget(box);
     };
+
     addOption("encryptData", tr("Message content"));
     addOption("encryptAttachments", tr("Attachments"));
     addOption("encryptCustomMetaData", tr("Custom metadata"));
@@ -413,6 +417,7 @@ void StorageView::showConflicts()
         m_bar->dismiss();
         return;
     }
+
     const QString mode = StorageTableModel::modeTitle(channel.storageMode);
     QStringList who;
     ConnectorPlace place;
@@ -425,6 +430,7 @@ void StorageView::showConflicts()
         place = {sourceMetaDataId, "sourceConnectorProperties/respondAfterProcessing"};
         linkText = tr("Go to the source queue");
     }
+
     for (const ConnectorConfig &destination : channel.destinations) {
         const DestinationSettings settings = DestinationSettings::from(destination.properties);
         if (!destination.enabled || !settings.queueEnabled
@@ -438,6 +444,7 @@ void StorageView::showConflicts()
             linkText = tr("Go to the queue of D%1").arg(destination.metaDataId);
         }
     }
+
     // Find the sufficient mode that stores the least. The modes are ordered from most to least.
     StorageMode enough = allStorageModes.front();
     for (const StorageMode other : allStorageModes) {
@@ -449,6 +456,7 @@ void StorageView::showConflicts()
         if (fits)
             enough = other;
     }
+
     m_bar->show(MessageBar::Kind::Error,
                 isSource && who.size() == 1
                     ? tr("%1 does not support a source queue.").arg(mode)
@@ -477,6 +485,7 @@ void StorageView::showCost()
         return (m_model->isEstimated() ? tr("≈ %1") : u"%1"_s)
             .arg(byteSize(qint64(bytes * (hasRate ? cost.messagesPerDay : 1))));
     };
+
     if (total <= 0)
         m_total->setText(tr("Nothing is written"));
     else if (left == total)
@@ -534,6 +543,7 @@ void StorageView::layOutColumns()
         m_table->setColumnWidth(StorageTableModel::firstMode + at,
                                 modeWidth(allStorageModes[size_t(at)], this) + spare);
     }
+
     m_table->setColumnWidth(StorageTableModel::costColumn, scaled(costWidth, this));
     m_table->setColumnWidth(StorageTableModel::afterColumn, scaled(afterWidth, this));
     m_table->setColumnWidth(0,
@@ -546,6 +556,7 @@ void StorageView::layOutColumns()
         stops.push_back(m_table->frameWidth() + header->sectionViewportPosition(column)
                         + header->sectionSize(column) / 2);
     }
+
     m_slider->setStopPositions(stops);
     m_more->adjustSize();
     m_less->adjustSize();

@@ -68,6 +68,7 @@ std::vector<FormGroup> channelGroups()
             return SummaryView::tr("Enter a channel name.");
         return std::nullopt;
     };
+
     PropertySpec starts{.key = "properties/initialState",
                         .kind = PropertyKind::Choice,
                         .defaultValue = "STARTED",
@@ -548,6 +549,7 @@ void SummaryView::goTo(const QString &item)
         openDataTypes();
         return;
     }
+
     const std::pair<QLatin1String, QWidget *> others[] = {
         {QLatin1String("attachments"), m_attachments},
         {QLatin1String("dependencies"), m_dependencies},
@@ -563,6 +565,7 @@ void SummaryView::goTo(const QString &item)
         m_scroll->ensureWidgetVisible(widget);
         return;
     }
+
     for (PropertyForm *form : m_forms) {
         if (form->goTo(item.toUtf8()))
             return;

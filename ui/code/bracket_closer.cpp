@@ -52,6 +52,7 @@ bool BracketCloser::typeOver(char character)
     if (caret > 0 && m_area.isInStringOrComment(caret - 1)
         && (m_area.byteAt(caret - 1) == '\\' && !m_area.lineBefore(caret).endsWith(u"\\\\")))
         return false;
+
     // Enter between two brackets has moved the closing one to the next line.
     int at = caret;
     while (isBracket && isOneOf(m_area.byteAt(at), " \t\r\n"))
@@ -61,6 +62,7 @@ bool BracketCloser::typeOver(char character)
     if (at > caret && !m_area.lineBefore(caret).trimmed().isEmpty()
         && m_area.isInStringOrComment(caret - 1))
         return false;
+
     m_area.clearMark(CodeArea::AutoBracketMark, at, at + 1);
     const int lineStart = m_area.send(CodeArea::SCI_POSITIONFROMLINE, m_area.lineOf(caret));
     const int nextStart = m_area.send(CodeArea::SCI_POSITIONFROMLINE, m_area.lineOf(at));

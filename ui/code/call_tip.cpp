@@ -33,6 +33,7 @@ void CallTip::open(const ScriptFunction &function, int argument, const QPoint &a
         const QString escaped = arguments[i].toHtmlEscaped();
         arguments[i] = i == current ? u"<b>%1</b>"_s.arg(escaped) : escaped;
     }
+
     setFont(secondaryFont(QGuiApplication::font()));
     setMargin(scaled(6, this));
     setText(
@@ -53,6 +54,7 @@ void CallTip::open(const ScriptFunction &function, int argument, const QPoint &a
         rect.moveLeft(std::clamp(rect.left(), available.left(),
                                  std::max(available.left(), available.right() - size.width())));
     }
+
     setGeometry(rect);
     show();
 }

@@ -326,9 +326,11 @@ void CodeArea::toggleComment()
     const auto isEmpty = [this, &indentOf](int line) {
         return indentOf(line) == send(SCI_GETLINEENDPOSITION, line);
     };
+
     const auto isComment = [this, &indentOf](int line) {
         return byteAt(indentOf(line)) == '/' && byteAt(indentOf(line) + 1) == '/';
     };
+
     bool allAre = true;
     int column = INT_MAX;
     for (int line = first; line <= last; ++line) {
@@ -337,6 +339,7 @@ void CodeArea::toggleComment()
         allAre = allAre && isComment(line);
         column = std::min(column, send(SCI_GETCOLUMN, indentOf(line)));
     }
+
     if (column == INT_MAX)
         return;
     send(SCI_BEGINUNDOACTION);
@@ -347,6 +350,7 @@ void CodeArea::toggleComment()
         const int taken = !allAre ? 0 : byteAt(at + 2) == ' ' ? 3 : 2;
         replaceTarget(at, at + taken, allAre ? QByteArray() : QByteArrayLiteral("// "));
     }
+
     send(SCI_ENDUNDOACTION);
     if (hadSelection) // Select whole lines so that the command can be repeated.
         send(SCI_SETSEL, send(SCI_POSITIONFROMLINE, first),
@@ -497,6 +501,7 @@ void CodeArea::keyPressEvent(QKeyEvent *event)
         Q_EMIT typedOver(typed);
         return;
     }
+
     if (!handlesKey(*event)) {
         const int start = send(SCI_GETSELECTIONSTART);
         QsciScintilla::keyPressEvent(event);
@@ -504,6 +509,7 @@ void CodeArea::keyPressEvent(QKeyEvent *event)
             m_brackets.close(typed);
         return;
     }
+
     switch (event->key()) {
     case Qt::Key_Slash: toggleComment(); break;
     case Qt::Key_F2: Q_EMIT renameRequested(); break;
@@ -537,6 +543,7 @@ QMenu *CodeArea::makeContextMenu()
         action->setEnabled(isEnabled);
         connect(action, &QAction::triggered, menu, run);
     };
+
     const bool isEditable = !isReadOnly();
     add("code.undo", tr("&Undo"), QKeySequence::Undo, isEditable && isUndoAvailable(),
         [this] { undo(); });
@@ -566,6 +573,7 @@ QMenu *CodeArea::makeContextMenu()
         ensureStyled(length());
         send(SCI_FOLDALL, SC_FOLDACTION_CONTRACT);
     });
+
     add("code.unfoldAll", tr("U&nfold all"), {}, true,
         [this] { send(SCI_FOLDALL, SC_FOLDACTION_EXPAND); });
     menu->addSeparator();
@@ -578,6 +586,7 @@ QMenu *CodeArea::makeContextMenu()
         menu->actions().constLast()->setCheckable(true);
         menu->actions().constLast()->setChecked(EditorSettings::load().*flag);
     };
+
     addSetting("code.wrap", tr("Wrap &long lines"), &EditorSettings::wrapsLines);
     addSetting("code.whitespace", tr("Show &whitespace"), &EditorSettings::showsWhitespace);
     addSetting("code.brackets", tr("Close &brackets and quotes"), &EditorSettings::closesBrackets);
@@ -637,6 +646,7 @@ void CodeArea::paintSymbols(QPainter &painter)
         square.moveCenter(available.center());
         paintIcon(&painter, square, name, tokens[ink]);
     };
+
     const int first = send(SCI_GETFIRSTVISIBLELINE);
     int lastPainted = -1;
     for (int shown = first; shown <= first + send(SCI_LINESONSCREEN) + 1; ++shown) {

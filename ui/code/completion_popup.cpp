@@ -84,6 +84,7 @@ public:
                 Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, text);
             x += QFontMetrics(with).horizontalAdvance(text);
         };
+
         draw(letterOf(item.kind), inkOf(item.kind), font);
         x = option.rect.left() + scaled(28, option.widget);
         for (int i = 0; i < item.text.size(); ++i) {
@@ -92,6 +93,7 @@ public:
             draw(item.text.mid(i, 1), isTyped ? Token::Accent : Token::Text,
                  isTyped ? semibold(font) : font);
         }
+
         draw(item.signature, Token::Text2, font);
         painter->restore();
     }

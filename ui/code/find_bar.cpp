@@ -87,6 +87,7 @@ QWidget *FindBar::buildFindRow()
         search();
         goToFirst();
     });
+
     m_caseSensitive = makeToggle(u"findCase"_s, u"Aa"_s, tr("Match case"));
     m_wholeWord = makeToggle(u"findWord"_s, u"W"_s, tr("Whole words"));
     m_regex = makeToggle(u"findRegex"_s, u".*"_s, tr("Regular expression"));
@@ -201,6 +202,7 @@ void FindBar::showCount()
 {
     if (!isVisible())
         return;
+
     const bool isWrong = !m_error.isEmpty() || (m_matches.empty() && !m_term->text().isEmpty());
     QString text;
     if (!m_error.isEmpty())
@@ -217,6 +219,7 @@ void FindBar::showCount()
         m_term->setProperty("invalid", isWrong);
         m_term->update();
     }
+
     m_replaceOne->setEnabled(!m_matches.empty());
     m_replaceAll->setEnabled(!m_matches.empty());
 }

@@ -184,16 +184,19 @@ void LineOverlay::paint(QPainter *painter)
         painter->fillRect(m_area.viewport()->rect().adjusted(left, 0, 0, 0),
                           tokens[Token::Alternate]);
     }
+
     if (isVisible(m_pausedLine)) {
         QColor tint = tokens[Token::Warning];
         tint.setAlpha(48);
         painter->fillRect(rowOf(m_pausedLine), tint);
         paintMargin(painter, m_pausedLine);
     }
+
     for (const int line : breakpoints()) {
         if (isVisible(line))
             paintMargin(painter, line);
     }
+
     painter->setFont(noteFont());
     for (const auto &[line, note] : notes()) {
         if (isVisible(line))

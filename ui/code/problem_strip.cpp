@@ -28,6 +28,7 @@ void ProblemStrip::setProblems(const std::vector<CodeProblem> &all)
     setVisible(!problems.empty());
     if (problems.empty())
         return;
+
     const auto errors = int(
         std::count_if(problems.begin(), problems.end(), [](const CodeProblem &p) {
             return p.severity == CodeProblem::Severity::Error;
@@ -43,6 +44,7 @@ void ProblemStrip::setProblems(const std::vector<CodeProblem> &all)
     const auto first = std::find_if(problems.begin(), problems.end(), [this](const CodeProblem &p) {
         return p.severity == m_severity;
     });
+
     m_sentence = tr("Line %1: %2").arg(first->line).arg(first->text);
     setAccessibleName(m_count + u". "_s + m_sentence);
     setToolTip(m_sentence);
@@ -76,6 +78,7 @@ void ProblemStrip::paintEvent(QPaintEvent *)
                          fontMetrics().elidedText(text, Qt::ElideRight, available));
         x += fontMetrics().horizontalAdvance(text) + scaled(8, this);
     };
+
     draw(m_count, ink);
     draw(m_sentence, tokens[underMouse() ? Token::Accent : Token::Text]);
     if (hasFocus())

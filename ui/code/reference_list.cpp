@@ -122,9 +122,11 @@ void ReferenceList::fill()
         item->setFont(0, codeFont);
         item->setData(0, insertedCodeRole, code);
     };
+
     const auto isInScope = [this](const auto &contexts) {
         return m_context == CodeContext::None || std::ranges::count(contexts, m_context) > 0;
     };
+
     for (const CodeTemplateLibrary &library : m_libraries) {
         const QString title = tr("Code templates: %1").arg(library.name);
         for (const CodeTemplate &codeTemplate : library.templates) {
@@ -140,10 +142,12 @@ void ReferenceList::fill()
                 add(title, name + signature, text, name + signature);
         }
     }
+
     for (const ScriptName &name : authoring::scriptNames()) {
         if (isInScope(name.contexts))
             add(name.group, name.name + name.signature, name.text, name.name + name.signature);
     }
+
     for (const ScriptMember &member : authoring::scriptMembers())
         add(tr("Members of %1").arg(member.type), member.name + member.signature, member.text,
             u'.' + member.name + member.signature);
@@ -170,6 +174,7 @@ void ReferenceList::filter()
         group->setExpanded(!words.isEmpty() || row == 0 || !m_tree->isColumnHidden(1));
         hasMatch |= isShown;
     }
+
     m_detail->setText(!hasMatch ? tr("No entry matches.")
                           : m_tree->isColumnHidden(1)
                           ? tr("Double-click or drag an entry to insert it.")

@@ -55,6 +55,7 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
     FuzzyMatch match;
     if (typed.isEmpty())
         return match;
+
     // Prefer a substring match to a subsequence, and the start of a word to its middle.
     qsizetype whole = -1;
     for (qsizetype at = name.indexOf(typed, 0, Qt::CaseInsensitive); at >= 0;
@@ -62,6 +63,7 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
         if (whole < 0 || (beginsWord(name, at) && !beginsWord(name, whole)))
             whole = at;
     }
+
     if (whole >= 0) {
         for (qsizetype i = 0; i < typed.size(); ++i)
             match.positions.push_back(int(whole + i));
@@ -72,6 +74,7 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
         match.score += name.sliced(whole, typed.size()) == typed ? 100 : 0;
         return match;
     }
+
     qsizetype at = 0;
     for (const QChar letter : typed) {
         const QChar folded = letter.toCaseFolded();
@@ -91,6 +94,7 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
         match.positions.push_back(int(found));
         at = found + 1;
     }
+
     match.score -= int(name.size());
     return match.positions.front() == 0 || beginsWord(name, match.positions.front())
         ? std::optional(match)
@@ -106,16 +110,19 @@ CompletionQuery completionQuery(const QString &line)
         "(?:get|put|containsKey|remove|getOrDefault|putIfAbsent))\\s*\\(\\s*['\"]([^'\"]*)$"_s);
     if (const auto match = key.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Key, {}, match.captured(1)};
+
     static const QRegularExpression field(
         uR"(([A-Za-z_$][\w$]*(?:\[[^\[\]]*\]|\.\.?[A-Za-z_$][\w$]*)*)\[\s*['"]([^'"]*)$)"_s);
     if (const auto match = field.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Field, match.captured(1), match.captured(2)};
+
     // The receiver is a chain of names, calls and indexes without nested brackets.
     static const QRegularExpression member(
         u"((?:[A-Za-z_$][\\w$]*|'[^']*'|\"[^\"]*\")(?:\\.[A-Za-z_$@][\\w$]*|\\[[^\\["
         "\\]]*\\]|\\([^()]*\\))*|[\\])])\\s*\\.([A-Za-z_$][\\w$]*)?$"_s);
     if (const auto match = member.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Member, match.captured(1), match.captured(2)};
+
     static const QRegularExpression word(u"(?<![\\w$@.])([A-Za-z_$][\\w$]*)?$"_s);
     if (const auto match = word.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Word, {}, match.captured(1)};
@@ -174,6 +181,7 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
     if (isJavaPath(receiver))
         return javaMembers(receiver == QLatin1String("Packages") ? QString()
                                                                  : withoutPackages(receiver));
+
     std::vector<CompletionItem> found;
     const QString start = receiver + QLatin1Char('.');
     for (const ScriptName &name : authoring::scriptNames()) {
@@ -185,6 +193,7 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
                              {},
                              {}});
     }
+
     if (!found.empty())
         return found;
     QSet<QString> seen;
@@ -242,6 +251,7 @@ std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) cons
                              {},
                              {}});
     }
+
     QSet<QString> seen;
     for (const CompletionItem &item : found)
         seen.insert(item.text);
@@ -249,6 +259,7 @@ std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) cons
         seen.insert(word);
         found.push_back({Kind::Keyword, word, {}, {}, {}, {}});
     }
+
     for (const QString &word : own) {
         if (!seen.contains(word))
             found.push_back({Kind::Word, word, {}, {}, {}, {}});
@@ -290,6 +301,7 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
         }
         break;
     }
+
     std::vector<std::pair<int, CompletionItem>> scored;
     for (CompletionItem &item : all) {
         std::optional<FuzzyMatch> match = fuzzyMatch(query.prefix, item.text);
@@ -306,6 +318,7 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
         const int score = isInOrder ? INT_MAX : match->score + rank;
         scored.emplace_back(score, std::move(item));
     }
+
     std::stable_sort(scored.begin(), scored.end(),
                      [](const auto &a, const auto &b) { return a.first > b.first; });
     scored.resize(std::min(scored.size(), maxCompletionItems));
@@ -321,13 +334,16 @@ std::optional<ScriptFunction> ScriptCompletion::function(const QString &name) co
         if (function.name == name)
             return function;
     }
+
     for (const ScriptName &entry : authoring::scriptNames()) {
         if (entry.name == name && !entry.signature.isEmpty() && isInScope(entry))
             return ScriptFunction{entry.name, entry.signature, entry.text};
     }
+
     const qsizetype dot = name.lastIndexOf(QLatin1Char('.'));
     if (dot < 0)
         return {};
+
     const QStringList types = typesOf(name.left(dot));
     const QString own = name.mid(dot + 1);
     for (const QString &type : types) {

@@ -93,18 +93,21 @@ void ScriptEditor::connectArea()
     m_area->installEventFilter(this);
     m_area->viewport()->installEventFilter(this);
     connect(m_area, &QsciScintilla::textChanged, this, &ScriptEditor::textChanged);
+
     // Also emitted when the caret returns to its previous position.
     connect(m_area, &QsciScintillaBase::SCN_UPDATEUI, this, &ScriptEditor::caretMoved);
     connect(m_area, &QsciScintillaBase::SCN_CHARADDED, this, &ScriptEditor::characterAdded);
     connect(m_area, &CodeArea::renameRequested, this, [this] {
         m_renameBar->open(m_neighbors ? m_neighbors() : authoring::ScriptNeighbors());
     });
+
     connect(m_renameBar, &RenameBar::renamed, this, &ScriptEditor::typingPaused);
     connect(m_area, &CodeArea::typedOver, this, [this](char character) {
         m_popup->hide();
         if (character == ')')
             m_callTip->hide();
     });
+
     connect(m_area, &CodeArea::focusChanged, this, [this] {
         update();
         if (!m_area->hasFocus()) {
@@ -420,6 +423,7 @@ void ScriptEditor::acceptCompletion()
     const CompletionItem *chosen = m_popup->current();
     if (!chosen || m_area->isReadOnly())
         return;
+
     const CompletionItem item = *chosen;
     m_popup->hide();
     const int caret = m_area->caret();
@@ -431,16 +435,19 @@ void ScriptEditor::acceptCompletion()
         if (m_area->byteAt(caret) != quote)
             brackets = QLatin1Char(quote) + u"]"_s;
     }
+
     // The editor may have closed the string and its bracket already. Move past them.
     int end = caret;
     const auto isAdded = [this](int at) {
         return m_area->send(CodeArea::SCI_INDICATORVALUEAT, CodeArea::AutoBracketMark, at);
     };
+
     if (m_query.kind == CompletionQuery::Kind::Field && brackets.isEmpty() && isAdded(caret)
         && m_area->byteAt(caret + 1) == ']') {
         end += 2;
         brackets = m_area->text(caret, end);
     }
+
     m_area->replaceRange(m_completionStart, end, item.insertion() + brackets);
     if (takesArguments && item.signature != QLatin1String("()")) {
         m_area->mark(CodeArea::AutoBracketMark, m_area->caret() - 1, m_area->caret());
@@ -509,6 +516,7 @@ bool ScriptEditor::keyPressed(QKeyEvent &event)
         return true;
     if (!takesKey(event))
         return false;
+
     const bool hasShift = event.modifiers() & Qt::ShiftModifier;
     switch (event.key()) {
     case Qt::Key_Escape:

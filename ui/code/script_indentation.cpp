@@ -58,6 +58,7 @@ public:
                 m_blocks.pop_back();
             }
         }
+
         Block &block = m_blocks.back();
         block.isContinued = code.contains(trailingOperator) && !block.isFirstLine;
         const bool opensBody = (block.isInHead && code.endsWith(u')')) || code.contains(bareElse);

@@ -130,6 +130,7 @@ private:
             return number();
         if (isNameStart(c))
             return word();
+
         if (c == '@' && (isNameStart(at(m_at + 1)) || at(m_at + 1) == '*')) {
             m_state.afterValue = true;
             qsizetype end = m_at + 2;
@@ -137,6 +138,7 @@ private:
                 ++end;
             return take(end - m_at, Style::Attribute);
         }
+
         if (!m_state.afterValue && c == '/' && regex())
             return;
         if (!m_state.afterValue && c == '<' && xmlStart())

@@ -76,6 +76,7 @@ void ScriptStyler::styleTo(int position)
     const auto send = [this](unsigned message, auto... arguments) {
         return m_editor.SendScintilla(message, arguments...);
     };
+
     const auto first = send(Sci::SCI_LINEFROMPOSITION, send(Sci::SCI_GETENDSTYLED));
     const auto last = send(Sci::SCI_LINEFROMPOSITION, position);
     const auto length = send(Sci::SCI_GETLENGTH);
@@ -118,6 +119,7 @@ void ScriptStyler::applyTheme(const QFont &font)
         m_editor.SendScintilla(Sci::SCI_STYLESETSIZEFRACTIONAL, (unsigned long)(style),
                                long(font.pointSizeF() * int(Sci::SC_FONT_SIZE_MULTIPLIER)));
     };
+
     setFont(Sci::STYLE_DEFAULT);
     m_editor.SendScintilla(Sci::SCI_STYLESETFORE, Sci::STYLE_DEFAULT, tokens[Token::Text]);
     m_editor.SendScintilla(Sci::SCI_STYLESETBACK, Sci::STYLE_DEFAULT, tokens[Token::Base]);
@@ -132,6 +134,7 @@ void ScriptStyler::applyTheme(const QFont &font)
                                    long(ScriptStyle(style) == ScriptStyle::Comment));
         }
     }
+
     m_editor.SendScintilla(Sci::SCI_STYLESETFORE, Sci::STYLE_LINENUMBER, tokens[Token::Text2]);
     m_editor.SendScintilla(Sci::SCI_STYLESETBACK, Sci::STYLE_LINENUMBER, tokens[Token::Alternate]);
     m_editor.SendScintilla(Sci::SCI_STYLESETFORE, Sci::STYLE_BRACELIGHT, tokens[Token::Accent]);

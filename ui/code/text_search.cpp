@@ -48,6 +48,7 @@ QString replacementFor(const QRegularExpressionMatch &match, const QString &repl
 {
     if (!options.testFlag(SearchOption::Regex))
         return replacement;
+
     QString result;
     for (qsizetype i = 0; i < replacement.size(); ++i) {
         const QChar c = replacement[i];

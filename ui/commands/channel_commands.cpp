@@ -168,9 +168,11 @@ void ChannelCommands::trigger(Command command)
         || command == Command::Clone;
     if (!commitEditedCell() && needsEdits)
         return;
+
     const std::vector<ChannelId> fitting = targetsOf(command);
     if (fitting.empty())
         return;
+
     switch (command) {
     // Commands that open a dialog apply only to the first eligible channel.
     case Command::SendMessage: Q_EMIT sendRequested(fitting.front()); return;
@@ -213,11 +215,13 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
             run(command, id);
         return;
     }
+
     const auto runAction = [this,
                             action = channelAction->second](const std::vector<ChannelId> &fit,
                                                             const QStringList &acceptedQueues) {
         reportSet(m_deploymentService.applyToSet(action, fit, acceptedQueues), action, fit);
     };
+
     if (command == Command::Deploy)
         whenSaved(ids, runAction);
     else
@@ -289,10 +293,12 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const Deployment &th
         document->save();
         return;
     }
+
     const auto review = [this, ids, then] {
         whenReviewed(m_deploymentService, ids, this,
                      [ids, then](const QStringList &acceptedQueues) { then(ids, acceptedQueues); });
     };
+
     if (m_deployGuard)
         m_deployGuard(ids, review);
     else

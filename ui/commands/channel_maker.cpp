@@ -57,6 +57,7 @@ void ChannelMaker::installExample(Example example, const QString &folder)
             deployExample();
         return;
     }
+
     if (example == Example::Broker)
         return make(exampleChannel(0, example, folder));
     std::deque<QByteArray> messages;
@@ -64,6 +65,7 @@ void ChannelMaker::installExample(Example example, const QString &folder)
         if (messages.size() < exampleMessageCount)
             messages.push_back(sample.content);
     }
+
     whenReady(this, m_channelService.findFreePort(defaultPortOf(example)),
               [this, example, folder, messages](int port) {
                   const QByteArray xml = exampleChannel(port, example, folder);
@@ -109,10 +111,12 @@ void ChannelMaker::prepareReceiver(const ChannelId &id, const QByteArray &xml,
                 Q_EMIT failed(tr("The channel could not be created."), result.error().message);
         };
     };
+
     const auto deployReceiver = [this, id, then, next](const QStringList &acceptedQueues) {
         whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id, acceptedQueues),
                   then(next));
     };
+
     const ChannelSnapshot *receiver = m_channels.find(id);
     if (!receiver)
         whenReady(this, m_channelService.importXml(xml),

@@ -123,6 +123,7 @@ void Importer::next(const std::shared_ptr<Import> &import)
         Q_EMIT finished(import->outcome);
         return;
     }
+
     if (const int count = import->done + int(import->files.size()); count > 1)
         Q_EMIT progressed(++import->done, count);
     const QString shortName = import->names.takeFirst();

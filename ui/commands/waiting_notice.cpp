@@ -56,6 +56,7 @@ void WaitingNotice::refresh()
         dismiss();
         return;
     }
+
     // While the channel runs, only a destination can be stopping.
     const bool runs = channel->state == ChannelState::Started
         || channel->state == ChannelState::Paused;
@@ -66,6 +67,7 @@ void WaitingNotice::refresh()
         text += u' ' + tr("Others in progress: %1.").arg(channel->waitingFor.size() - 1);
     if (std::exchange(m_shown, lead + text) == QString(lead + text))
         return;
+
     show(Kind::Warning, lead, text, {{tr("Halt"), [this, id = channel->id] {
                                           m_commands.run(ChannelCommands::Command::Halt, id);
                                       }}});

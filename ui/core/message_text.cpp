@@ -212,6 +212,7 @@ QString continuationText(const Continuation &continuation)
             : state;
         break;
     }
+
     if (continuation.outcome == Unconfirmed)
         state = doubtText(place.doubt);
     return where.isEmpty() ? state : MessageTextTr::tr("In %1: %2").arg(where, state);
@@ -261,6 +262,7 @@ QString connectorNote(const ConnectorSummary &connector)
     case MessageStatus::Transformed:
     case MessageStatus::Sent: break;
     }
+
     if (!connector.warnings.isEmpty())
         return MessageTextTr::tr("Warning: %1").arg(connector.warnings.join(u' '));
     return connector.sendAttempts > 1 ? attemptsText(connector.sendAttempts) : QString();
@@ -282,6 +284,7 @@ QString messageNote(const MessageSummary &message)
 {
     if (!message.note.isEmpty())
         return message.note;
+
     for (const MessageStatus status :
          {MessageStatus::Error, MessageStatus::Queued, MessageStatus::Pending}) {
         for (const ConnectorSummary &connector : message.connectors) {
@@ -290,6 +293,7 @@ QString messageNote(const MessageSummary &message)
                     + QLatin1String(": ") + connectorNote(connector);
         }
     }
+
     if (message.connectors.empty())
         return {};
     const ConnectorSummary &source = message.connectors.front();
@@ -299,10 +303,12 @@ QString messageNote(const MessageSummary &message)
             : MessageTextTr::tr("Filtered by %1").arg(rulesText(source.filteredBy));
     if (source.status == MessageStatus::Received && !message.processed)
         return MessageTextTr::tr("Received, not processed yet");
+
     for (const ConnectorSummary &connector : message.connectors) {
         if (!connector.warnings.isEmpty())
             return MessageTextTr::tr("Warning: %1").arg(connector.warnings.join(u' '));
     }
+
     for (const ConnectorSummary &connector : message.connectors) {
         if (!connector.filteredBy.empty())
             return connectorLabel(connector.metaDataId, connector.connectorName)

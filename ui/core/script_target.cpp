@@ -15,17 +15,20 @@ NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId connector,
     const std::vector<ScriptElement> *elements = elementsAt(channel, connector, location);
     if (!elements)
         return {};
+
     const ScriptElement *element = listedElement(*elements, location.index);
     // It may have moved since. Its stored name may be truncated.
     const auto isMeant = [&location](const ScriptElement &one) {
         return one.name.startsWith(location.name);
     };
+
     if (!location.name.isEmpty() && (!element || !isMeant(*element))) {
         if (const auto named = std::ranges::find_if(*elements, isMeant); named != elements->end())
             element = &*named;
         else if (location.kind == SourceLocation::Kind::Rule)
             return {};
     }
+
     if (!element)
         return {};
     const StepPart part = location.kind == SourceLocation::Kind::Rule ? StepPart::Filter
@@ -62,14 +65,17 @@ NavigationTarget scriptTarget(const ChannelConfig &channel,
         }
         return {};
     }
+
     if (location.kind != SourceLocation::Kind::Script)
         return stepTarget(channel, connector, location);
     const auto own = [&](const QString &script) -> NavigationTarget {
         return {PageId::Channel, channel.id, ScriptPlace{script, line}};
     };
+
     const auto global = [&](const QString &script) -> NavigationTarget {
         return {PageId::GlobalScripts, {}, ScriptPlace{script, line}};
     };
+
     switch (location.context) {
     case CodeContext::Deploy: return own(u"deploy"_s);
     case CodeContext::Undeploy: return own(u"undeploy"_s);

@@ -31,6 +31,7 @@ void StateModel::setRows(std::vector<StateRow> rows)
             kept.insert(m_rows[size_t(first - 1)].key);
         end = first - 1;
     }
+
     for (size_t at = 0; at < rows.size();) {
         if (!kept.contains(rows[at].key)) {
             at = insertNew(rows, at, kept);

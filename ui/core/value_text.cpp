@@ -18,6 +18,7 @@ QString valueTypeLabel(const Value &value)
         return valueTypeLabel(object->data());
     if (const MultiMap *map = MultiMap::in(value))
         return map->kind() == MultiMap::Kind::Headers ? u"Headers"_s : u"Parameters"_s;
+
     struct Names
     {
         QString operator()(std::monostate) const { return u"null"_s; }

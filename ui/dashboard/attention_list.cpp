@@ -191,6 +191,7 @@ QString AttentionList::whyText(const AttentionItem &item) const
         return tr("The channel is not running");
     if (item.waiting > 0 && channel && isConnectorStopped(*channel, item.metaDataId))
         return tr("The destination is stopped");
+
     const Timestamp now = QDateTime::currentMSecsSinceEpoch();
     switch (item.kind) {
     case ItemKind::NotRunning:
@@ -224,9 +225,11 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
     const auto open = [this](const QString &text, const NavigationTarget &target) {
         return Remedy{text, [this, target] { Q_EMIT navigationRequested(target); }};
     };
+
     const auto onChannel = [&](const QString &text, Command command) {
         return Remedy{text, [this, command, id = item.channelId] { m_commands.run(command, id); }};
     };
+
     const auto onConnector = [&](const QString &text, ConnectorCommand command) {
         return Remedy{text, [this, command, item] {
                           m_commands.run(command, item.channelId, *item.metaDataId);
@@ -236,6 +239,7 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
         return open(tr("Show events"), {PageId::Events});
     if (item.kind == ItemKind::Certificate)
         return open(tr("Show certificates"), {PageId::Certificates});
+
     const ChannelSnapshot *channel = m_channels.find(item.channelId);
     if (!channel)
         return open(item.store == UndeliveredStore::As4 ? tr("Show transfers")
@@ -260,6 +264,7 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
         return open(tr("Show connections"), {PageId::Connections});
     if (isConnectorStopped(*channel, item.metaDataId))
         return onConnector(tr("Start connector"), ConnectorCommand::Start);
+
     return item.kind == ItemKind::Failing ? onConnector(tr("Retry now"), ConnectorCommand::Retry)
                                           : open(tr("Show queues"), {PageId::Queues});
 }
@@ -304,6 +309,7 @@ void AttentionList::refresh()
             line->setToolTip(column, u"<qt>%1</qt>"_s.arg(line->text(column).toHtmlEscaped()));
         line->setToolTip(When, dateAndTime(item.since));
     }
+
     m_table->addTopLevelItems(added);
     fit();
 }

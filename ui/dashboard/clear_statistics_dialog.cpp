@@ -38,6 +38,7 @@ ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
         layout->addWidget(box);
         m_counters.emplace(status, box);
     }
+
     m_lifetime->setObjectName(u"clearLifetime"_s);
     m_lifetime->setAccessibleName(m_lifetime->text());
     layout->addSpacing(scaled(8, this));

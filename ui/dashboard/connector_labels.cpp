@@ -44,6 +44,7 @@ QString connectorTroubleText(const ChannelSnapshot &channel)
 {
     if (channel.state != ChannelState::Started && channel.state != ChannelState::Paused)
         return {};
+
     QList<const ConnectorSnapshot *> failing;
     QList<const ConnectorSnapshot *> stopped;
     for (const ConnectorSnapshot &connector : channel.connectors) {
@@ -58,6 +59,7 @@ QString connectorTroubleText(const ChannelSnapshot &channel)
         else if (connector.state == ChannelState::Stopped)
             stopped << &connector;
     }
+
     const auto names = [](const QList<const ConnectorSnapshot *> &connectors) {
         constexpr qsizetype longestName = 12; // More would push the word after it out of sight.
         QStringList texts;

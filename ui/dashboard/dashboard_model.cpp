@@ -211,6 +211,7 @@ void DashboardModel::reconcile()
             changedRow(known, Name, ColumnCount - 1);
         }
     }
+
     // Append new rows and leave the ordering to the proxy.
     for (const ChannelSnapshot &snapshot : m_list.all()) {
         const ChannelGroup *group = groupOf(m_list.groups(), snapshot.id);
@@ -305,6 +306,7 @@ qint64 DashboardModel::count(const Node &node, int column) const
             sum += count(*child, column);
         return sum;
     }
+
     const ConnectorSnapshot *connector = node.connector();
     const ChannelId &id = node.channel().id;
     if (column == Messages || column == History)
@@ -316,11 +318,13 @@ qint64 DashboardModel::count(const Node &node, int column) const
         return valueOf(m_period == Period::SinceStart ? statistics.current : statistics.lifetime,
                        column);
     }
+
     const auto attention = m_attention.constFind(id);
     if (attention == m_attention.cend())
         return 0;
     if (column == Warnings)
         return connector ? 0 : attention->work.warned();
+
     const auto place = connector ? std::optional(connector->metaDataId) : std::nullopt;
     return column == Waiting ? attention->waitingIn(id, place) : attention->failedIn(id, place);
 }
@@ -376,6 +380,7 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+
     const Node &node = *nodeOf(index);
     const int column = index.column();
     const bool isChannel = node.kind == Kind::Channel;
@@ -467,6 +472,7 @@ QVariant DashboardModel::display(const Node &node, int column) const
         return count(node, column) > 0 ? grouped(count(node, column)) : QString();
     if (column == Messages)
         return grouped(count(node, column));
+
     if (isCounter(column)) {
         // A source has no Sent count, and an undeployed channel has no current statistics.
         const bool sourceSent = connector && connector->metaDataId == sourceMetaDataId
@@ -475,6 +481,7 @@ QVariant DashboardModel::display(const Node &node, int column) const
             && node.channel().state == ChannelState::Undeployed;
         return sourceSent || notRunning ? nothing : grouped(count(node, column));
     }
+
     if (node.kind == Kind::Group) {
         switch (column) {
         case Name: return node.group.name;
@@ -485,6 +492,7 @@ QVariant DashboardModel::display(const Node &node, int column) const
         default: return {};
         }
     }
+
     const ChannelSnapshot &channel = node.channel();
     switch (column) {
     case Name: return connector ? connectorName(*connector) : channel.name;
@@ -563,6 +571,7 @@ QVariant DashboardModel::ink(const Node &node, int column) const
         return int(Token::Error);
     if (node.kind == Kind::Group)
         return int(column == Name ? Token::Text : Token::Text2);
+
     const ConnectorSnapshot *connector = node.connector();
     switch (column) {
     case State:
@@ -589,6 +598,7 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
         return volume(node).empty() ? QString() : volumeText(totalVolume(volume(node)));
     if (node.kind == Kind::Group)
         return column == Name ? node.group.description : QString();
+
     const ChannelSnapshot &channel = node.channel();
     const ConnectorSnapshot *connector = node.connector();
     switch (column) {
@@ -648,6 +658,7 @@ QVariant DashboardModel::headerData(int section, Qt::Orientation orientation, in
         return {};
     if (role == Qt::TextAlignmentRole)
         return int((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+
     if (role == Qt::ToolTipRole) {
         switch (section) {
         case Messages: return tr("Messages received in the chosen period");
@@ -658,6 +669,7 @@ QVariant DashboardModel::headerData(int section, Qt::Orientation orientation, in
                                       : QString();
         }
     }
+
     if (role != Qt::DisplayRole)
         return {};
     switch (section) {

@@ -187,6 +187,7 @@ QWidget *DashboardPage::makeHeader()
         menu->addSeparator();
         m_commands.addTo(menu);
     });
+
     more->setMenu(menu);
     layout->addWidget(more);
     auto *columns = makeButton(header, u"dashboardColumns"_s, tr("Columns"));
@@ -203,11 +204,13 @@ QWidget *DashboardPage::makeHeader()
         m_model->setPeriod(isOn ? DashboardModel::Period::Lifetime
                                 : DashboardModel::Period::SinceStart);
     });
+
     connect(columnsMenu, &QMenu::aboutToShow, this, [this, columnsMenu, lifetime] {
         m_view->fillColumnsMenu(columnsMenu);
         columnsMenu->addSeparator();
         columnsMenu->addAction(lifetime);
     });
+
     columns->setMenu(columnsMenu);
     columns->setText(columns->accessibleName());
     columns->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -236,6 +239,7 @@ QWidget *DashboardPage::makePeriodButton(QWidget *parent)
         connect(action, &QAction::triggered, this,
                 [period] { QSettings().setValue(periodKey, period); });
     }
+
     const int saved = QSettings().value(periodKey, int(VolumePeriod::Day)).toInt();
     choices->actions().value(saved, choices->actions().first())->setChecked(true);
     return button;
@@ -326,6 +330,7 @@ void DashboardPage::connectView()
         if (dashboardRowKind(index) == DashboardModel::Kind::Channel)
             m_history->includeConnectors(index.data(DashboardModel::ChannelIdRole).toString());
     });
+
     connect(m_proxy, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex &parent, int first) {
                 // Groups sort first.
@@ -428,6 +433,7 @@ void DashboardPage::selectionChanged()
             selection.push_back(id);
         seen.insert(id);
     };
+
     for (const QModelIndex &index : selectedRowsOf(m_view)) {
         if (dashboardRowKind(index) != DashboardModel::Kind::Group) {
             add(index.data(DashboardModel::ChannelIdRole).toString());
@@ -436,6 +442,7 @@ void DashboardPage::selectionChanged()
         for (int row = 0; row < m_proxy->rowCount(index); ++row)
             add(m_proxy->index(row, 0, index).data(DashboardModel::ChannelIdRole).toString());
     }
+
     if (isVisible() && !m_following && !selection.empty()) {
         m_leading = true;
         m_commands.setSelection(selection);
@@ -535,6 +542,7 @@ void DashboardPage::openCell(const QModelIndex &proxyIndex)
     const auto search = [&](const QString &filter) {
         Q_EMIT navigationRequested(messagesOfRow(proxyIndex, m_channels, filter));
     };
+
     switch (proxyIndex.column()) {
     case DashboardModel::History:
         m_view->setCurrentIndex(proxyIndex);

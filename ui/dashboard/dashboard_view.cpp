@@ -226,6 +226,7 @@ void DashboardView::setUpColumns()
     for (int column = 0; column < DashboardModel::ColumnCount; ++column)
         m_preferredWidths[size_t(column)] = columnWidth(column);
     m_isSetUp = true;
+
     // Each of these is followed by updateGeometries().
     const auto forgetNameWidth = [this] { m_nameWidth.reset(); };
     connect(model(), &QAbstractItemModel::rowsInserted, this, forgetNameWidth);
@@ -240,6 +241,7 @@ void DashboardView::setUpColumns()
         if (!m_isResizing && now > 0 && (before > 0 || preferred == 0))
             preferred = now;
     });
+
     header()->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header(), &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
         QMenu menu;
@@ -268,6 +270,7 @@ void DashboardView::fitColumns()
 {
     if (!m_isSetUp || m_isResizing || !isVisible())
         return;
+
     if (!m_nameWidth)
         m_nameWidth = sizeHintForColumn(DashboardModel::Name) + scaled(4, this);
     auto widths = m_preferredWidths;
@@ -289,6 +292,7 @@ void DashboardView::fitColumns()
         widths[size_t(column)] -= taken;
         name += taken;
     }
+
     QList<int> crowdedOut;
     for (const int column :
          {DashboardModel::Endpoint, DashboardModel::LastMessage, DashboardModel::History}) {
@@ -297,6 +301,7 @@ void DashboardView::fitColumns()
             name += widths[size_t(column)];
         }
     }
+
     // Names that are far from their numbers are hard to follow, and the charts can use the room.
     int &history = widths[DashboardModel::History];
     if (isWanted(DashboardModel::History) && crowdedOut.isEmpty()
@@ -305,6 +310,7 @@ void DashboardView::fitColumns()
         history += spare;
         name -= spare;
     }
+
     name = std::max(name, least);
     setCrowdedOut(crowdedOut);
     resizeColumns(widths);

@@ -84,12 +84,14 @@ void VolumeFeed::read()
 {
     if (!m_minute->isActive() || m_outdated.empty() || std::exchange(m_isReading, true))
         return;
+
     VolumeRequest request{volumeBoundaries(m_period, QDateTime::currentMSecsSinceEpoch()),
                           std::exchange(m_outdated, {}), m_withConnectors};
     if (request.boundaries != m_boundaries) {
         for (const ChannelSnapshot &channel : m_channels.all())
             request.channels.insert(channel.id);
     }
+
     QElapsedTimer timer;
     timer.start();
     const auto end = [this, request, timer](const Result<std::vector<VolumeSeries>> &series) {

@@ -68,10 +68,12 @@ FoundChange changeOfSummary(const Versions &channel)
         if (channel.at(element).differ())
             return channel.at(element).textAt({{}, ProblemPart::Scripts, name});
     }
+
     const QByteArray child = channel.changedChild(
         {"sourceConnector", "destinationConnectors", "nextMetaDataId", "revision"});
     if (child.isEmpty())
         return std::nullopt;
+
     const QByteArray path = channel.changedLeaf(child);
     const bool isJavaMode = readJavaMode(channel.before) != readJavaMode(channel.after);
     const std::pair<const char *, QString> items[] = {
@@ -187,9 +189,11 @@ FoundChange changeOfConnector(const ChannelConfig &before, const ChannelConfig &
 {
     if (const FoundChange change = changeOfSettings(*before.connector(id), *after.connector(id)))
         return change;
+
     const auto elementOf = [id](const ChannelConfig &channel) -> const PropertyTree & {
         return *connectorElement(const_cast<PropertyTree &>(channel.document), id);
     };
+
     const Versions connector{elementOf(before), elementOf(after)};
     const std::pair<const char *, ProblemPart> parts[] = {
         {"filter", ProblemPart::Filter},
@@ -209,6 +213,7 @@ FoundChange changeOfConnector(const ChannelConfig &before, const ChannelConfig &
         }
         return ChangeLocation{location};
     }
+
     return connector.differ() ? FoundChange(ChangeLocation{{id, ProblemPart::Properties}})
                               : std::nullopt;
 }

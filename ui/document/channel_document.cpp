@@ -155,6 +155,7 @@ void ChannelDocument::save()
         compareWithStored();
     if (!m_saving.tryStart())
         return;
+
     std::optional<ChannelConfig> original; // Saving brings back a deleted channel.
     if (m_channelService.channelConfig(id()))
         original.emplace().document = m_stored;
@@ -201,14 +202,17 @@ void ChannelDocument::compareWithStored()
 {
     if (isSaving())
         return;
+
     const auto stored = m_channelService.channelConfig(id());
     if (!stored || stored->document == m_stored)
         return;
+
     flush();
     if (!isModified()) {
         reload();
         return;
     }
+
     const auto both = authoring::combineWithStored(m_saved, tree(), stored->document);
     Result<ChannelConfig> combined = both ? authoring::readChannel(*both) : Error();
     m_stored = stored->document;
@@ -217,6 +221,7 @@ void ChannelDocument::compareWithStored()
         Q_EMIT changedExternally();
         return;
     }
+
     m_channel = std::move(*combined);
     m_baseRevision = stored->revision;
     m_typeMemory = {};

@@ -98,6 +98,7 @@ PropertyTree convertedProperties(const PropertyTree &old, const ConnectorTypeInf
         if (target && kept)
             *target = *kept;
     }
+
     // Changing the type must not turn off TLS or authentication if both types have them.
     for (const OptionalElement &optional : type.optionalElements) {
         if (const PropertyTree *kept = old.find(optional.path)) {
@@ -105,6 +106,7 @@ PropertyTree convertedProperties(const PropertyTree &old, const ConnectorTypeInf
             updateOptionalElements(type, properties, optional.whenKey);
         }
     }
+
     // Carry over only customized values, because defaults such as the response differ between
     // types.
     for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
@@ -150,12 +152,14 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
         if (!isOptionalSetting(type, spec))
             setPropertyValue(spec, properties, initialValue(type, spec));
     }
+
     for (const OptionalElement &optional : type.optionalElements)
         updateOptionalElements(type, properties, optional.whenKey);
     for (const char *shared : sharedParts) {
         if (PropertyTree *part = properties.child(shared))
             part->attributes = {{"version", fileVersion}};
     }
+
     // OIE does not deploy a connector without this setting.
     for (const char *part : {"sourceConnectorProperties", "destinationConnectorProperties"}) {
         if (PropertyTree *shared = properties.child(part))
@@ -168,6 +172,7 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
                                           {{"string", {}, "Default Resource", {}},
                                            {"string", {}, "[Default Resource]", {}}}}}});
     }
+
     for (const auto &[path, className] : type.elementClasses) {
         if (PropertyTree *part = properties.find(path))
             part->attributes = {{"class", className}};
@@ -193,6 +198,7 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
     PropertyTree *connector = connectorElement(document, metaDataId);
     if (!connector)
         return;
+
     const PropertyTree old = made(*connector, "properties");
     const QByteArray oldName = connector->value("transportName").trimmed();
     const QByteArray name = type.transportName.toUtf8();
@@ -206,6 +212,7 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
         if (port)
             properties->set("listenerConnectorProperties/port", QByteArray::number(*port));
     }
+
     remember(document, *connector, oldName, old);
     remember(document, *connector, "unedited", *properties);
     *connector->child("properties") = std::move(*properties);

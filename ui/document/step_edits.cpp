@@ -311,11 +311,13 @@ StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vect
     PropertyTree *elements = listElement(document, list);
     if (!elements || to.empty())
         return {};
+
     const std::vector<StepPath> moved = outermost(paths);
     const StepPath around(to.begin(), to.end() - 1);
     if (std::any_of(moved.begin(), moved.end(),
                     [&](const StepPath &path) { return contains(path, around); }))
         return {};
+
     PropertyTree sorted = *elements;
     sort(sorted);
     // Placeholders keep the paths valid until the steps are reinserted.
@@ -326,6 +328,7 @@ StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vect
             copies.push_back(*iterator);
         return copies;
     };
+
     for (const StepPath &path : moved) {
         if (PropertyTree *step = at(sorted, path)) {
             adaptToIterators(*step, iteratorsAround(path), iteratorsAround(to));
@@ -338,11 +341,13 @@ StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vect
                     {PropertyTree{"sequenceNumber", {}, step->value("sequenceNumber"), {}}}}));
         }
     }
+
     if (taken.empty())
         return {};
     taken.front().attributes.emplace_back(movedMark, QByteArray());
     if (!insert(sorted, to, std::move(taken)))
         return {};
+
     dropEmpty(sorted);
     const StepPath first = takeMark(sorted);
     number(sorted);
@@ -496,6 +501,7 @@ Result<std::vector<PropertyTree>> stepsIn(const PropertyTree &element, StepPart 
         return Error{ErrorCode::Invalid,
                      all == 0 ? StepEditsTr::tr("The content is empty.")
                               : StepEditsTr::tr("No steps or rules were found.")};
+
     std::erase_if(list.children, [&](const PropertyTree &step) {
         return isRule(step.name) != (part == StepPart::Filter);
     });

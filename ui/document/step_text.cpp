@@ -174,6 +174,7 @@ QString expressionText(const QString &expression)
     const auto match = field.match(text);
     if (!match.hasMatch())
         return text.section(QLatin1Char('\n'), 0, 0).simplified();
+
     QStringList names;
     QString last;
     QString segmentIndex;
@@ -190,9 +191,11 @@ QString expressionText(const QString &expression)
         last = part.captured(1) + part.captured(2) + part.captured(4);
         names << last;
     }
+
     const auto hl7Name = hl7.match(last);
     if (!hl7Name.hasMatch() || names.size() > 4)
         return names.join(QLatin1Char('.'));
+
     const QString component = hl7Name.captured(3);
     return hl7Name.captured(1) + segmentIndex + QLatin1Char('-') + hl7Name.captured(2) + fieldIndex
         + (component.isEmpty() ? QString() : QLatin1Char('.') + component);

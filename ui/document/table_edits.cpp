@@ -89,6 +89,7 @@ void followFormatChange(const PropertyTree &before, PropertyTree &after, const S
     if (!steps || !now || (*old == *now && arrivalAt(before, list) == arrivalAt(after, list))
         || !now->child("elements") || *now->child("elements") != *steps)
         return;
+
     mapping::Table table = formatsOf(after, list);
     mapping::Table formats = formatsOf(before, list);
     formats.arrival = table.arrival;
@@ -96,10 +97,12 @@ void followFormatChange(const PropertyTree &before, PropertyTree &after, const S
         && mapping::hl7StructureOf(mapping::outboundTemplateOf(*old))
             == mapping::hl7StructureOf(mapping::outboundTemplateOf(*now)))
         return;
+
     table.rows = tableOf(before, list).rows;
     if (!mapping::hasGeneratedRows(table.rows)
         && std::ranges::none_of(steps->children, mapping::isHelperStep))
         return;
+
     keepStepsFromOie(table.rows);
     [[maybe_unused]] const Result<void> written = writeRows(*transformerElement(after, list),
                                                             std::move(table));
@@ -169,9 +172,11 @@ Result<void> editSteps(PropertyTree &document, const StepList &list,
         change(document);
         return {};
     }
+
     const auto transformer = [&]() -> PropertyTree & {
         return *transformerElement(document, list);
     };
+
     const PropertyTree original = transformer();
     const auto apply = [&]() -> Result<void> {
         // While a loop is removed or disabled, the other rows must name the items of the template.
@@ -198,6 +203,7 @@ Result<void> editSteps(PropertyTree &document, const StepList &list,
                 + int(!steps.empty() && mapping::isHelperStep(steps.front()));
         return {};
     };
+
     const Result<void> applied = apply();
     if (!applied)
         transformer() = original;
@@ -212,11 +218,13 @@ Result<mapping::RowPath> moveRows(mapping::Table &table, std::vector<mapping::Ro
         return outer.size() <= inner.size()
             && std::equal(outer.begin(), outer.end(), inner.begin());
     };
+
     std::vector<mapping::RowPath> moved;
     for (const mapping::RowPath &row : rows) {
         if (moved.empty() || !contains(moved.back(), row))
             moved.push_back(row);
     }
+
     for (size_t at = 0; at < moved.size(); ++at) {
         const mapping::RowPath from = moved[at];
         ASSIGN_OR_RETURN(to, moveRow(table, from, to));

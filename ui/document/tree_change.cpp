@@ -7,9 +7,11 @@ std::optional<TreeChange> difference(const PropertyTree &before, const PropertyT
 {
     if (before == after)
         return std::nullopt;
+
     TreeChange change;
     const PropertyTree *old = &before;
     const PropertyTree *now = &after;
+
     // Descend while the elements differ in exactly one child.
     while (old->name == now->name && old->attributes == now->attributes && old->text == now->text
            && old->children.size() == now->children.size()) {
@@ -27,6 +29,7 @@ std::optional<TreeChange> difference(const PropertyTree &before, const PropertyT
         old = &old->children[*different];
         now = &now->children[*different];
     }
+
     change.before = *old;
     change.after = *now;
     return change;

@@ -98,6 +98,7 @@ OrderedGroup connectorGroupOf(const PropertySpec &spec, const std::vector<Proper
         return {Own, specText(leader->label)};
     if (spec.group == PropertyGroup::Response)
         return {Response, FormGroupsTr::tr("Response")};
+
     const QByteArray head = parentElementOf(spec);
     const bool isRare = spec.rank == PropertyRank::Rare;
     constexpr QByteArrayView queueElement = "destinationConnectorProperties";

@@ -211,6 +211,7 @@ void MoreLine::paintEvent(QPaintEvent *)
             shown = shown.first(shown.lastIndexOf(u'·') + 1) + u" …"_s;
         painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, shown);
     }
+
     if (hasFocus())
         paintFocusRing(&painter, QRect(0, 0, textRect.right() + scaled(4, this), height()),
                        tokens[Token::Accent], 3);

@@ -188,6 +188,7 @@ QString acceptedText(const PropertySpec &spec)
     case PropertyKind::Password:
     case PropertyKind::TextList: accepted += PropertyCheckTr::tr("text"); break;
     }
+
     if (spec.use == PropertyUse::Template)
         accepted += u"${…}"_s;
     return accepted.join(u", "_s);
@@ -266,6 +267,7 @@ FoldedValues foldedValues(const QString &title, const std::vector<PropertySpec> 
                 (isChanged ? changed : unchanged) += briefText(spec, properties);
         }
     }
+
     const bool isChanged = !changed.isEmpty();
     if (!own.isEmpty() && !isChanged)
         return {own.first(1).toUpper() + own.sliced(1), false};

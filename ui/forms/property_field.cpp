@@ -97,6 +97,7 @@ PropertyField *makePropertyField(const PropertySpec &spec,
         if (sendFirst != siblings.end())
             return new QueueField(spec, *sendFirst, parent);
     }
+
     switch (spec.kind) {
     case PropertyKind::Flag:
         if (!spec.choices.empty()) // Both values have a name of their own.

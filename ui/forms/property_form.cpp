@@ -92,6 +92,7 @@ void PropertyForm::show(const std::vector<FormGroup> &groups, Locate locate, con
         m_sections.push_back(section);
         addRows(*section, group);
     }
+
     refresh();
     arrange();
     for (FormRow *row : m_rows)
@@ -155,6 +156,7 @@ void PropertyForm::commitEdit(FormRow &row)
         },
         u"field:%1:%2"_s.arg(m_subject, QString::fromUtf8(field.spec().key)));
     m_edited = nullptr;
+
     // These referred to the previous value.
     m_found.erase(field.spec().key);
     row.setWarning({});
@@ -225,11 +227,13 @@ void PropertyForm::updateVisibility()
     const PropertyTree *tree = properties();
     if (!tree)
         return;
+
     for (FormRow *row : m_rows) {
         const bool isNeeded = !m_applies || row->hasProblem() || row->field()->editor()->hasFocus()
             || m_applies(*tree, row->spec());
         row->setWanted(isNeeded && isShown(row->spec(), m_specs, *tree));
     }
+
     for (FormSection *section : m_sections) {
         section->refresh(*tree);
         const bool hidesProblem = std::ranges::any_of(
@@ -239,6 +243,7 @@ void PropertyForm::updateVisibility()
         if (hidesProblem)
             section->unfold();
     }
+
     m_moreHeading->setVisible(std::ranges::any_of(m_sections, [](const FormSection *section) {
         return section->isFolded() && !section->isHidden();
     }));
@@ -391,6 +396,7 @@ bool PropertyForm::fitsTwoColumns() const
 {
     if (m_isSingle || width() < scaled(twoColumnsFrom, this))
         return false;
+
     const int available = width() - 2 * scaled(edge, this) - scaled(columnGap, this);
     int needed = 0;
     for (const FormColumn column : {FormColumn::Left, FormColumn::Right}) {
@@ -452,10 +458,12 @@ void PropertyForm::arrange()
         while (QLayoutItem *item = column->takeAt(0))
             delete item; // the sections stay
     }
+
     if (m_lead) {
         m_columns[int(FormColumn::Left)]->addWidget(m_lead);
         m_leadLabel->setFixedWidth(labelWidth(FormColumn::Left));
     }
+
     const auto firstFolded = std::ranges::find_if(m_sections, &FormSection::isFolded);
     for (FormSection *section : m_sections) {
         const FormColumn column = m_hasTwoColumns ? section->column() : FormColumn::Left;
@@ -464,6 +472,7 @@ void PropertyForm::arrange()
         m_columns[int(column)]->addWidget(section);
         section->setLabelWidth(labelWidth(section->column()));
     }
+
     for (QVBoxLayout *column : m_columns)
         column->addStretch(1);
     shareHeight();

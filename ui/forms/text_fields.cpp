@@ -105,6 +105,7 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
         connect(choose, &QToolButton::clicked, this, [this, title] { choosePath(title); });
         layout->addWidget(choose);
     }
+
     if (isNumeric(kind))
         layout->addStretch();
     connect(m_line, &QLineEdit::textEdited, this, &PropertyField::edited);

@@ -106,9 +106,11 @@ private:
                 m_completer->popup()->hide();
             return;
         }
+
         std::ranges::stable_partition(matches, [&reference](const TemplateVariable &variable) {
             return variable.text.startsWith(reference, Qt::CaseInsensitive);
         });
+
         if (!m_completer)
             makeList();
         m_model->clear();
@@ -117,6 +119,7 @@ private:
             what->setForeground(editor()->palette().placeholderText());
             m_model->appendRow({new QStandardItem(variable.text), what});
         }
+
         QAbstractItemView *list = m_completer->popup();
         m_completer->setCompletionPrefix({});
         QRect place = m_line ? m_line->rect() : m_text->cursorRect();

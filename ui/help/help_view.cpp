@@ -112,6 +112,7 @@ void HelpView::load()
         if (auto *table = qobject_cast<QTextTable *>(frame))
             styleTable(*table, *this);
     }
+
     fitImages(*text);
     setExtraSelections({});
     if (document()->parent() == this)

@@ -173,6 +173,7 @@ QWidget *FilesPage::makeDetails()
         const FolderIssue issue = *selectedIssue();
         await(m_service.setAside(issue.item), tr("%1 still differs.").arg(issueName(issue)));
     });
+
     connect(m_take, &QPushButton::clicked, this, &FilesPage::takeFiles);
     connect(m_keep, &QPushButton::clicked, this,
             [this] { resolve(*selectedIssue(), FolderSide::Workspace); });

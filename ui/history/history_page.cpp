@@ -123,11 +123,13 @@ QWidget *HistoryPage::makeTools()
         loadRevisions();
         Q_EMIT moved();
     });
+
     connect(m_revert, &QAction::triggered, this, &HistoryPage::revert);
     connect(m_showMessages, &QAction::triggered, this, [this] {
         const QString filter = u"revision:%1"_s.arg(selectedRevision()->number);
         Q_EMIT navigationRequested({PageId::Messages, m_subject->id, MessagesPlace{filter}});
     });
+
     connect(m_clear, &QAction::triggered, this, &HistoryPage::confirmClearing);
     return row;
 }
@@ -277,6 +279,7 @@ void HistoryPage::showRevisions(const std::vector<Revision> &revisions)
         m_table->setCurrentItem(rows.value(isKept ? wanted - m_revisions.begin() : 0));
         m_other->setCurrentIndex(std::max(0, m_other->findData(other)));
     }
+
     markDeployedRevision();
     showComparison();
 }

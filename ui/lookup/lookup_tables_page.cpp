@@ -163,6 +163,7 @@ QWidget *LookupTablesPage::buildSide()
         if (!action->icon().isNull())
             header->addIconButton(action);
     }
+
     m_list = new QListWidget(side);
     m_list->setObjectName(u"lookupTableList"_s);
     m_list->setAccessibleName(tr("Lookup tables"));
@@ -172,6 +173,7 @@ QWidget *LookupTablesPage::buildSide()
     m_list->addActions(actions());
     keepSelectionHighlighted(m_list);
     connect(m_list, &QListWidget::currentRowChanged, this, &LookupTablesPage::showCurrent);
+
     // The item need not be the current one, because a click on another one ends its editing.
     connect(m_list, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
         const int row = m_list->row(item);
@@ -179,6 +181,7 @@ QWidget *LookupTablesPage::buildSide()
         drafts[size_t(row)].name = item->text().trimmed();
         change(drafts, row, tr("Rename table"));
     });
+
     auto *layout = new QVBoxLayout(side);
     layout->setContentsMargins({});
     layout->setSpacing(0);
@@ -293,6 +296,7 @@ QJsonObject LookupTablesPage::recoveryState() const
 {
     if (!m_stored.original().isRequired())
         return m_recovered;
+
     Drafts stored;
     for (const LookupTable &table : *m_stored.original().item())
         stored.push_back(draftOf(table));
@@ -304,6 +308,7 @@ QJsonObject LookupTablesPage::recoveryState() const
         if (before.value(name) != after.value(name))
             bases.insert(name, before.value(name));
     }
+
     QJsonArray tables;
     for (const Draft &draft : m_drafts) {
         if (!bases.contains(draft.name))
@@ -324,6 +329,7 @@ void LookupTablesPage::recover(const QJsonObject &state)
         m_recovered = state;
         return;
     }
+
     Drafts stored;
     for (const LookupTable &table : *m_stored.original().item())
         stored.push_back(draftOf(table));
@@ -337,6 +343,7 @@ void LookupTablesPage::recover(const QJsonObject &state)
         if (m_shownRows && *m_shownRows == *rows)
             edited.back().rows = m_shownRows; // The editor then keeps its current cell.
     }
+
     const QJsonObject bases = state.value(u"bases"_s).toObject();
     Drafts merged = stored;
     const bool hasConflict = mergeTables(merged, edited, bases);
@@ -346,6 +353,7 @@ void LookupTablesPage::recover(const QJsonObject &state)
     m_undo->clear();
     if (bases.isEmpty())
         return showDrafts(stored, row);
+
     m_drafts = stored;
     change(merged, row, tr("Recover edits"));
     if (hasConflict) {
@@ -517,9 +525,11 @@ void LookupTablesPage::showDrafts(const Drafts &drafts, int row)
         item->setSizeHint({0, scaled(26, this)});
         item->setText(drafts[size_t(i)].name);
     }
+
     m_list->setCurrentRow(std::min(row, count - 1));
     quiet.unblock();
     showCurrent();
+
     // An edit that is undone or redone is shown where it happens.
     if (shown != m_shownRows && before.size() == drafts.size() && row < count) {
         const Rows &old = *before[size_t(row)].rows;

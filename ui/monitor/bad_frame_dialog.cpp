@@ -29,6 +29,7 @@ BadFrameDialog::BadFrameDialog(const QString &reason, const ByteExcerpt &bytes, 
         layout->addWidget(label);
         layout->addWidget(view, 1);
     };
+
     const qint64 omitted = bytes.size - bytes.head.size() - bytes.tail.size();
     addPart(u"%1\n%2"_s.arg(reason, byteCount(bytes.size)),
             omitted > 0 ? bytes.head : bytes.head + bytes.tail);

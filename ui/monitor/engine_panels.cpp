@@ -84,6 +84,7 @@ void MapsPanel::showMaps(const std::vector<SharedMapState> &maps)
         rows.push_back(isKnown ? before->second.row : row(id, map, key, value));
         known.emplace(id, Known{value, rows.back()});
     };
+
     for (const SharedMapState &map : maps) {
         const QString name = map.channelId.isEmpty()
             ? tr("Global map")
@@ -91,10 +92,12 @@ void MapsPanel::showMaps(const std::vector<SharedMapState> &maps)
         for (auto entry = map.values.cbegin(); entry != map.values.cend(); ++entry)
             add(name, entry.key(), entry.value());
     }
+
     if (m_isMasked) {
         for (StateRow &each : rows)
             each.whole = each.cells.last() = masked(each.cells.last());
     }
+
     for (const ConfigurationEntry &entry : m_configurationService.configurationMap())
         add(tr("Configuration map"), entry.key, entry.value);
     m_known = std::move(known);

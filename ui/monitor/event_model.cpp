@@ -130,6 +130,7 @@ QString EventModel::attributeLabel(const QString &name)
         if (name == QLatin1String(key))
             return label;
     }
+
     // Scripts record attributes too, so the others are only split: "freeBytes" is "Free bytes".
     static const QRegularExpression wordStart(u"(?<=[a-z])(?=[A-Z])"_s);
     QStringList words = name.split(wordStart);
@@ -138,6 +139,7 @@ QString EventModel::attributeLabel(const QString &name)
         if (word == u"id")
             word = word.toUpper();
     }
+
     const QString label = words.join(u' ');
     return label.left(1).toUpper() + label.mid(1);
 }
@@ -147,6 +149,7 @@ QString EventModel::text(const ServerEvent &event, Column column) const
     const auto attribute = [&event](const char *name) {
         return shownAttribute(event, QLatin1String(name));
     };
+
     switch (column) {
     case Time: return shortTime(event.time);
     case Level:
@@ -159,6 +162,7 @@ QString EventModel::text(const ServerEvent &event, Column column) const
     case Details:
     case ColumnCount: break;
     }
+
     constexpr qsizetype maxLength = 200;
     // Saves and imports list the IDs of channels, which may have been deleted since.
     QStringList channels = attribute("channels").split(u", "_s, Qt::SkipEmptyParts);
@@ -166,6 +170,7 @@ QString EventModel::text(const ServerEvent &event, Column column) const
         if (m_channels.find(id))
             id = m_channels.name(id);
     }
+
     QStringList parts{attribute("channel").isEmpty() ? m_channels.name(attribute("channelId"))
                                                      : attribute("channel"),
                       channels.join(u", "_s),
@@ -190,6 +195,7 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+
     const ServerEvent &event = eventAt(index.row());
     const auto column = Column(index.column());
     const bool isError = event.level == EventLevel::Error;

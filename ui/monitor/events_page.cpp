@@ -61,10 +61,12 @@ EventsPage::EventsPage(MonitorService &monitor, const ChannelList &channels, QWi
         m_table->viewport()->update();
         showAttributes();
     });
+
     m_attributes->setOpenLinks(false);
     connect(m_attributes, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) {
         Q_EMIT navigationRequested(NavigationTarget::fromString(link.path(QUrl::FullyEncoded)));
     });
+
     m_attributes->setFrameShape(QFrame::NoFrame);
     m_attributes->document()->setDocumentMargin(scaled(10, this));
     m_splitter->setChildrenCollapsible(false);
@@ -220,6 +222,7 @@ void EventsPage::search()
                     timeSpanExamples());
         return;
     }
+
     m_bar->dismiss();
     EventQuery query;
     query.text = m_text->text().trimmed();
@@ -277,6 +280,7 @@ QString EventsPage::attributeHtml(const ServerEvent &event, const QString &name)
     const auto link = [](const QString &text, const NavigationTarget &target) {
         return u"<a href='%1'>%2</a>"_s.arg(target.toString(), text.toHtmlEscaped());
     };
+
     const QString value = EventModel::shownAttribute(event, name);
     const ChannelId channel = event.attributes.value(u"channelId"_s);
     const bool isChannels = name == u"channelId" || name == u"channels";
@@ -284,6 +288,7 @@ QString EventsPage::attributeHtml(const ServerEvent &event, const QString &name)
         && m_channels.find(channel);
     if (!isChannels && !isMessages)
         return value.toHtmlEscaped();
+
     QStringList items = value.split(u',');
     for (QString &item : items) {
         item = item.trimmed();

@@ -60,6 +60,7 @@ QString queueOutlook(const QueueState &queue)
                           .arg(message, grouped(queue.refusalsLeft)));
         sentences << QueuesPanel::tr("An outage does not count.");
     }
+
     if (queue.longestIntervalMillis > 0) {
         sentences << QueuesPanel::tr("The retry interval doubles, up to %1.")
                          .arg(durationText(queue.longestIntervalMillis));
@@ -229,6 +230,7 @@ void QueuesPanel::showQueues()
                                isSource ? MessageStatus::Received : MessageStatus::Queued,
                                queue.metaDataId, connector->name)});
     }
+
     for (const UndeliveredItem &item : m_undelivered.work().items) {
         if (item.isConnectorQueue() && connectorOf({item.channelId, item.metaDataId}))
             continue;
@@ -238,6 +240,7 @@ void QueuesPanel::showQueues()
         if (item.failed > 0)
             rows.push_back(undeliveredRow({item.store, item.name, 0, item.failed, item.channelId}));
     }
+
     const bool wasEmpty = view()->model()->rowCount() == 0;
     const QString before = current() ? current()->key : QString();
     setRows(std::move(rows));

@@ -40,6 +40,7 @@ NavigationTarget editorTargetOf(const ChannelTiming &timing, int hiddenSteps)
     const auto inChannel = [&timing](const Place &place) {
         return NavigationTarget{PageId::Channel, timing.channelId, place};
     };
+
     switch (timing.stage) {
     case AttachmentHandler:
     case Storage: return inChannel(SummaryPlace());
@@ -49,6 +50,7 @@ NavigationTarget editorTargetOf(const ChannelTiming &timing, int hiddenSteps)
     case Transformer:
     case ResponseTransformer: break;
     }
+
     const StepPart part = timing.stage == ResponseTransformer ? StepPart::ResponseTransformer
         : timing.element.kind == SourceLocation::Kind::Rule   ? StepPart::Filter
                                                               : StepPart::Transformer;

@@ -164,6 +164,7 @@ TraceView::TraceView(QWidget *parent) : QTreeWidget(parent)
         if (const MessageId id = item->data(Name, TracedMessageRole).toLongLong(); id > 0)
             Q_EMIT messageRequested(item->data(Name, TracedChannelRole).toString(), id);
     };
+
     connect(this, &QTreeWidget::itemClicked, this, open);
     connect(this, &QTreeWidget::itemActivated, this, open);
     // The bars depend on the width of their column, so the whole view must be repainted.
@@ -178,11 +179,13 @@ void TraceView::setTrace(const MessageTrace &trace, Timestamp now)
     clear();
     if (trace.messages.empty())
         return;
+
     m_start = m_end = trace.messages.front().summary.receivedDate;
     for (const TraceGap &gap : trace.gaps) {
         if (isAboutSender(gap))
             addGapRow(invisibleRootItem(), gap);
     }
+
     addMessage(trace, 0, -1, now);
     expandAll();
     headerItem()->setText(Timeline, tr("Timeline (%1)").arg(durationText(m_end - m_start)));

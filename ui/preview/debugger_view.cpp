@@ -80,6 +80,7 @@ QWidget *DebuggerView::makeStack(const QList<QAction *> &buttons)
         button->setFocusPolicy(Qt::TabFocus);
         row->addWidget(button);
     }
+
     row->addStretch();
     m_stack = new QListWidget(part);
     m_stack->setObjectName(u"debuggerStack"_s);
@@ -94,6 +95,7 @@ QWidget *DebuggerView::makeStack(const QList<QAction *> &buttons)
     layout->setSpacing(0);
     layout->addLayout(row);
     layout->addWidget(m_stack, 1);
+
     // Queued, because selecting a frame refills the list.
     for (const auto signal : {&QListWidget::clicked, &QListWidget::activated}) {
         connect(
@@ -191,10 +193,12 @@ void DebuggerView::refresh()
     m_parts->setVisible(state != Debugger::State::Inactive);
     if (state == Debugger::State::Running)
         return; // Keeping the rows avoids flicker between steps.
+
     m_stack->clear();
     m_values->clear();
     if (state == Debugger::State::Inactive || !isVisible())
         return;
+
     const ChannelConfig channel = m_previews.editedChannel(m_session->channelId());
     for (const DebugFrame &frame : m_session->debugger().stack()) {
         const QString place = positionText(channel, frame.position);
@@ -202,6 +206,7 @@ void DebuggerView::refresh()
             frame.function.isEmpty() ? place : u"%1() · %2"_s.arg(frame.function, place), m_stack);
         item->setToolTip(item->text());
     }
+
     m_stack->setCurrentRow(m_session->debugger().frameIndex());
     fillValues();
 }

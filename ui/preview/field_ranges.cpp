@@ -22,6 +22,7 @@ std::vector<TextRange> hl7RangesOf(const FieldMap &fields, const mapping::Path &
         segmentOfField.push_back(size_t(segments.size() - 1));
         previous = &field.path;
     }
+
     const std::vector<mapping::Path> paths = mapping::hl7SegmentPaths(format.structure, segments);
     std::vector<TextRange> ranges;
     for (size_t at = 0; at < segmentOfField.size(); ++at) {
@@ -79,6 +80,7 @@ std::vector<TextRange> rangesOfTarget(const ContentText &text, mapping::Path tar
         return {};
     if (format.kind == mapping::Format::Kind::Hl7)
         return hl7RangesOf(text.fields(), target, format);
+
     constexpr size_t maxNodes = 20000;
     const OutlineSource source(text.content(), text.kind());
     const Outline outline = authoring::outline(source.bytes(), text.format(), maxNodes);

@@ -107,6 +107,7 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
         dismiss();
         return;
     }
+
     setRole(Role::Banner);
     // Only the question about a blocked call can be left unanswered.
     setDismissable(false);
@@ -116,6 +117,7 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
                 {{tr("Run its scripts"), [session] { session->trust(); }}});
         return;
     }
+
     const auto call = std::ranges::find_if(session->blocked(), [session](const BlockedCall &one) {
         return !session->allowed().testFlag(one.kind);
     });
@@ -124,6 +126,7 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
     if (session->blocked().empty() && !session->unsavedCalls().isEmpty()
         && !(session->allowed() & ~SideEffects(SideEffect::Jvm)))
         return offerSaving(*session);
+
     std::vector<Link> links;
     if (call != session->blocked().end()) {
         links.push_back({tr("Allow and run"), [session, kind = call->kind] {
@@ -131,11 +134,13 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
                              session->run();
                          }});
     }
+
     QStringList allowed;
     for (const SideEffect effect : allEffects) {
         if (session->allowed().testFlag(effect))
             allowed << nameOf(effect);
     }
+
     if (!allowed.isEmpty())
         links.push_back({tr("Block all"), [session] { session->setAllowed({}); }});
     if (call != session->blocked().end()) {
@@ -149,6 +154,7 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
                 std::move(links));
         return;
     }
+
     present(*session, Kind::Warning, tr("Allowed: %1.").arg(allowed.join(u"; "_s)),
             session->blocked().empty()
                 ? tr("These calls have real effects, so the preview runs only on request.")

@@ -22,6 +22,7 @@ PreviewCommands::PreviewCommands(QObject *owner)
                                    action->shortcut().toString(QKeySequence::NativeText)));
         return action;
     };
+
     run = make("preview.run",
                {ScriptWorkbench::tr("Run the preview"), u"start"_s, u"Ctrl+Return"_s,
                 ScriptWorkbench::tr("Run the channel on the sample without deploying it")});

@@ -65,6 +65,7 @@ void PreviewFooter::refresh(PreviewSession *session, std::optional<MetaDataId> d
     m_reply->setVisible(session && replying);
     if (!session)
         return;
+
     m_channel->setChoice(channel.name);
     if (replying) {
         m_destination = *destination;

@@ -142,6 +142,7 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
             input.message.sourceMap.insert(u"originalFilename"_s, Value(sample.name));
         return input;
     }
+
     if (sample.kind == PreviewSample::Kind::Stored) {
         const ConnectorMessage &source = *findConnector(sample.message, sourceMetaDataId);
         const QString name = sample.lacksAttachments()
@@ -158,6 +159,7 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
                 sample.message.importId.value_or(sample.message.messageId)};
         return input;
     }
+
     for (const MetaDataId id :
          {sample.connector == edited ? edited : sourceMetaDataId, sourceMetaDataId, edited}) {
         std::optional<PreviewInput> input = templateInput(channel, id);
@@ -168,6 +170,7 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
             input->message.reprocessing = Reprocessing{1};
         return input;
     }
+
     const auto synthetic = syntheticSamples(channel.source.transformer.inbound.name);
     if (synthetic.empty())
         return std::nullopt;
@@ -184,6 +187,7 @@ ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &dest
         return replyOfTest(*sample.test, destination.metaDataId);
     if (choice.kind == Automatic && connectorScript(destination))
         return {Ack};
+
     const ConnectorMessage *stored = findConnector(sample.message, destination.metaDataId);
     // A refusal is about the output that is being corrected, unless a script is there to read it.
     const bool isOutdated = choice.kind == Automatic && stored
@@ -191,6 +195,7 @@ ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &dest
         && !(destination.responseTransformer && destination.responseTransformer->hasEnabledStep());
     if (isOutdated)
         return {Ack};
+
     const QByteArray reply = stored && stored->response ? stored->response->message : QByteArray();
     const QByteArray example = destination.responseTransformer
         ? destination.responseTransformer->inboundTemplate

@@ -154,6 +154,7 @@ void PreviewList::showChanges(const PreviewSession &session, std::optional<MetaD
                 change.value ? mask.value(*change.value) : tr("Removed"), {});
         }
     }
+
     if (m_openers.empty())
         addRow(nullptr, {tr("No rule or step has run.")}, {});
     expandAll();
@@ -173,12 +174,14 @@ void PreviewList::showLog(const PreviewSession &session, const PreviewMask &mask
                                                           : icon(u"info"_s, Token::Text2));
         }
     };
+
     for (const ChannelProblem &problem : session.problems()) {
         add(LogLevel::Error, problem.text, problem.where,
             [&previews = m_previews, target = ProblemList::targetFor(m_channel, problem)] {
                 Q_EMIT previews.navigationRequested(target);
             });
     }
+
     if (const PreviewRun *run = session.problems().empty() ? session.lastRun().get() : nullptr) {
         const auto addAt = [&](LogLevel level, const QString &text, const ScriptPosition &at) {
             add(level, text, positionText(run->channel, at), opener(at));
@@ -205,6 +208,7 @@ void PreviewList::showLog(const PreviewSession &session, const PreviewMask &mask
         for (const PreviewLogEntry &entry : run->result.log)
             addAt(entry.level, mask.sentence(entry.text), entry.position);
     }
+
     if (m_openers.empty())
         addRow(nullptr, {tr("No errors or log entries.")}, {});
 }

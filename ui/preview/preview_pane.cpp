@@ -362,6 +362,7 @@ std::pair<QString, Token> PreviewPane::status() const
     using State = PreviewSession::State;
     if (!m_session)
         return {};
+
     const PreviewMask mask = currentMask();
     const PreviewRun *run = m_session->lastRun().get();
     if (const DebugFrame *frame = m_session->debugger().frame())
@@ -373,6 +374,7 @@ std::pair<QString, Token> PreviewPane::status() const
         return {tr("Run the preview to see the current result."), Token::Warning};
     if (m_session->state() != State::Current)
         return {tr("Running…"), Token::Text2};
+
     const Token errorColor = m_editor && m_editor->isLineUnfinished() ? Token::Text2 : Token::Error;
     switch (m_session->obstacle()) {
     case PreviewSession::Obstacle::None: break;
@@ -384,11 +386,13 @@ std::pair<QString, Token> PreviewPane::status() const
             return {tr("Not run: %1").arg(m_session->problems().front().sentence()), errorColor};
         return {tr("Not run."), Token::Warning};
     }
+
     if (!run->result.errors.empty()) {
         const PreviewScriptError &error = run->result.errors.front();
         return {positionText(run->channel, error.position) + u": "_s + mask.sentence(error.text),
                 errorColor};
     }
+
     const Message *shown = message();
     if (!shown) {
         const auto &outputs = run->result.outputs;
@@ -396,6 +400,7 @@ std::pair<QString, Token> PreviewPane::status() const
         return {error.isEmpty() ? tr("The sample gave no message.") : mask.sentence(error),
                 Token::Error};
     }
+
     const auto checked = run->fhirProblems.find(connector());
     if (checked != run->fhirProblems.end() && !checked->second.empty()) {
         const fhir::Problem &problem = checked->second.front();
@@ -404,6 +409,7 @@ std::pair<QString, Token> PreviewPane::status() const
         return {more == 0 ? text : tr("%1 (%n more in the log)", nullptr, more).arg(text),
                 Token::Error};
     }
+
     QStringList statuses;
     if (checked != run->fhirProblems.end())
         statuses << tr("Valid FHIR R4 (profiles and invariants are not checked)");
@@ -417,6 +423,7 @@ std::pair<QString, Token> PreviewPane::status() const
                                                                  : messageStatusLabel(one.status));
         hasError |= one.status == MessageStatus::Error;
     }
+
     // For example, a file name that still contains a variable is sent, but is no success.
     for (const ConnectorMessage &one : shown->connectorMessages) {
         if (!hasError && !one.warnings.isEmpty()) {
@@ -424,6 +431,7 @@ std::pair<QString, Token> PreviewPane::status() const
             return {statuses.join(u" · "_s), Token::Warning};
         }
     }
+
     if (const auto found = run->outputProblems.find(connector());
         !hasError && found != run->outputProblems.end() && !found->second.isEmpty())
         return {found->second.join(u" · "_s), Token::Warning};
@@ -458,16 +466,19 @@ void PreviewPane::showResult()
 {
     if (!isVisible())
         return;
+
     if (connector() == sourceMetaDataId && m_tabs->isTabVisible(Sent)) {
         if (m_tabs->currentIndex() == Sent)
             showTab(Output);
         m_tabs->setTabVisible(Sent, false);
     }
+
     const int entries = m_session ? PreviewList::logSize(*m_session) : 0;
     m_tabs->setTabText(Log,
                        entries > 0 ? tr("Script log %1").arg(grouped(entries)) : tr("Script log"));
     if (m_pages->isHidden())
         return;
+
     const auto tab = Tab(m_tabs->currentIndex());
     const Message *shown = message();
     QWidget *page = m_stage;
@@ -496,6 +507,7 @@ void PreviewPane::showResult()
     } else {
         showStage(tab, *shown);
     }
+
     m_pages->setCurrentWidget(page);
     showStatus();
 }
@@ -507,6 +519,7 @@ void PreviewPane::showStage(Tab tab, const Message &message)
     const auto stage = [&](ContentType type) {
         return stageContent(message, channel, {connector(), type});
     };
+
     // Without a preprocessor or a response transformer, these stages do not exist.
     if (before == ContentType::ProcessedRaw && !stage(before).content)
         before = ContentType::Raw;
@@ -523,6 +536,7 @@ void PreviewPane::showStage(Tab tab, const Message &message)
         m_stage->setNotice(currentMask().sentence(errorReason(error)).left(1000), Token::Error);
         return;
     }
+
     const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);
     const ConnectorMessage *sender = findConnector(message, connector());
     QStringList head;
@@ -533,6 +547,7 @@ void PreviewPane::showStage(Tab tab, const Message &message)
             : QString();
         head = requestHead(request, target, currentMask());
     }
+
     m_stage->setStage(content, type,
                       isCompared ? stage(tab == Sent ? ContentType::Raw : before).content
                                  : std::nullopt,

@@ -19,6 +19,7 @@ PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
                                   : contentChanges(preparedContent({element.before, {}}),
                                                    preparedContent({element.after, {}})));
     }
+
     run.errorFrames = run.result.errors;
     Message all; // The input comes first, because a paused run has no messages.
     all.connectorMessages.emplace_back().raw = Content{request.inputs.front().content, {}};
@@ -26,6 +27,7 @@ PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
         std::ranges::copy(errorFramesOf(message), std::back_inserter(run.errorFrames));
         std::ranges::copy(message.connectorMessages, std::back_inserter(all.connectorMessages));
     }
+
     for (const ConnectorMessage &message : all.connectorMessages) {
         const ConnectorConfig *connector = run.channel.connector(message.metaDataId);
         if (const auto found = connector ? authoring::checkFhirOutput(*connector, message)
@@ -37,6 +39,7 @@ PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
             problems.removeDuplicates();
         }
     }
+
     run.mask = std::make_shared<const PatientMask>(all);
     return run;
 }

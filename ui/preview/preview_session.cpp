@@ -240,6 +240,7 @@ void PreviewSession::loadLatestMessage()
         schedule(0);
         Q_EMIT stateChanged();
     };
+
     MessageService *messages = &m_previews.services().messages;
     whenReady(this, messages->findMessages(query), [=, this](const Result<MessagePage> &page) {
         if (page && !page->messages.empty())
@@ -349,6 +350,7 @@ std::optional<PreviewRequest> PreviewSession::prepare()
         finish(isUntrusted ? Obstacle::Untrusted : Obstacle::NoSample);
         return std::nullopt;
     }
+
     for (const ConnectorConfig &destination : setup.channel.destinations)
         setup.replies[destination.metaDataId] = simulatedReply(reply(destination));
     setup.allowed = m_allowed;
@@ -367,6 +369,7 @@ void PreviewSession::start(SideEffects recorded)
     std::optional<PreviewRequest> request = prepare();
     if (!request)
         return;
+
     request->setup.recorded = recorded;
     m_state = State::Running;
     m_running = m_previews.services().preview.preview(*request);
@@ -501,12 +504,14 @@ ChannelTest PreviewSession::draftTest() const
         test.input = message.form == ContentForm::Binary ? message.content.toBase64()
                                                          : message.content;
     }
+
     if (const std::optional<ChannelTest> &origin = m_sample.test) {
         test.clock = origin->clock;
         test.timeZone = origin->timeZone;
         test.globalMap = origin->globalMap;
         test.globalChannelMap = origin->globalChannelMap;
     }
+
     for (const ConnectorConfig &destination : channel.destinations)
         test.replies[destination.metaDataId] = simulatedReply(reply(destination));
     return test;

@@ -42,12 +42,14 @@ QStringList requestHead(const authoring::SentRequest &request, const QString &ch
                       ? address
                       : settingLabel(request.addressLabel) + ": "_L1 + address);
     }
+
     for (const authoring::SentRequest::Field &field : request.fields) {
         const QString name =
             QString(settingLabel(field.label) + u' ' + mask.name(field.name)).trimmed();
         const QString value = mask.value(field.value.left(maxShownValue));
         lines << name + ": "_L1 + value + (field.value.size() > maxShownValue ? u"…"_s : QString());
     }
+
     for (QString &line : lines)
         line.replace(u'\r', u'␍').replace(u'\n', u'␊');
     return lines;

@@ -115,6 +115,7 @@ void loadAdjacentMessage(Previews &previews, PreviewSession &session, int direct
                   });
         return;
     }
+
     MessageQuery query;
     query.channelId = session.channelId();
     query.limit = 1;

@@ -140,6 +140,7 @@ std::vector<RunProblem> runProblems(const PreviewSession &session, const EditedS
         if (line > 0 && lines.insert(line).second)
             problems.push_back({{line, 0, text.left(maxNoteLength), severity}, isInPreview});
     };
+
     if (const PreviewRun *run = session.isFresh() ? session.lastRun().get() : nullptr) {
         // A blocked call explains the error that it causes.
         for (const BlockedCall &call : session.blocked())
@@ -150,6 +151,7 @@ std::vector<RunProblem> runProblems(const PreviewSession &session, const EditedS
             add(error.position, mask.sentence(error.text), Error,
                 !errors.empty() && errors.front().text == error.text);
     }
+
     for (const PreviewScriptError &error : session.storedErrors())
         add(error.position,
             ScriptMarks::tr("Message %1 failed here: %2")
@@ -185,6 +187,7 @@ LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
         if (note.details.size() < 10 * maxNoteLength)
             note.details += (note.details.isEmpty() ? QString() : u"\n"_s) + details;
     };
+
     // The argument of a call such as logger.info() appears below as a log entry.
     const auto repeatsLog = [&](const LineValues &values) {
         static const QStringList methods{u"trace"_s, u"debug"_s, u"info"_s, u"warn"_s, u"error"_s};
@@ -193,20 +196,24 @@ LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
                    return script.lineOf(entry.position) == script.lineOf(values.position);
                });
     };
+
     for (const LineValues &values : result.lines) {
         if (const int line = script.lineOf(values.position); line > 0 && !repeatsLog(values))
             add(line, valuesText(values, mask, u", "), valuesText(values, mask, u"\n    "));
     }
+
     for (const PreviewLogEntry &entry : result.log) {
         if (const int line = script.lineOf(entry.position); line > 0) {
             const QString text = mask.sentence(entry.text).left(maxNoteLength);
             add(line, ScriptMarks::tr("Log: %1").arg(text.simplified()), text);
         }
     }
+
     for (const OieDifference &difference : result.oieDifferences) {
         if (const int line = script.lineOf(difference.position); line > 0)
             add(line, difference.text, difference.text);
     }
+
     for (const ListedCall &call : result.calls) {
         const int line = script.lineOf(call.position);
         if (line > 0 && call.handling == ListedCall::Handling::Skipped) {
@@ -229,6 +236,7 @@ OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &
         return {u"error"_s, Token::Error, ScriptMarks::tr("Failed")};
     case ElementOutcome::Verdict::Completed: break;
     }
+
     QString text;
     QString only;
     const auto add = [&](const QString &name, const std::optional<QString> &value) {
@@ -241,6 +249,7 @@ OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &
         text += (text.isEmpty() ? QString() : u", "_s)
             + (name.isEmpty() ? shown : name + u" = "_s + shown);
     };
+
     for (const ContentChange &change : run.changes[index])
         add(change.name, change.range ? std::optional(change.after) : std::nullopt);
     for (const MapChange &change : outcome.mapChanges)

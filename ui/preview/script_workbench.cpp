@@ -83,6 +83,7 @@ void ScriptWorkbench::connectCommands()
     const auto on = [this](QAction *action, auto run) {
         connect(action, &QAction::triggered, this, run);
     };
+
     on(m_commands.run, [this] { m_session->run(); });
     on(m_commands.saveAsTest, [this] { Q_EMIT m_previews.testRequested(m_session->channelId()); });
     on(m_commands.record, [this] { m_session->record(); });
@@ -109,6 +110,7 @@ void ScriptWorkbench::connectCommands()
             m_pane->showTab(tab);
         });
     }
+
     connect(m_commands.maximize, &QAction::toggled, this, &ScriptWorkbench::followMaximize);
     using enum Previews::Option;
     for (const auto &[action, option] :
@@ -248,10 +250,12 @@ void ScriptWorkbench::chooseSession()
                     &ScriptWorkbench::showState);
         }
     }
+
     if (session && isVisible() && !m_channel.isEmpty()) {
         session->setConnector(m_script->position.connector);
         m_previews.setCurrentChannel(m_channel);
     }
+
     setViewing(isVisible() ? session : nullptr);
     m_pane->setSession(session, m_script ? m_script->position : ScriptPosition());
     showMarks();
@@ -356,6 +360,7 @@ void ScriptWorkbench::showMarks()
     showProblems();
     if (!m_editor)
         return;
+
     const bool showsValues = m_session && m_previews.isOn(Previews::Option::Values);
     m_editor->overlay()->setColumn(showsValues ? LineOverlay::Column::Reserved
                                                : LineOverlay::Column::None);
@@ -363,6 +368,7 @@ void ScriptWorkbench::showMarks()
     const PreviewMask mask(isMaskOn(), run);
     if (run && !m_session->isFresh() && !mask.isOn())
         return;
+
     LineNotes notes;
     if (run && m_session->isFresh())
         notes = valueNotes(run->result, *m_script, mask);
@@ -380,6 +386,7 @@ void ScriptWorkbench::showProblems()
 {
     if (!m_editor)
         return;
+
     std::vector<CodeProblem> problems;
     if (m_session) {
         const PreviewMask mask(isMaskOn(), m_session->lastRun().get());
@@ -389,12 +396,14 @@ void ScriptWorkbench::showProblems()
             problems.push_back(problem);
         }
     }
+
     const std::shared_ptr<ChannelDocument> document = m_previews.document(m_channel);
     if (document && m_previews.problems().isCurrent(m_channel)) {
         std::ranges::copy(nameWarnings(m_previews.problems().problemsOf(m_channel),
                                        document->channel(), *m_script),
                           std::back_inserter(problems));
     }
+
     // The script of an Iterator continues below that of a step in it.
     const int lines = int(m_editor->text().count(u'\n')) + 1;
     std::erase_if(problems, [lines](const CodeProblem &problem) { return problem.line > lines; });

@@ -40,6 +40,7 @@ PreparedStage prepareStage(Content content, ContentType type, const std::optiona
         if (!sent->payloadName.isEmpty())
             content.data = sent->isPayloadSent ? sent->payload : QByteArray();
     }
+
     const qsizetype size = content.data.size();
     content.data = startOfText(content.data, maxStageBytes).toByteArray();
     if (size == 0)
@@ -48,6 +49,7 @@ PreparedStage prepareStage(Content content, ContentType type, const std::optiona
         stage.notice = StageView::tr("Binary content, %1.").arg(byteCount(size));
     if (!stage.notice.isEmpty())
         return stage;
+
     stage.text = preparedContent(content);
     if (size > maxStageBytes) {
         stage.caption
@@ -58,6 +60,7 @@ PreparedStage prepareStage(Content content, ContentType type, const std::optiona
                 stage.changes.push_back(*change.range);
         }
     }
+
     if (mask)
         mask->hide(stage.text.text, stage.text.format.kind);
     return stage;
@@ -135,6 +138,7 @@ void StageView::setStage(const StageContent &stage, ContentType type,
         setNotice(stage.maskedReason(mask.get()));
         return;
     }
+
     QStringList status;
     if (stage.response)
         status << messageStatusLabel(stage.response->status) << stage.response->statusMessage;
@@ -162,6 +166,7 @@ void StageView::setStage(const StageContent &stage, ContentType type,
         m_caption->setText(hidden(parts.join(u" · "_s)).simplified());
         m_caption->setVisible(!parts.isEmpty());
     });
+
     runInlineOrAsync(
         this, stage.content->data.size() + (input ? input->data.size() : 0),
         [content = *stage.content, type, input, mask] {

@@ -150,6 +150,7 @@ NavigationTarget ProblemList::targetFor(const ChannelId &id, const ChannelProble
     const ProblemLocation &location = problem.location;
     if (problem.kind == ProblemKind::Pruning)
         return {PageId::Settings};
+
     switch (location.part) {
     case ProblemPart::CodeTemplate:
         return {PageId::CodeTemplates, {}, ScriptPlace{location.item, location.line}};
@@ -170,6 +171,7 @@ NavigationTarget ProblemList::targetFor(const ChannelId &id, const ChannelProble
     case ProblemPart::Transformer:
     case ProblemPart::ResponseTransformer: break;
     }
+
     return {PageId::Steps, id,
             StepPlace{location.connector.value_or(sourceMetaDataId), stepsPart(location.part),
                       location.item, location.line}};
@@ -214,13 +216,16 @@ void ProblemList::channelListChanged()
             isReworded |= std::exchange(entry.wording, wording) != wording;
         }
     }
+
     publishWorkspace();
     recount();
     for (const auto &[id, gone] : old)
         Q_EMIT changed(id);
+
     // Channels are checked against each other, so one that comes or goes can affect any.
     if (!old.empty() || m_entries.size() != before || saved.size() != 1)
         return checkAll();
+
     m_entries[saved.front()].isSaveUnchecked = true;
     check(saved.front(), Turn::Next);
     if (isReworded) // It may have started or stopped to set a variable, or have another name.

@@ -66,6 +66,7 @@ std::vector<ProblemModel::Row> ProblemModel::rowsOf(const ChannelId &id) const
             rows.push_back({problem, wasSolved || m_problems.isCurrent(id)});
         }
     }
+
     for (const ChannelProblem &problem : open)
         rows.push_back({problem});
     return rows;
@@ -107,6 +108,7 @@ void ProblemModel::replace(int row, std::vector<Row> now)
     std::vector<Row> &shown = m_groups[size_t(row)].rows;
     if (shown == now)
         return;
+
     const QModelIndex group = index(row, 0);
     const auto commonPrefix = int(
         std::mismatch(shown.begin(), shown.end(), now.begin(), now.end()).first - shown.begin());
@@ -120,6 +122,7 @@ void ProblemModel::replace(int row, std::vector<Row> now)
         shown.erase(shown.begin() + commonPrefix, shown.begin() + last);
         endRemoveRows();
     }
+
     if (const int last = int(now.size()) - tail; last > commonPrefix) {
         beginInsertRows(group, commonPrefix, last - 1);
         shown.insert(shown.begin() + commonPrefix, now.begin() + commonPrefix, now.begin() + last);
@@ -241,6 +244,7 @@ QVariant ProblemModel::problemData(const Group &group, const Row &row, int colum
             return row.isSolved ? tr("Solved") : ProblemRemedy::of(problem).label;
         return column == ProblemColumn ? beginningLarge(problem.text) : where;
     };
+
     switch (role) {
     case Qt::DisplayRole:
     case Qt::ToolTipRole: return text();

@@ -49,6 +49,7 @@ public:
             column->addWidget(makeText(text));
             column->addWidget(makeList(review->endangeredQueues, u"reviewQueues"_s, text));
         }
+
         const bool losesRoutes = review && !review->lostRoutes.isEmpty();
         if (losesRoutes) {
             column->addWidget(makeText(
@@ -57,6 +58,7 @@ public:
             column->addWidget(makeList(review->lostRoutes, u"reviewRoutes"_s,
                                        tr("Scripts that use the old name")));
         }
+
         if (hasImports) {
             column->addWidget(
                 makeText(tr("An imported channel runs with your permissions. Check what it uses "
@@ -65,11 +67,13 @@ public:
             column->addWidget(makeText(tr("Deploying runs it in Millrace, not on an OIE server.")));
             column->addWidget(makeTree(review->imports), 1);
         }
+
         const bool hasChanges = review && std::ranges::any_of(review->changes, hasEarlierVersion);
         if (hasChanges) {
             column->addWidget(makeText(tr("Deploying makes these changes:")));
             column->addWidget(makeChanges(review->changes), 1);
         }
+
         resize(scaled(900, this),
                hasImports || hasChanges ? scaled(hasImports && hasChanges ? 600 : 480, this) : 0);
         auto *buttons = new QDialogButtonBox(this);
@@ -176,6 +180,7 @@ private:
                     row->setIcon(0, icon(u"warning"_s, Token::Warning));
             }
         }
+
         // Each of these calls lays out the rows that were added since the previous one.
         for (int row = 0; row < tree->topLevelItemCount(); ++row)
             tree->topLevelItem(row)->setFirstColumnSpanned(true);

@@ -61,6 +61,7 @@ QWidget *makeFileDifferencesNotice(const QStringList &differences, QWidget *pare
     symbol->setPixmap(icon(u"warning"_s, Token::Warning).pixmap(scaled(20, parent)));
     auto *text = new QLabel(notice);
     text->setObjectName(u"fileDifferences"_s);
+
     // A long name cannot wrap, and must not widen the dialog.
     text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     text->setTextFormat(Qt::PlainText);

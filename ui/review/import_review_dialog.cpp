@@ -104,6 +104,7 @@ void importWithReview(ChannelService &channels, const QString &fileName, const Q
     const auto finish = [done](const Result<ImportOutcome> &outcome) {
         done(withDeclinedChanges(outcome));
     };
+
     const auto review = [&channels, fileName, xml, parent,
                          finish](const Result<ImportOutcome> &outcome) {
         if (!outcome || outcome->held.empty()) {

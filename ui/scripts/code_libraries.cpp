@@ -170,6 +170,7 @@ bool CodeLibraries::carryEditsOverTo(const Libraries &stored)
             theirs->code = edited.code;
         }
     }
+
     if (!isSameVersion(base, m_libraries))
         return false;
     m_stored = stored;

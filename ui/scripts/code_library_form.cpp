@@ -71,6 +71,7 @@ QWidget *CodeLibraryForm::buildFields()
             tr("Rename a library"), [name](CodeTemplateLibrary &library) { library.name = name; },
             u"name"_s);
     });
+
     connect(m_name, &QLineEdit::editingFinished, &m_libraries, &CodeLibraries::endMerging);
     connect(m_description, &QPlainTextEdit::textChanged, this, [this] {
         edit(
@@ -115,6 +116,7 @@ QWidget *CodeLibraryForm::buildChannels()
         connect(link, &LinkButton::clicked, this, [this, state] { checkShownChannels(state); });
         links->addWidget(link);
     }
+
     links->addStretch();
     layout->addLayout(links);
     connect(m_filter, &QLineEdit::textChanged, this, &CodeLibraryForm::filterChannels);
@@ -126,6 +128,7 @@ QWidget *CodeLibraryForm::buildChannels()
             library.includeNewChannels = on;
         });
     });
+
     connect(m_channels, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
         edit(tr("Change a library's channels"),
              [id = item->data(Qt::UserRole).toString(),

@@ -148,6 +148,7 @@ QWidget *CodeTemplateForm::buildHeader()
             tr("Rename a code template"),
             [name](CodeTemplate &codeTemplate) { codeTemplate.name = name; }, u"name"_s);
     });
+
     connect(m_name, &QLineEdit::editingFinished, &m_libraries, &CodeLibraries::endMerging);
     connect(m_type, &QComboBox::activated, this, [this] {
         edit(tr("Change the type"),
@@ -192,6 +193,7 @@ QWidget *CodeTemplateForm::buildContexts()
         }
         m_contexts.push_back(std::move(group));
     }
+
     layout->addStretch(1);
     auto *area = new QScrollArea(this);
     area->setObjectName(u"contextArea"_s);

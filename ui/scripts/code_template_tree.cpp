@@ -36,12 +36,14 @@ void CodeTemplateTree::setLibraries(const std::vector<CodeTemplateLibrary> &libr
             branch.leaves.push_back({codeTemplate.id, codeTemplate.name, codeTemplate.type});
         branches.push_back(std::move(branch));
     }
+
     if (!hasSameRows(branches, m_branches)) {
         beginResetModel();
         m_branches = std::move(branches);
         endResetModel();
         return;
     }
+
     for (size_t i = 0; i < branches.size(); ++i) {
         const QModelIndex library = index(int(i), 0);
         if (m_branches[i].name != branches[i].name) {
@@ -97,6 +99,7 @@ QVariant CodeTemplateTree::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+
     if (index.internalId() == libraryLevel) {
         const Branch &branch = m_branches[size_t(index.row())];
         switch (role) {
@@ -106,6 +109,7 @@ QVariant CodeTemplateTree::data(const QModelIndex &index, int role) const
         default: return {};
         }
     }
+
     const Leaf &leaf = m_branches[index.internalId() - 1].leaves[size_t(index.row())];
     switch (role) {
     case Qt::DisplayRole: return leaf.name;

@@ -135,15 +135,18 @@ void CodeTemplatesPage::enablePreview(Previews &previews)
         const CodeTemplateLibrary *library = m_libraries.libraryOf(currentId());
         return library && library->isEnabledFor(channel);
     });
+
     for (QWidget *widget : m_templateForm->surroundings() + QWidgetList{m_tree->parentWidget()})
         m_workbench->hideWhileMaximized(widget);
     addActions(m_workbench->commands());
+
     // The libraries count as modified only after the signal for their first change.
     const auto share = [this, &previews] {
         const bool isSaved = m_libraries.all() == m_configurationService.codeTemplateLibraries();
         previews.setUnsavedLibraries(isSaved ? std::nullopt : std::optional(m_libraries.all()));
         updateWorkbench();
     };
+
     connect(&m_libraries, &CodeLibraries::changed, this, share);
     connect(&m_libraries, &CodeLibraries::saved, this, share);
     connect(
@@ -282,6 +285,7 @@ void CodeTemplatesPage::showCurrent()
                  && name != command("import"))
             action->setEnabled(!id.isEmpty());
     }
+
     updateWorkbench();
     Q_EMIT moved();
     Q_EMIT statusTextChanged();
@@ -476,9 +480,11 @@ void CodeTemplatesPage::askAboutDuplicates(const QString &fileName,
         changes.push_back({ImportPart::CodeTemplates, known.last(), QString::fromUtf8(ours->code),
                            QString::fromUtf8(theirs.code)});
     }
+
     const auto replace = [this, templates] {
         importTemplates(templates, CodeLibraries::Known::Replace);
     };
+
     const auto compare = [this, fileName, changes, replace] {
         auto *dialog = new ImportReviewDialog(fileName, changes, this);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -487,6 +493,7 @@ void CodeTemplatesPage::askAboutDuplicates(const QString &fileName,
     };
     if (known.isEmpty())
         return replace();
+
     m_bar->show(MessageBar::Kind::Warning,
                 known.size() == 1 ? tr("The code template already exists.")
                                   : tr("Some code templates already exist."),

@@ -67,6 +67,7 @@ GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService,
         updateCompletions();
         followWorkspace();
     });
+
     connect(m_scripts, &ScriptSet::scriptEdited, this, &GlobalScriptsPage::edited);
     connect(m_scripts, &ScriptSet::currentChanged, this, &GlobalScriptsPage::moved);
     connect(m_scripts, &ScriptSet::statusTextChanged, this, &GlobalScriptsPage::statusTextChanged);
@@ -147,22 +148,26 @@ void GlobalScriptsPage::followWorkspace()
 {
     if (m_stored.isSaving())
         return;
+
     const ChannelScripts now = m_configurationService.globalScripts();
     m_stored.follow(now);
     if (isSameVersion(now, m_saved))
         return;
+
     const auto take = [this, now] {
         m_saved = now;
         showScripts(now);
         edited();
         m_bar->dismiss();
     };
+
     const auto compare = [this] {
         Q_EMIT navigationRequested(
             targetForHistory({HistorySubject::Kind::GlobalScripts}, HistoryComparison::Editor));
     };
     if (!m_isModified)
         return take();
+
     const ChannelScripts own = texts();
     if (std::ranges::any_of(globalScriptMembers, [&](auto script) {
             return own.*script != m_saved.*script && now.*script != m_saved.*script;

@@ -55,6 +55,7 @@ public:
                       tokens[Token::Error]);
             right -= side + scaled(8, option.widget);
         }
+
         const int textLeft = icon.right() + scaled(8, option.widget);
         const QFont small = secondaryFont(option.font);
         const QFont name = isPresent ? semibold(option.font) : option.font;
@@ -69,6 +70,7 @@ public:
                               Qt::AlignLeft | Qt::TextSingleLine,
                               metrics.elidedText(text, Qt::ElideRight, right - textLeft));
         };
+
         draw(top, name, Token::Text, index.data(Qt::DisplayRole).toString());
         draw(top + nameHeight, small, isWrong ? Token::Error : Token::Text2,
              index.data(ScriptSetModel::SummaryRole).toString());
@@ -193,6 +195,7 @@ QWidget *ScriptSet::buildList()
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     side->setMinimumWidth(scaled(160, this));
+
     // Enter moves the focus to the editor.
     connect(m_list, &QListView::activated, this,
             [this] { m_editors[size_t(current())]->setFocus(Qt::OtherFocusReason); });

@@ -205,6 +205,7 @@ void visitTablesOf(Tree &document, const Visit &visit)
                   owner);
         }
     };
+
     if (Tree *source = document.child("sourceConnector"))
         visitConnector(*source, SearchedFields::tr("Source"));
     if (Tree *destinations = document.child("destinationConnectors")) {

@@ -69,12 +69,14 @@ void WorkspaceText::refresh()
 {
     if (!m_refreshing.tryStart())
         return;
+
     std::map<ChannelId, PropertyTree> edited;
     for (const auto &document : m_documents.all()) {
         document->flush();
         if (document->isModified())
             edited[document->id()] = document->tree();
     }
+
     auto collect = [&service = m_channelService, edited = std::move(edited), old = m_owners,
                     libraries = m_editors->libraries(),
                     scripts = m_editors->globalScripts()](QPromise<TextOwners> &promise) {

@@ -68,6 +68,7 @@ ServerChannelTable::ServerChannelTable(QWidget *parent) : QTreeWidget(parent)
         setItemDelegateForColumn(column, new CountDelegate(this));
         headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
     }
+
     header()->setStretchLastSection(false);
     header()->setMinimumSectionSize(scaled(64, this));
     header()->setSectionResizeMode(QHeaderView::ResizeToContents);
@@ -127,6 +128,7 @@ void ServerChannelTable::setChannels(const std::vector<ServerChannel> &channels,
                 setCurrentItem(item, Name, QItemSelectionModel::Select | QItemSelectionModel::Rows);
         }
     }
+
     doItemsLayout();
     verticalScrollBar()->setValue(scrolled);
     Q_EMIT itemSelectionChanged();

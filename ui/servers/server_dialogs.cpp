@@ -138,6 +138,7 @@ void openPullDialog(const PullRequest &original, QWidget *parent,
             QRegularExpression(uR"((?:[ ,]*[1-9]\d{0,17}(?!\d))*[ ,]*)"_s), field));
         dialog->showIf(field, [&scope] { return scope == Scope::Selected; });
     }
+
     dialog->addNumber(ServerDialogs::tr("Messages per second"), request.messagesPerSecond, 1, 1000);
     dialog->addEnum(ServerDialogs::tr("Patient data"), request.content,
                     {ServerDialogs::tr("Copy it"),
@@ -170,6 +171,7 @@ void openPushDialog(const QString &channel, const QString &server, const PushRev
         if (!lines.isEmpty())
             view->addLines(title, lines.replaceInStrings(QRegularExpression(u"^"_s), u"  "_s));
     };
+
     addSection(ServerDialogs::tr("Why it cannot be pushed"), review.refusals);
     addSection(ServerDialogs::tr("What needs your consent"), review.harm);
     addSection(ServerDialogs::tr("Warnings"), review.warnings);
@@ -188,6 +190,7 @@ void openPushDialog(const QString &channel, const QString &server, const PushRev
     push->setEnabled(review.refusals.isEmpty() && review.harm.isEmpty());
     if (!review.refusals.isEmpty() || review.harm.isEmpty())
         return;
+
     auto *consent = new QCheckBox(ServerDialogs::tr("These differences are intended"));
     consent->setObjectName(u"acceptDifferences"_s);
     auto *layout = static_cast<QBoxLayout *>(view->parentWidget()->layout());
@@ -206,6 +209,7 @@ void openReprocessDialog(const QString &server, const std::vector<ServerFailure>
         item->setData(Qt::UserRole, failure.serverId);
         item->setCheckState(Qt::Unchecked);
     }
+
     list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list->setWordWrap(true);
     list->setAccessibleName(ServerDialogs::tr("Failed messages"));
@@ -213,12 +217,14 @@ void openReprocessDialog(const QString &server, const std::vector<ServerFailure>
         for (int row = 0; row < list->count(); ++row)
             list->item(row)->setText(failureText(failures[size_t(row)]));
     });
+
     auto *all = new QCheckBox(ServerDialogs::tr("Select all"));
     all->setObjectName(u"allServerFailures"_s);
     QObject::connect(all, &QCheckBox::clicked, list, [list](bool isChecked) {
         for (int row = 0; row < list->count(); ++row)
             list->item(row)->setCheckState(isChecked ? Qt::Checked : Qt::Unchecked);
     });
+
     auto *body = new QWidget;
     auto *column = new QVBoxLayout(body);
     column->setContentsMargins({});
@@ -232,6 +238,7 @@ void openReprocessDialog(const QString &server, const std::vector<ServerFailure>
         }
         return ids;
     };
+
     QPushButton *button = openConfirmation(
         ServerDialogs::tr("Reprocess on %1").arg(server),
         ServerDialogs::tr("The server sends each ticked message to the destinations at which it "

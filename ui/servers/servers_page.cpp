@@ -232,6 +232,7 @@ void ServersPage::refresh()
                "back. Nothing on the server changes until you allow it."),
             {{tr("Add a server"), [this] { editProfile({}); }}});
     }
+
     m_status->setText(tr("Connecting…"));
     const auto reading = m_service.overview(profile()->name);
     m_reading = QFuture<void>(reading);
@@ -351,6 +352,7 @@ void ServersPage::runJob(const QString &activity, const QFuture<Result<T>> &job,
                         m_lastError = result.error().message);
         loadProfiles(m_current);
     });
+
     m_job = kind == Job::Cancelable ? QFuture<void>(job) : QFuture<void>();
     m_isBusy = true;
     m_lastError.clear();
@@ -391,18 +393,21 @@ void ServersPage::showPulled(const PullRequest &request, const PullOutcome &outc
                              dialog->open();
                          }});
     }
+
     if (request.localEdits == PullRequest::LocalEdits::Overwrite && !outcome.kept.isEmpty()) {
         PullRequest again = request; // See acceptHeld().
         again.messages = 0;
         again.messageIds.clear();
         links.push_back({tr("Overwrite what was changed here"), [this, again] { pull(again); }});
     }
+
     std::vector<ChannelId> failing;
     for (const ServerChannel &channel : m_overview.channels) {
         if (channel.statistics.error > 0
             && (request.channels.empty() || std::ranges::count(request.channels, channel.id) > 0))
             failing.push_back(channel.id);
     }
+
     if (!failing.empty())
         links.push_back({tr("Debug a failed message"), [this, failing] { debugFailure(failing); }});
     links.push_back({tr("Prove"), [this] { prove(); }});
@@ -423,12 +428,14 @@ void ServersPage::acceptHeld(const PullRequest &request, const std::vector<HeldC
         again.localEdits = PullRequest::LocalEdits::Keep;
         return m_service.pull(again);
     };
+
     const auto wasShown = [shown](const HeldChange &change) {
         return std::ranges::any_of(shown, [&change](const HeldChange &other) {
             return other.part == change.part && other.name == change.name
                 && other.proposed == change.proposed;
         });
     };
+
     PullRequest accepting = request;
     accepting.accepted.insert(chosen.begin(), chosen.end());
     m_proofs.clear();
@@ -616,6 +623,7 @@ void ServersPage::chooseMessages(const ServerChannel &channel)
             },
             Job::ChangesServer);
     };
+
     runJob<std::vector<ServerFailure>>(
         tr("Waiting for the server…"), m_service.failures(m_current, channel.id),
         [this, reprocess](const std::vector<ServerFailure> &failures) {
@@ -640,6 +648,7 @@ void ServersPage::offerToFinish()
 {
     if (m_isBusy || profile()->unfinishedPushes.isEmpty() || m_bar->asks())
         return;
+
     const auto channel = std::ranges::find_if(
         m_overview.channels, [](const ServerChannel &each) { return isUnfinished(each.push); });
     std::vector<MessageBar::Link> links{
@@ -649,6 +658,7 @@ void ServersPage::offerToFinish()
         if (channel->push != PushStage::RollingBack)
             links.push_back({tr("Finish"), [this, chosen = *channel] { finishPush(chosen); }});
     }
+
     m_bar->show(BarKind::Error,
                 tr("The push of %1 is unfinished.")
                     .arg(channel == m_overview.channels.end()

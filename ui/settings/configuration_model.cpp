@@ -52,6 +52,7 @@ QVariant ConfigurationModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+
     const ConfigurationEntry &entry = m_map[size_t(index.row())];
     const QString text = entry.*fieldOf(index.column());
     const bool isTwice = index.column() == Key

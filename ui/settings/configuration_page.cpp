@@ -113,6 +113,7 @@ QWidget *ConfigurationPage::makeHeader()
         layout->addWidget(button);
         header->addCompactable(button);
     }
+
     m_save = new QToolButton(header); // The Save command itself belongs to the main window.
     m_save->setObjectName(u"configurationSave"_s);
     m_save->setText(tr("Save"));
@@ -249,6 +250,7 @@ void ConfigurationPage::save()
         m_view->setFocus(Qt::OtherFocusReason); // Commits an open cell editor.
     if (!m_saving.tryStart())
         return;
+
     m_stored.beginSave(m_model->map());
     whenReady(
         this, m_configurationService.saveConfigurationMap(m_model->map(), m_stored.original()),

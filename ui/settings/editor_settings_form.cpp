@@ -46,6 +46,7 @@ EditorSettingsForm::EditorSettingsForm(QWidget *parent)
         form->addRow(text, spin);
         form->labelForField(spin)->setMinimumWidth(scaled(160, this));
     };
+
     addSpin(m_fontSize, u"editorFontSize"_s, tr("Font size"));
     m_fontSize->setRange(unzoomedFontSize() + EditorSettings::minZoom,
                          unzoomedFontSize() + EditorSettings::maxZoom);
@@ -58,10 +59,12 @@ EditorSettingsForm::EditorSettingsForm(QWidget *parent)
         box->setAccessibleName(box->text());
         form->addRow(box);
     }
+
     load();
     connect(m_fontSize, &QSpinBox::valueChanged, this, [](int size) {
         changeEditorSetting(&EditorSettings::zoom, size - unzoomedFontSize());
     });
+
     connect(m_tabWidth, &QSpinBox::valueChanged, this,
             [](int width) { changeEditorSetting(&EditorSettings::tabWidth, width); });
     connect(m_wrap, &QCheckBox::toggled, this,

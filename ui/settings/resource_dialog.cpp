@@ -84,6 +84,7 @@ void ResourceDialog::accept()
         m_error->show();
         return;
     }
+
     const LibraryResource resource{.id = m_id,
                                    .name = m_name->text().trimmed(),
                                    .description = m_description->text(),

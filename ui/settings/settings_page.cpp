@@ -228,6 +228,7 @@ void SettingsPage::goTo(const NavigationTarget &location)
         m_search->setFocus(Qt::OtherFocusReason);
         return;
     }
+
     m_search->clear();
     m_currentSection = (*section)->objectName();
     const bool isSection = place == *section;
@@ -240,6 +241,7 @@ void SettingsPage::goTo(const NavigationTarget &location)
         else
             m_scroll->ensureWidgetVisible(place, 0, m_scroll->height() / 3);
     };
+
     // A new page has its size only after the pending layout requests.
     QMetaObject::invokeMethod(place, scroll, Qt::QueuedConnection);
 }
@@ -660,6 +662,7 @@ void SettingsPage::showState(const State &state)
         if (line->text() != state.workspace.*text)
             line->setText(state.workspace.*text);
     }
+
     m_smtpSecure->setCurrentIndex(m_smtpSecure->findData(state.workspace.smtpSecure));
     m_smtpAuth->setChecked(state.workspace.smtpAuth);
     m_smtpOAuth->setChecked(state.workspace.usesSmtpOAuth());
@@ -746,15 +749,18 @@ void SettingsPage::showConflict()
         const std::optional<Field> field = findItemBy(all, &Field::name, setting.name);
         changed << (field ? field->label : setting.name);
     }
+
     if (stored.pruner != m_base.pruner)
         changed << tr("Data Pruner");
     if (changed.isEmpty())
         return;
+
     const auto discardEdits = [this] {
         m_bar->dismiss();
         m_undo->clear();
         reload();
     };
+
     m_bar->show(MessageBar::Kind::Warning, tr("The settings were changed elsewhere."),
                 tr("Changed: %1. Saving overwrites only the settings that you have edited.")
                     .arg(changed.join(u", "_s)),
@@ -804,10 +810,12 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
                     outcome.error().message);
     if (m_savesLeft > 0)
         return;
+
     if (!m_saveFailed)
         m_base = m_saving;
     if (m_saveTask.finish())
         return save();
+
     if (!m_saveFailed && m_state == m_saving)
         m_undo->setClean();
     else if (!m_saveFailed)

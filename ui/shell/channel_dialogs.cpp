@@ -58,6 +58,7 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
         openSendDialog(id);
         m_sendDialog->takeShownSample();
     });
+
     connect(&commands, &ChannelCommands::resendRequested, this,
             [this](const QString &id, const QByteArray &content, const ValueMap &sourceMap,
                    MessageId original) {
@@ -89,6 +90,7 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
     connect(&commands, &ChannelCommands::noticeLimited, this, &ChannelDialogs::limitNotice);
     connect(&channels, &ChannelList::channelsChanged, this, &ChannelDialogs::dismissOutdatedNotice);
     connect(&channels, &ChannelList::listChanged, this, &ChannelDialogs::dismissOutdatedNotice);
+
     // The status bar reports the success, which supersedes an earlier failure or offer.
     connect(&commands, &ChannelCommands::deployed, m_notice, &MessageBar::dismiss);
     connect(&commands, &ChannelCommands::deployAllRequested, this, &ChannelDialogs::askDeployAll);
@@ -102,12 +104,14 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
         else if (m_notice->kind() == MessageBar::Kind::Info)
             m_notice->setLead(lead);
     });
+
     connect(&m_importer, &Importer::finished, this, &ChannelDialogs::showImport);
     connect(&maker, &ChannelMaker::failed, this, &ChannelDialogs::showFailure);
     connect(&maker, &ChannelMaker::made, this, [this](const QString &id) {
         m_channels.reload();
         Q_EMIT navigationRequested({PageId::Dashboard, {}, ItemPlace{id}});
     });
+
     connect(&maker, &ChannelMaker::editable, this, [this](const QString &id) {
         m_channels.reload();
         Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace{u"name"_s}});
@@ -138,9 +142,11 @@ void ChannelDialogs::showMade(const ChannelId &id)
     const ChannelSnapshot *channel = m_channels.find(id);
     if (!channel)
         return;
+
     const auto hasStopped = [](const ChannelSnapshot &now) {
         return now.state == ChannelState::Stopped || now.state == ChannelState::Undeployed;
     };
+
     if (id == exampleChannelId(Example::Broker)) {
         Q_EMIT navigationRequested({PageId::Broker, {}, TabPlace{AdminTabId::OutboundStore}});
         m_notice->show(MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
@@ -148,9 +154,11 @@ void ChannelDialogs::showMade(const ChannelId &id)
         limitNotice(id, hasStopped);
         return;
     }
+
     const QString running = tr("%1 is running.").arg(channel->name);
     const QString where = channel->connectors.empty() ? QString()
                                                       : channel->connectors.front().endpoint;
+
     // The Dashboard has little to show of these, and their point is the conversion.
     if (id == exampleChannelId(Example::Fhir) || id == exampleChannelId(Example::Database))
         Q_EMIT navigationRequested(targetForMessage(id, 1));
@@ -210,6 +218,7 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
         }
         return unsavedNames;
     };
+
     const QStringList unsaved = unsavedNow();
     constexpr qsizetype maxListedNames = 5;
     const QString lead = ids.size() == 1
@@ -227,6 +236,7 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
             channel && channel->statistics.current.queued > 0)
             queued << channel->name;
     }
+
     if (!queued.isEmpty())
         lines << tr("The imported destinations would send the queued messages of %1.")
                      .arg(queued.join(tr(", ")));
@@ -241,6 +251,7 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
                 m_importer.goOn(choice);
         };
     };
+
     m_importQuestion->show(MessageBar::Kind::Warning, lead, lines.join(QLatin1Char('\n')),
                            {{tr("Replace"), goOn(Importer::Known::Replace)},
                             {tr("Import as copy"), goOn(Importer::Known::Copy)},
@@ -264,6 +275,7 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
                 != outcome.channels.end())
             document->reload();
     }
+
     QStringList names;
     for (const ChannelId &id : outcome.channels)
         names << m_channels.name(id);
@@ -320,6 +332,7 @@ void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const Q
                 std::erase(deployable, id);
         }
     }
+
     if (!problems.empty())
         warnings.prepend(
             tr("Problems lists %1 for this import.").arg(ProblemList::countText(count)));
@@ -328,6 +341,7 @@ void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const Q
         if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id))
             imported.push_back(*channel);
     }
+
     const authoring::PathProposal paths = m_pathMappings.proposalFor(imported);
     const NavigationTarget dashboard{PageId::Dashboard};
     std::vector<MessageBar::Link> links;
@@ -340,11 +354,13 @@ void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const Q
         links.push_back(
             {tr("Open dashboard"), [this, dashboard] { Q_EMIT navigationRequested(dashboard); }});
     }
+
     if (!outcome.migration.isEmpty()) {
         links.push_back({tr("Migration report"), [this, report = outcome.migration] {
                              showMigrationReport(report, m_window);
                          }});
     }
+
     const MessageBar::Kind kind = !outcome.problems.isEmpty() ? MessageBar::Kind::Error
         : !warnings.isEmpty() || !outcome.migration.isEmpty() ? MessageBar::Kind::Warning
                                                               : MessageBar::Kind::Good;
@@ -493,6 +509,7 @@ void ChannelDialogs::exportEach(const std::vector<ChannelId> &ids, const QString
                      tr("to %1.").arg(QDir::toNativeSeparators(folder)));
         return;
     }
+
     whenReady(
         this, m_channelService.exportChannel(ids[next]),
         [this, ids, folder, written, next](const Result<QByteArray> &xml) {

@@ -68,6 +68,7 @@ ChannelSwitcher::ChannelSwitcher(const ChannelList &channels, const QString &cur
         if (channel.id == current || m_list->count() == 1)
             m_list->setCurrentItem(item);
     }
+
     auto *links = new QHBoxLayout;
     for (QAction *command : commands) {
         auto *link = new LinkButton(command->text().remove(u'&'), this);
@@ -77,6 +78,7 @@ ChannelSwitcher::ChannelSwitcher(const ChannelList &channels, const QString &cur
         });
         links->addWidget(link);
     }
+
     links->addStretch();
     auto *layout = new QVBoxLayout(this);
     const int margin = scaled(6, this);

@@ -101,6 +101,7 @@ private:
             mark.format.setForeground(tokens[Token::Accent]);
             marks << mark;
         }
+
         QTextLayout layout(text, option.font);
         layout.setFormats(marks);
         layout.beginLayout();

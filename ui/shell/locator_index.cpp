@@ -111,9 +111,11 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         return recent();
     if (pattern.startsWith(QLatin1Char('#')))
         return message(pattern.mid(1));
+
     const bool isCommandSearch = pattern.startsWith(QLatin1Char('>'));
     if (isCommandSearch)
         pattern.remove(0, 1);
+
     // The detail is searched too, so "lab transformer" finds the transformer of Lab.
     const auto matchOf = [&pattern](const LocatorItem &item) {
         std::optional<PhraseMatch> match = matchPhrase(pattern, item.text);
@@ -123,6 +125,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
             ? match
             : matchPhrase(pattern, item.text + u' ' + item.detail, PhraseLetters::Together);
     };
+
     // A large workspace has thousands of items, so only the best are copied.
     std::multimap<int, const LocatorItem *, std::greater<>> found;
     const auto search = [&](const Items &items, int bonus) {
@@ -132,6 +135,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
                               &item);
         }
     };
+
     const Items commandItems = commands();
     const Items recentItems = recent();
     const Items fieldItems = shownConnectorSettings(m_pages);
@@ -151,6 +155,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         search(settings(), 0);
         search(recentItems, recentBonus);
     }
+
     Items best;
     for (auto next = found.begin(); next != found.end() && best.size() + lines.size() < limit;
          ++next) {
@@ -162,6 +167,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         item.positions.removeIf([&item](int position) { return position >= item.text.size(); });
         best.push_back(std::move(item));
     }
+
     best.insert(best.end(), lines.begin(), lines.end());
     if (!isCommandSearch && !m_channels.all().empty()) {
         best.push_back({tr("Search the messages of all channels"),
@@ -251,6 +257,7 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
     const Result<ChannelConfig> config = m_channelService.channelConfig(channel.id);
     if (!config)
         return items;
+
     const auto addSteps = [&](const std::vector<ScriptElement> &elements, MetaDataId connector,
                               StepPart part, const QString &where) {
         for (const ScriptElement &element : elements) {
@@ -264,6 +271,7 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
                  {PageId::Steps, channel.id, StepPlace{connector, part, element.sequenceNumber}}});
         }
     };
+
     const auto addConnector = [&](const ConnectorConfig &connector) {
         const MetaDataId id = connector.metaDataId;
         const QString name = connector.isSource() ? tr("Source") : connector.name;
@@ -287,6 +295,7 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
             addSteps(connector.responseTransformer->steps, id, StepPart::ResponseTransformer,
                      tr("%1 · Response").arg(where));
     };
+
     addConnector(config->source);
     for (const ConnectorConfig &destination : config->destinations)
         addConnector(destination);

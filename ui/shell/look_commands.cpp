@@ -62,6 +62,7 @@ void LookCommands::addLanguages()
 {
     if (Language::available().size() < 2)
         return; // nothing to choose
+
     auto *group = new QActionGroup(this);
     for (const QString &code : QStringList{QString()} + Language::available()) {
         // Each language is listed under its native name.

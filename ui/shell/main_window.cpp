@@ -208,6 +208,7 @@ void MainWindow::makeCentralWidget()
             navigateTo({PageId::Start, {}, TemplatePlace{int(at)}});
         });
     }
+
     auto *central = new QWidget(this);
     m_rail = new PageRail(central);
     m_columns = new QSplitter(Qt::Horizontal, central);
@@ -235,6 +236,7 @@ void MainWindow::makeCentralWidget()
                                       const std::function<void()> &deploy) {
         m_unsaved->saveChannelsAndDeploy(ids, deploy);
     };
+
     m_pages = new PageArea(
         pageTypes(),
         {m_services, m_theme, m_channels, m_undelivered, m_commands, m_documents, m_maker,
@@ -253,6 +255,7 @@ void MainWindow::makeCentralWidget()
     layout->addWidget(m_importQuestion);
     layout->addWidget(m_question);
     layout->addWidget(m_rows, 1);
+
     // Notices come and go unasked. Below the pages, they do not move what the user is looking at.
     auto *center = new QWidget(right);
     m_notice = new MessageBar(center);
@@ -341,6 +344,7 @@ void MainWindow::makeCommands()
         m_registry->add(id, {title, {}, {}, tr("Install and start this example")},
                         [this, example, folder] { m_maker.makeExample(example, folder); });
     };
+
     const QString output = QDir(m_services.dataDir).filePath(u"out"_s);
     addExample(u"help.admissionsExample"_s, Example::Admissions, tr("Admissions example"), {});
     addExample(u"help.fhirExample"_s, Example::Fhir, tr("HL7 to FHIR example"), {});
@@ -414,6 +418,7 @@ void MainWindow::makeChannelCommands()
     m_registry->add(m_workspace->editTagsAction());
     for (int command = 0; command < ChannelCommands::commandCount; ++command)
         m_registry->add(m_commands.action(ChannelCommands::Command(command)));
+
     // These are also in a channel's own pages and menus. Here the locator finds them from anywhere.
     const auto popUp = [this](void (WorkspacePane::*addSubmenu)(QMenu *)) {
         auto *holder = new QMenu(this);
@@ -423,6 +428,7 @@ void MainWindow::makeChannelCommands()
         connect(menu, &QMenu::aboutToHide, holder, &QObject::deleteLater);
         menu->popup(m_locator->mapToGlobal(QPoint(0, m_locator->height())));
     };
+
     QAction *add = m_registry->add(
         u"channel.addDestination"_s,
         {tr("Add destination…"), {}, {}, tr("Add a destination to the channel")}, [this] {
@@ -441,6 +447,7 @@ void MainWindow::makeChannelCommands()
         group->setEnabled(!m_commands.selection().empty());
         tags->setEnabled(group->isEnabled());
     };
+
     connect(&m_commands, &ChannelCommands::selectionChanged, this, enable);
     enable();
 }
@@ -517,6 +524,7 @@ void MainWindow::makePageCommands()
         back->setEnabled(m_pages->history().canGoBack());
         forward->setEnabled(m_pages->history().canGoForward());
     };
+
     connect(&m_pages->history(), &NavigationHistory::changed, this, refresh);
     refresh();
     m_edit = new EditCommands(m_pages);
@@ -657,10 +665,12 @@ void MainWindow::connectParts()
         if (m_commands.selection().empty())
             pageEntered(); // The page's channel may have just appeared.
     });
+
     connect(m_pages, &PageArea::actionsChanged, this, [this] {
         refreshPageCommands();
         currentTextChanged();
     });
+
     connect(m_pages, &PageArea::emptied, this, &MainWindow::showFirstPage);
     connect(m_bottom, &BottomPanel::opened, this, &MainWindow::layOutRows);
     connect(m_rows, &QSplitter::splitterMoved, this,
@@ -668,6 +678,7 @@ void MainWindow::connectParts()
     connect(m_columns, &QSplitter::splitterMoved, this, [this](int width) {
         QSettings().setValue(sidebarWidthKey, width * 1000 / scaled(1000, this));
     });
+
     connect(m_workspace, &WorkspacePane::channelOpened, this,
             [this](const QString &id) { navigateTo({PageId::Channel, id}); });
     connect(m_workspace, &WorkspacePane::groupExportRequested, m_dialogs,
@@ -679,16 +690,19 @@ void MainWindow::connectParts()
     connect(&m_commands, &ChannelCommands::renameRequested, this, [this](const QString &id) {
         navigateTo({PageId::Channel, id, SummaryPlace{u"name"_s}});
     });
+
     connect(&m_commands, &ChannelCommands::cloneRequested, &m_maker, &ChannelMaker::clone);
     connect(&m_commands, &ChannelCommands::selectionChanged, m_workspace, [this] {
         if (m_commands.selection().size() == 1)
             m_workspace->selectChannel(m_commands.selection().front());
     });
+
     connect(&m_documents, &ChannelDocuments::opened, this, [this](ChannelDocument *document) {
         connect(document, &ChannelDocument::savingChanged, this, [this, document](bool isSaving) {
             m_status->setOngoing(document, isSaving ? tr("Saving…") : QString());
         });
     });
+
     // Only a channel's editors explain a failed save, and they may be behind its other pages.
     connect(&m_documents, &ChannelDocuments::opened, this, [this](ChannelDocument *document) {
         connect(document, &ChannelDocument::saveFailed, this, [this, document] {
@@ -703,9 +717,11 @@ void MainWindow::connectParts()
                 m_pages->panes()->bringToFront(page);
         });
     });
+
     const auto copyFailed = [this](const QString &reason) {
         m_dialogs->showFailure(tr("Unsaved edits can't be backed up for crash recovery."), reason);
     };
+
     connect(&m_documents, &ChannelDocuments::recoveryFailed, this, copyFailed);
     connect(m_pageRecovery, &PageRecovery::failed, this, copyFailed);
 }
@@ -872,6 +888,7 @@ QString MainWindow::shutdownConsequence()
     constexpr qsizetype maxListed = 8;
     if (m_attached)
         return {};
+
     m_channels.reload();
     QStringList running;
     QStringList queues;
@@ -881,6 +898,7 @@ QString MainWindow::shutdownConsequence()
         if (const qint64 queued = channel.statistics.current.queued; queued > 0)
             queues << u"%1 (%2)"_s.arg(channel.name, QLocale().toString(queued));
     }
+
     if (running.isEmpty())
         return {};
     QStringList stores;
@@ -890,10 +908,12 @@ QString MainWindow::shutdownConsequence()
                                           QLocale().toString(item.waiting));
         }
     }
+
     const auto listed = [](const QStringList &names) {
         return names.mid(0, maxListed).join(u", "_s)
             + (names.size() > maxListed ? u", …"_s : QString());
     };
+
     QString text = tr("These channels will stop receiving and sending: %1.").arg(listed(running));
     if (!queues.isEmpty())
         text += u'\n'
@@ -919,15 +939,18 @@ void MainWindow::confirmShutdown(const QString &actionText, const std::function<
                           {tr("Cancel"), [this] { m_question->dismiss(); }}});
         return;
     }
+
     const QString consequence = shutdownConsequence();
     if (consequence.isEmpty() || !m_pages->modifiedPages().isEmpty()) {
         m_unsaved->whenAllIsSaved(actionText, then, consequence);
         return;
     }
+
     const auto proceed = [this, actionText, then] {
         m_question->dismiss();
         m_unsaved->whenAllIsSaved(actionText, then); // There may be edits by now.
     };
+
     m_question->show(MessageBar::Kind::Warning, tr("Channels are running."), consequence,
                      {{tr("Stop channels and %1").arg(actionText), proceed},
                       {tr("Cancel"), [this] { m_question->dismiss(); }}});

@@ -45,6 +45,7 @@ void addMaskCommand(CommandRegistry &registry, QStatusBar &bar)
         action->setIconText(isMaskOn() ? MaskCommandTr::tr("Mask on")
                                        : MaskCommandTr::tr("Mask off"));
     };
+
     show();
     onMaskChanged(action, [show, key] {
         show();

@@ -133,14 +133,17 @@ void PageArea::watch(Page *page)
         m_history.visit(page->location());
         Q_EMIT locationChanged();
     });
+
     connect(page, &Page::subjectRemoved, this, [this, page] {
         m_history.forget(page->location());
         closeNow(page);
     });
+
     connect(page, &Page::statusTextChanged, this, [this, page] {
         if (page == current())
             Q_EMIT currentTextChanged();
     });
+
     connect(page, &Page::titleChanged, this, [this, page] {
         if (page == m_closesWhenSaved && !page->isModified()) {
             closeNow(page);
@@ -149,6 +152,7 @@ void PageArea::watch(Page *page)
             Q_EMIT currentTextChanged();
         }
     });
+
     if (QUndoStack *stack = page->undoStack()) {
         m_undoGroup->addStack(stack);
         // Editing after a failed save cancels the pending close.
@@ -346,10 +350,12 @@ void PageArea::showMenu(Page *page, const QPoint &position)
         pages.removeAll(page);
         closeTabs(pages);
     });
+
     others->setEnabled(beside.size() > 1);
     QAction *right = menu.addAction(tr("Close tabs to the &right"), this, [this, beside, page] {
         closeTabs(beside.mid(beside.indexOf(page) + 1));
     });
+
     right->setEnabled(beside.last() != page);
     menu.addSeparator();
     if (m_panes->isInWindow(page)) {
@@ -425,6 +431,7 @@ bool PageArea::restoreSession(const QByteArray &session)
         if (!front)
             front = current;
     }
+
     if (front)
         m_panes->bringToFront(front);
     m_isNavigating = false;

@@ -193,6 +193,7 @@ PagePane::PagePane(const PageContext &context, QWidget *parent)
     connect(m_columns, &QSplitter::splitterMoved, this, [this](int width) {
         QSettings().setValue(outlineWidthKey, width * 1000 / scaled(1000, this));
     });
+
     connect(m_outline, &PageOutline::navigationRequested, this,
             [this](const NavigationTarget &target) {
                 Q_EMIT pressed();
@@ -338,9 +339,11 @@ void PagePane::take(Page *page)
             header.mapped()->deleteLater();
         }
     }
+
     if (wasCurrent && !channel.isEmpty() && !siblings.isEmpty())
         m_recent.move(m_recent.indexOf(siblings.front()), 0);
     refreshTabs();
+
     // This comes first, so that the next page is current when it gets the focus.
     if (wasCurrent)
         showCurrent();

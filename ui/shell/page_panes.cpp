@@ -140,6 +140,7 @@ void PagePanes::removeIfEmpty(PagePane *pane)
     const bool isWindow = m_windows.contains(pane);
     if (!pane->pages().isEmpty() || (!isWindow && m_sides.size() == 1))
         return;
+
     pane->disconnect(this);
     m_windows.removeAll(pane);
     m_sides.removeAll(pane);
@@ -155,6 +156,7 @@ void PagePanes::removeIfEmpty(PagePane *pane)
         pane->deleteLater();
         Q_EMIT splitChanged();
     }
+
     if (m_active == pane)
         activate(m_lastSide);
 }

@@ -117,6 +117,7 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
 {
     if (!location.subject.isEmpty() && !context.channels.find(location.subject))
         return nullptr;
+
     auto *page = new MessagesPage(context.services.channels, context.services.deployment,
                                   context.services.messages, context.services.configuration,
                                   context.channels, location.subject, parent);
@@ -451,6 +452,7 @@ ChannelHeader *makeChannelHeader(const ChannelId &channel, const PageContext &co
                               ? ChannelHeader::Origin::Server
                               : ChannelHeader::Origin::Workspace);
     };
+
     QObject::connect(header, &ChannelHeader::appeared, header,
                      [header, &servers = context.services.servers, showOrigin] {
                          whenReady(header, servers.servers(), showOrigin);

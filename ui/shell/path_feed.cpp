@@ -149,6 +149,7 @@ void PathFeed::takeTrace(const MessageTrace &trace)
             m_links.after[messages[size_t(at)].summary.origin->metaDataId];
         addRouted(trace, at, steps.empty(), steps);
     }
+
     // The trace explains why a message is missing.
     const NavigationTarget explanation{PageId::Trace, m_message.first,
                                        MessagesPlace{.message = m_message.second}};
@@ -175,6 +176,7 @@ void PathFeed::readNextHandover()
 {
     if (m_handovers.empty() || m_reading.isRequested())
         return finish();
+
     const Handover handover = m_handovers.back();
     m_handovers.pop_back();
     if (handover.kind == Handover::Kind::As4Transfer)
@@ -184,6 +186,7 @@ void PathFeed::readNextHandover()
                    brokerStep(handover, MessageStatus::Sent, PathFeedTr::tr("Delivered")));
     if (handover.number == 0)
         return add(handover, acceptedStep(handover));
+
     whenRead(m_services.publisher.status(),
              [this, handover](const Result<std::vector<publisher::ConnectionStatus>> &stores) {
                  if (!stores)

@@ -59,6 +59,7 @@ std::optional<int> findLetters(QStringView word, const QString &text, int *posit
         *positions++ = int(at);
         from = at + 1;
     }
+
     // Two separate letters match almost anything, so they must start words.
     if (word.size() < 3 && score < int(word.size()) * letterBehindLast)
         return std::nullopt;
@@ -90,6 +91,7 @@ std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &te
         total += *score;
         end += word.size();
     }
+
     std::sort(begin, end);
     return PhraseMatch{total, QList<int>(begin, std::unique(begin, end))};
 }

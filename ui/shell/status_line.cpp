@@ -42,6 +42,7 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
         button->setFocusPolicy(Qt::TabFocus);
         bar->addPermanentWidget(button);
     }
+
     m_queued->setObjectName(u"statusQueued"_s);
     m_failed->setObjectName(u"statusFailed"_s);
     m_failed->setToolTip(tr("Unresolved failures, including dead messages, parked documents and "
@@ -122,12 +123,14 @@ void StatusLine::refresh()
                                     : secondaryFont(m_bar->font()));
         label->setText(text);
     };
+
     show(m_ongoing, m_ongoing->text(), true, Token::Warning);
     show(m_count, startedText(), false, Token::Text2);
     const UndeliveredWork &work = m_undelivered.work();
     const auto figure = [&work](qint64 count) {
         return work.isUnknown(count) ? u"?"_s : grouped(count);
     };
+
     const QString queued = work.problem.isEmpty() || work.isUnknown(work.waiting())
         ? tr("%1 waiting")
         : tr("%1 waiting (outdated)");
@@ -154,6 +157,7 @@ void StatusLine::openFailures()
                                        [this, target] { Q_EMIT navigationRequested(target); });
         }
     };
+
     const UndeliveredWork &work = m_undelivered.work();
     add(tr("Messages"), work.unresolved() - work.failed(), targetForSearch(failedTerm));
     for (const UndeliveredItem &item : work.items) {
@@ -161,6 +165,7 @@ void StatusLine::openFailures()
                              QString(item.name).replace(u'&', "&&"_L1)),
             item.failed, UndeliveredFeed::target(item));
     }
+
     const QList<QAction *> places = m_failurePlaces->actions();
     if (places.size() == 1)
         places.front()->trigger();

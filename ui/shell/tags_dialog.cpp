@@ -196,6 +196,7 @@ void TagsDialog::follow(const std::vector<ChannelTag> &stored)
 {
     if (stored == m_stored)
         return;
+
     std::vector<ChannelTag> tags;
     for (const ChannelTag &edited : m_tags) {
         const ChannelTag *before = findTag(m_stored, edited.id);
@@ -208,10 +209,12 @@ void TagsDialog::follow(const std::vector<ChannelTag> &stored)
         if (before && edited.color != before->color)
             tags.back().color = edited.color;
     }
+
     for (const ChannelTag &now : stored) {
         if (!findTag(m_stored, now.id) && !findTag(tags, now.id))
             tags.push_back(now);
     }
+
     const int row = m_list->currentRow();
     const QString chosen = row < 0 ? QString() : m_tags[size_t(row)].id;
     m_stored = stored;
@@ -277,6 +280,7 @@ void TagsDialog::refresh()
             swatch->setChecked(static_cast<Swatch *>(swatch)->color() == m_tags[size_t(row)].color);
         m_swatches->setExclusive(true);
     }
+
     m_problem->setText(problem);
     m_problem->setVisible(!problem.isEmpty());
     m_name->setProperty("invalid", !problem.isEmpty());

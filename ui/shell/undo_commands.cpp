@@ -65,16 +65,19 @@ void UndoCommands::run(Direction direction)
     QUndoStack *stack = m_pages->undoGroup()->activeStack();
     if (!stack)
         return;
+
     std::shared_ptr<ChannelDocument> document;
     for (const std::shared_ptr<ChannelDocument> &each : m_pages->context().documents.all()) {
         if (each->undoStack() == stack)
             document = each;
     }
+
     if (document)
         document->flush();
     const bool isUndo = direction == Direction::Undo;
     if (isUndo ? !stack->canUndo() : !stack->canRedo())
         return;
+
     for (DataTypesDialog *dialog : m_pages->current()->findChildren<DataTypesDialog *>())
         dialog->close(); // It would cover the next change.
     const QString description = isUndo ? tr("Undone: %1").arg(stack->undoText())
@@ -122,6 +125,7 @@ void UndoCommands::showDataType(ChannelDocument &document, const ChangeLocation 
     const NavigationTarget current = m_pages->current()->location();
     ChannelProblem place;
     place.location = {location.connector, location.part};
+
     // It names no step, so the current one stays selected.
     const NavigationTarget steps = ProblemList::targetFor(document.id(), place);
     const bool isOnSteps = current.isSamePage(steps) && steps.at<StepPlace>()

@@ -57,12 +57,14 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
 {
     if (!commitEditedCell())
         return;
+
     delete m_pendingAction;
     const QList<Page *> modified = m_pages->modifiedPages();
     if (modified.isEmpty()) {
         then();
         return;
     }
+
     m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titlesOf(modified)),
                    consequence,
                    {{tr("Save all and %1").arg(actionText),
@@ -90,6 +92,7 @@ void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
     const auto check = [this, channelIds, deploy] {
         whenSamplesPass(m_previews, m_notice, channelIds, deploy);
     };
+
     const UnsavedPages used = [this, channelIds] {
         QList<Page *> pages = m_pages->modifiedPages();
         pages.removeIf([&channelIds](const Page *page) {
@@ -102,12 +105,14 @@ void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
         check();
         return;
     }
+
     delete m_pendingAction;
     const auto close = [this, focused = QPointer(QApplication::focusWidget())] {
         if (focused)
             focused->setFocus(Qt::OtherFocusReason);
         m_notice->dismiss();
     };
+
     m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titlesOf(used())),
                    tr("A deployment uses only what is saved."),
                    {{tr("Save and deploy"),
@@ -184,6 +189,7 @@ void UnsavedEdits::saveThen(const UnsavedPages &unsaved, const std::function<voi
             connect(page->undoStack(), &QUndoStack::indexChanged, m_pendingAction,
                     [this] { delete m_pendingAction; });
     }
+
     const auto checkSaved = [this, unsaved, saving, then] {
         const QList<Page *> left = unsaved();
         if (std::any_of(left.begin(), left.end(),
@@ -194,6 +200,7 @@ void UnsavedEdits::saveThen(const UnsavedPages &unsaved, const std::function<voi
             then();
         }
     };
+
     connect(m_pages, &PageArea::currentTextChanged, m_pendingAction, checkSaved);
     checkSaved();
 }

@@ -52,6 +52,7 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
     view->addSeparator();
     addAll(view->addMenu(tr("&Theme")), u"view.theme."_s);
     addAll(view->addMenu(tr("&Scale")), u"view.scale."_s);
+
     // The command exists only if several languages are available.
     if (m_registry.find(u"view.language.system"_s))
         addAll(view->addMenu(tr("&Language")), u"view.language."_s);

@@ -51,6 +51,7 @@ WorkspaceCommands::WorkspaceCommands(const EngineServices &services, CommandRegi
         if (const auto action = std::exchange(m_afterRefresh, {}))
             action();
     });
+
     connect(&m_folder, &FolderService::statusChanged, this, &WorkspaceCommands::showFolderStatus);
     showFolderStatus();
 }
@@ -70,6 +71,7 @@ std::vector<LocatorItem> WorkspaceCommands::scriptLines(const QString &text)
     std::vector<LocatorItem> items;
     if (text.size() < minLength)
         return items;
+
     for (const SearchHit &hit : searchWorkspace(m_text.owners(), *searchExpression(text, {}),
                                                 SearchScope::Scripts, maxLines)) {
         const QString before = hit.textBefore();
@@ -127,12 +129,14 @@ void WorkspaceCommands::goToDefinitionElsewhere(const QString &name, const Navig
             && steps->isSameList(*from.at<StepPlace>());
         return isSameList ? 3 : 0;
     };
+
     std::optional<SearchHit> best;
     for (const SearchHit &hit : searchWorkspace(m_text.owners(), definitionExpression(name),
                                                 SearchScope::Code, SIZE_MAX)) {
         if (rankOf(hit) >= (best ? rankOf(*best) : 1))
             best = hit;
     }
+
     if (!best) {
         return m_notice.show(
             MessageBar::Kind::Info,

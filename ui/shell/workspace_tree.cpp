@@ -60,9 +60,11 @@ public:
                               grouped(count.toLongLong()));
             painter->restore();
         }
+
         const QVariant state = index.data(ChannelStateRole);
         if (!state.isValid())
             return;
+
         const int side = scaled(12, option.font);
         const QRect glyph(right.right() - side, right.center().y() - side / 2 + 1, side, side);
         paintChannelStateGlyph(painter, glyph, ChannelState(state.toInt()), option.font, tokens);
@@ -72,6 +74,7 @@ public:
             box.moveRight(glyph.left() - scaled(6, option.font));
             paintTag(painter, box, u"≠"_s, option.font, tokens);
         }
+
         // A long name is shortened so that there is room for a dot.
         QRect available = option.rect.adjusted(0, 0, -rightMargin(index, option.font), 0);
         available.setLeft(std::min(available.left() + TextDelegate::sizeHint(option, index).width(),
@@ -178,6 +181,7 @@ void WorkspaceModel::reconcile()
         }
         fill(known, group);
     }
+
     for (const ChannelSnapshot &channel : m_channels.all()) {
         const ChannelGroup *group = groupOf(m_channels.groups(), channel.id);
         QStandardItem *parent = group ? findGroup(group->id) : invisibleRootItem();
@@ -196,6 +200,7 @@ void WorkspaceModel::reconcile()
         }
         fill(known, channel);
     }
+
     removeStaleRows();
     for (int row = 0; row < rowCount(); ++row) {
         if (workspaceRowKind(item(row)) == Kind::Group)
@@ -211,6 +216,7 @@ void WorkspaceModel::removeStaleRows()
             m_shown.remove(id);
         }
     }
+
     for (int row = rowCount() - 1; row >= 0; --row) {
         QStandardItem *top = item(row);
         for (int child = top->rowCount() - 1; child >= 0; --child) {

@@ -198,10 +198,12 @@ QBoxLayout *StartPage::makeExampleButtons()
         buttons->addWidget(button);
         return button;
     };
+
     const auto add = [&](Example example, const QString &title, const QString &folder) {
         connect(addButton(u"example%1"_s.arg(int(example)), title), &QPushButton::clicked, this,
                 [this, example, folder] { Q_EMIT exampleRequested(example, folder); });
     };
+
     add(Example::Admissions, tr("Admissions"), {});
     add(Example::Fhir, tr("HL7 to FHIR"), {});
     add(Example::Database, tr("HL7 into a database"), outputFolder());
@@ -379,6 +381,7 @@ void StartPage::askForName(int templateIndex)
                                return channel.name.compare(name, Qt::CaseInsensitive) == 0;
                            });
     };
+
     QString name = chosen.defaultName;
     for (int number = 2; taken(name); ++number)
         name = u"%1 %2"_s.arg(chosen.defaultName).arg(number);
@@ -397,6 +400,7 @@ void StartPage::askForName(int templateIndex)
                                            : tr("The channel %1.").arg(facts.join(tr(" and "))));
         m_template->updateGeometry();
     });
+
     m_create->setText(chosen.isBlank ? tr("Create") : tr("Create and deploy"));
     m_create->setAccessibleName(m_create->text());
     setNameProblem({});

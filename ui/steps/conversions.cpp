@@ -66,13 +66,16 @@ mapping::CodeTable codesWithSameMeaning(const FieldDrag &source, const FieldDrag
         if (std::ranges::count(codes, from, &std::pair<QString, QString>::first) == 0)
             codes.emplace_back(from, to);
     };
+
     const auto asInFhir = [](const Hl7Code &code) {
         return code.meaning.toLower().replace(u' ', u'-');
     };
+
     for (const Hl7Code &code : hl7Codes(source.table)) {
         if (target.codes.contains(asInFhir(code)))
             add(code.code, asInFhir(code));
     }
+
     for (const Hl7Code &code : hl7Codes(target.table)) {
         if (source.codes.contains(asInFhir(code)))
             add(asInFhir(code), code.code);
@@ -200,9 +203,11 @@ void askForDate(const ConversionSubject &subject, const Conversion *present, QWi
         dialog->form->addRow(label, box);
         return box;
     };
+
     const auto usual = [](const FieldDrag &field) {
         return isHl7Time(field.type) ? u"HL7"_s : u"ISO"_s;
     };
+
     QComboBox *from = addFormat(ConversionTexts::tr("Inbound format"), u"dateFrom"_s,
                                 present ? present->from : usual(subject.source));
     QComboBox *to = addFormat(ConversionTexts::tr("Outbound format"), u"dateTo"_s,
@@ -316,6 +321,7 @@ QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
         action->setChecked(isOn);
         return action;
     };
+
     const std::vector<Conversion> &all = subject.assignment.conversions;
     for (const Conversion::Kind kind : conversionOrder) {
         if ((kind == Number || kind == Boolean) && !subject.isForJson)
@@ -344,6 +350,7 @@ QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
         // A conversion gives one text, which would replace all components and repetitions.
         entry->setEnabled(subject.assignment.copy == mapping::Assignment::Copy::Text);
     }
+
     if (subject.mayCopyWhole) {
         using Copy = mapping::Assignment::Copy;
         mapping::Assignment toggled = subject.assignment;

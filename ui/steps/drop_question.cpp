@@ -28,6 +28,7 @@ void countSetIds(mapping::DropChoice &choice)
 {
     if (choice.table.targetFormat().kind != mapping::Format::Kind::Hl7)
         return;
+
     const bool endsAtLoop = std::holds_alternative<mapping::Loop>(
         rowAt(choice.table, choice.row)->content);
     const size_t loops = choice.row.size() - (endsAtLoop ? 0 : 1);
@@ -56,6 +57,7 @@ QString choiceText(const mapping::DropChoice &choice)
     using Kind = mapping::DropChoice::Kind;
     if (choice.kind == Kind::MessageForEachRow)
         return DropQuestion::tr("One message for each row");
+
     // As the cells will, the question says where the value is in the output.
     const mapping::Table table = withNumbering(choice.table, mapping::Numbering::Steps);
     QStringList parts;
@@ -65,6 +67,7 @@ QString choiceText(const mapping::DropChoice &choice)
                       ? DropQuestion::tr("for each %1").arg(cells.source)
                       : DropQuestion::tr("one %1 for each %2").arg(cells.target, cells.source));
     }
+
     QString text = parts.join(u", "_s);
     if (!text.isEmpty()) {
         text.front() = text.front().toUpper();
@@ -89,6 +92,7 @@ QString choiceText(const mapping::DropChoice &choice)
                             text);
         }
     }
+
     if (choice.overwrites)
         text = DropQuestion::tr("%1 (overwrites a mapping)").arg(text);
     if (const auto *now = std::get_if<mapping::Assignment>(&rowAt(table, choice.row)->content))

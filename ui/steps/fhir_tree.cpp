@@ -106,6 +106,7 @@ void addFhirElements(SampleTree &tree, FhirElements wanted,
     const fhir::Type *resource = tree.isXml ? nullptr : resourceAt(tree, 0);
     if (!resource)
         return;
+
     UsedItems used;
     for (const mapping::Path &target : targets) {
         QString path;
@@ -117,10 +118,12 @@ void addFhirElements(SampleTree &tree, FhirElements wanted,
             }
         }
     }
+
     const size_t present = tree.nodes.size();
     addMembers(tree, 0, *resource, used, 0);
     if (wanted == FhirElements::All)
         return;
+
     tree.nodes.resize(present);
     tree.paths.resize(present);
     tree.facts.resize(present);

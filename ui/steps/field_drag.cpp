@@ -103,6 +103,7 @@ std::optional<FieldDrag> draggedField(const QMimeData &data)
 {
     if (!data.hasFormat(fieldMimeType()))
         return std::nullopt;
+
     const QJsonObject object = QJsonDocument::fromJson(data.data(fieldMimeType())).object();
     mapping::Path parts;
     for (const QJsonValue part : object.value(u"field"_s).toArray())

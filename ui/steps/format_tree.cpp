@@ -72,6 +72,7 @@ private:
         const Hl7Element element = hl7ElementNamed(m_names, name, m_valueType);
         if (element.isEmpty())
             return false;
+
         const qsizetype depth = name.count(u'.');
         QString path = m_tree.paths[size_t(parent)];
         if (m_tree.facts[size_t(parent)].isText && depth == 2)
@@ -82,6 +83,7 @@ private:
             facts.item = {path, 0, 1};
             path += u"[0]"_s;
         }
+
         if (depth == 1)
             path += u"['%1.1']"_s.arg(name);
         if (facts.table == 0 && name.endsWith(u".1"))
@@ -162,6 +164,7 @@ void addAbsentSegments(SampleTree &tree, const QString &structure, const Hl7Name
         std::rotate(segments.begin() + place, segments.end() - 1, segments.end());
         order.insert(place++, name);
     }
+
     int row = 0;
     for (const int segment : tree.nodes.front().children)
         tree.nodes[size_t(segment)].row = row++;
@@ -213,6 +216,7 @@ void describeHl7(SampleTree &tree, const QByteArray &content, const TreeOptions 
         addAbsentSegments(tree, options.format.structure, names);
         addSegmentPaths(tree, options.format.structure);
     }
+
     Hl7Completer completer(tree, names, options.absent);
     QSet<QString> completed;
     for (const int segment : std::vector(tree.nodes.front().children)) {
@@ -223,6 +227,7 @@ void describeHl7(SampleTree &tree, const QByteArray &content, const TreeOptions 
         completed << name;
         completer.completeSegment(segment);
     }
+
     addFieldPaths(tree);
     // Setting a whole field would remove the components that other messages have.
     for (size_t at = 1; at < tree.nodes.size(); ++at) {
@@ -311,6 +316,7 @@ void describeFormat(SampleTree &tree, const QByteArray &content, const TreeOptio
         return;
     if (tree.kind == Kind::Hl7)
         return describeHl7(tree, content, options);
+
     if (tree.kind == Kind::Csv)
         tree = csvRowTree(tree, options);
     addFhirElements(tree,
@@ -319,6 +325,7 @@ void describeFormat(SampleTree &tree, const QByteArray &content, const TreeOptio
                     options.targets);
     if (tree.kind != Kind::Other)
         addFieldPaths(tree);
+
     // An ISO date is the only value that tells its type.
     static const QRegularExpression isoDate(uR"(^"?\d{4}-\d\d-\d\d(T[\d:.+Z-]+)?"?$)"_s);
     for (size_t at = 1; at < tree.nodes.size(); ++at) {

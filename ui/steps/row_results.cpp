@@ -141,6 +141,7 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
     const auto earlier = outcomes.find(row.position);
     if (earlier != outcomes.end() && (earlier->second.color == Token::Error || !row.isGenerated))
         return;
+
     QString text;
     if (const auto *loop = std::get_if<mapping::Loop>(&row.content); loop && row.isGenerated) {
         const int count = passesOf(row, values);
@@ -168,6 +169,7 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
     } else if (row.isGenerated) {
         outcomes.erase(row.position); // The removed values are of no interest.
     }
+
     if (!text.isEmpty())
         outcomes[row.position] = {u"check"_s, Token::Good, text, text};
 }

@@ -203,9 +203,11 @@ FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
         return isHl7Segment(known.back()) && known.size() >= segments.size()
             && haveSameNames({known.end() - std::ssize(segments), known.end()}, segments);
     };
+
     Path path = segments;
     for (PathPart &part : path)
         part.index = mapping::hl7SegmentMayRepeat(part.name) ? 0 : PathPart::single;
+
     // The segment of a loop comes first, then one in the group of the innermost loop, then any.
     std::vector<Path> candidates(lookup.lists.rbegin(), lookup.lists.rend());
     for (const Path &list : std::vector(candidates)) {
@@ -214,6 +216,7 @@ FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
                 && haveSameNames(firstParts(known, list.size()), list);
         });
     }
+
     // Outside loops, OBX[3] is the third of the message.
     if (segments.front().index < 0)
         std::ranges::copy_if(lookup.fields, std::back_inserter(candidates), endsAlike);
@@ -223,12 +226,14 @@ FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
     path.insert(path.end(), typed.begin() + std::ssize(segments), typed.end());
     const QString &segment = segments.back().name;
     const Hl7Names names;
+
     // A field without a component stands for all its repetitions.
     if (typed.size() > segments.size() + 1) {
         PathPart &field = *(path.end() - (std::ssize(typed) - std::ssize(segments)));
         if (names.element(segment, field.name.section(u'.', -1).toInt()).repeats)
             field.index = 0;
     }
+
     return {withTypedIndexes(path, typed, lookup),
             typed.size() > segments.size()
                 && (segment.startsWith(u'Z') || !names.segment(segment).isEmpty())};
@@ -245,6 +250,7 @@ FoundField findNamedField(const Path &typed, const FieldLookup &lookup)
         base.insert(base.end(), typed.begin(), typed.end());
         return base;
     };
+
     for (const Path &base : bases) {
         const Path *found = nullptr;
         const Path wanted = joined(base);
@@ -256,6 +262,7 @@ FoundField findNamedField(const Path &typed, const FieldLookup &lookup)
         if (found)
             return {withTypedIndexes(*found, typed, lookup), true};
     }
+
     if (lookup.format.kind != FormatKind::Csv)
         return {joined(bases.front())};
     Path column = typed;
@@ -352,9 +359,11 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
         const QString segment = hl7.match(text.toUpper()).captured(1);
         return !segment.isEmpty() && !Hl7Names().segment(segment).isEmpty();
     }
+
     static const QRegularExpression jsonPath(uR"(^[A-Za-z_]\w*(\.[A-Za-z_]\w*)+$)"_s);
     if (lookup.format.kind == FormatKind::Json && text.contains(jsonPath))
         return true;
+
     const QString first = firstName.match(text).captured();
     return std::ranges::any_of(lookup.fields, [&](const Path &field) {
         return isMisspelling(text, field.back().name)
@@ -439,9 +448,11 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
                                                : RowText::tr("One %1").arg(cells.target),
                         loopWords() + u' ' + cells.source, cells.conversion};
     }
+
     const auto *assignment = std::get_if<mapping::Assignment>(&row.content);
     if (!assignment)
         return std::nullopt;
+
     QStringList conversions;
     if (assignment->copy == mapping::Assignment::Copy::Whole)
         conversions << RowText::tr("Whole field");
@@ -521,11 +532,13 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
         return splitOutsideQuotes(piece, u'+').size() == 1 ? findPickedField(piece, lookup)
                                                            : std::nullopt;
     };
+
     const QString whole = text.trimmed();
     std::vector<mapping::Source> sources;
     if (whole.isEmpty())
         return Error{ErrorCode::Invalid,
                      RowText::tr("The source is missing. To clear the target, type \"\".")};
+
     if (whole.startsWith(u'=')) {
         sources = {{SourceKind::Expression, {}, whole.mid(1).trimmed()}};
     } else if (const std::optional<mapping::Source> only = find(whole)) {
@@ -550,6 +563,7 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
                          RowText::tr("\"%1\" is not an inbound field. Put text in quotation marks.")
                              .arg(unknown.front())};
     }
+
     // The same text between all others is a separator, which is left out next to an empty one.
     bool isSeparated = sources.size() > 2 && sources.size() % 2 == 1;
     for (size_t at = 0; isSeparated && at < sources.size(); ++at)

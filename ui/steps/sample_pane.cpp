@@ -369,6 +369,7 @@ QWidget *SamplePane::makeTree()
         restoreRows({}, std::nullopt);
         m_tree->scrollTo(m_tree->currentIndex());
     });
+
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &SamplePane::fieldChanged);
     connect(m_tree, &QTreeView::activated, this, [this](const QModelIndex &index) {
@@ -377,6 +378,7 @@ QWidget *SamplePane::makeTree()
         if (!m_model->hasChildren(row))
             Q_EMIT insertRequested(m_model->field(row));
     });
+
     connect(m_tree, &QWidget::customContextMenuRequested, this, &SamplePane::showTreeMenu);
     // Queued, because the edit may rebuild the tree that is still handling the event.
     connect(m_model, &SampleTreeModel::dropped, this, &SamplePane::dropped, Qt::QueuedConnection);
@@ -386,6 +388,7 @@ QWidget *SamplePane::makeTree()
         if (m_filter->text().isEmpty())
             m_expanded.insert(index.data(SampleTreeModel::PathRole).toString());
     });
+
     connect(m_tree, &QTreeView::collapsed, this, [this](const QModelIndex &index) {
         if (m_filter->text().isEmpty())
             m_expanded.remove(index.data(SampleTreeModel::PathRole).toString());
@@ -441,6 +444,7 @@ void SamplePane::refresh()
 {
     if (m_isTextWaiting || !m_commands->transformer())
         return; // Do not overwrite pending typing.
+
     const QString text = editableText(m_commands->content());
     const QString &type = m_commands->dataType().name;
     const bool isInbound = m_side == TemplateSide::Inbound;
@@ -471,6 +475,7 @@ void SamplePane::refresh()
     if (m_commands->treeContent() == m_shownContent && by == m_shownType
         && options == m_shownOptions)
         return;
+
     m_shownOptions = options;
     const bool isAnother = by != m_shownType; // The old fields must not be dragged.
     m_shownContent = m_commands->treeContent();
@@ -480,6 +485,7 @@ void SamplePane::refresh()
         m_model->setTree({}, m_side);
         showValues();
     }
+
     if (m_text->hasFocus() && !isAnother)
         return m_parseTimer.start();
     m_parseTimer.stop();
@@ -526,10 +532,12 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
             && turnPage(row, fromRight < width / 2 + scaled(10, this) ? 1 : -1))
             return true;
     }
+
     if (watched == m_text && event->type() == QEvent::FocusOut) {
         flush();
         m_document.endMerging();
     }
+
     if (watched == m_text && event->type() == QEvent::PaletteChange)
         m_highlighter->rehighlight();
     // Undo shortcuts apply to the document's undo stack.
@@ -561,6 +569,7 @@ void SamplePane::parse()
 {
     if (!m_commands->transformer())
         return;
+
     const QByteArray bytes = m_commands->treeContent();
     const auto ticket = m_latest.start();
     if (bytes.trimmed().isEmpty()) {
@@ -572,11 +581,13 @@ void SamplePane::parse()
                            "template."));
         return;
     }
+
     struct Parsed
     {
         Result<QByteArray> serialized;
         SampleTree tree;
     };
+
     auto work = [type = m_commands->dataType(), bytes, options = treeOptions(),
                  isMasked = isMaskOn()] {
         Parsed parsed{authoring::serialize(type, bytes), {}};
@@ -587,6 +598,7 @@ void SamplePane::parse()
             node.value = isMasked && !node.value.isEmpty() ? masked(node.value) : node.value;
         return parsed;
     };
+
     whenReady(this, QtConcurrent::run(&m_pool, std::move(work)),
               [this, ticket](const Parsed &parsed) {
                   if (!ticket.isStale())
@@ -641,6 +653,7 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
             tr("The message can't be read: %1").arg(mask.sentence(serialized.error().message)));
         return;
     }
+
     if (tree.nodes.size() < 2) {
         const TextKind kind = authoring::textKindOf(*serialized, u"JSON"_s);
         const bool isText = kind != TextKind::Xml && kind != TextKind::Json;
@@ -649,6 +662,7 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
                    : tr("There are no fields in the message."));
         return;
     }
+
     m_state->hide();
     m_tree->show();
     m_filter->setEnabled(true);
@@ -803,9 +817,11 @@ void SamplePane::showTreeMenu(const QPoint &position)
 {
     if (!m_tree->currentIndex().isValid())
         return;
+
     const QModelIndex row = m_tree->currentIndex();
     if (!(row.flags() & Qt::ItemIsDragEnabled))
         return;
+
     const FieldDrag field = *currentField();
     QMenu menu(this);
     if (row.flags() & Qt::ItemIsEditable) {
@@ -813,15 +829,18 @@ void SamplePane::showTreeMenu(const QPoint &position)
                        [this, field] { editValue(field); });
         menu.addAction(tr("Clear"), this, [this, field] { Q_EMIT valueTyped(field, u"\"\""_s); });
     }
+
     if (m_model->facts(m_proxy->mapToSource(row)).isPaged) {
         menu.addAction(tr("Next row"), this, [this] { turnPage(m_tree->currentIndex(), 1); });
         menu.addAction(tr("Previous row"), this, [this] { turnPage(m_tree->currentIndex(), -1); });
     }
+
     if (m_list.part != StepPart::Filter)
         menu.addActions(m_fieldCommands);
     menu.addSeparator();
     menu.addAction(tr("Insert into the script or field"), this,
                    [this, field] { Q_EMIT insertRequested(field); });
+
     // A Message Builder does not create what contains its target.
     menu.addAction(m_list.part == StepPart::Filter       ? tr("Add a rule for this field")
                        : m_side == TemplateSide::Inbound ? tr("Add a Mapper step")

@@ -53,6 +53,7 @@ void addXmlNodes(SampleTree &tree, const Outline &outline)
         tree.isCut = true;
         return 0;
     };
+
     const auto localName = [](const QString &name) { return name.mid(name.indexOf(u':') + 1); };
     std::vector<int> indexes(outline.nodes.size()); // The document element is the tree's root.
     for (size_t i = 1; i < outline.nodes.size(); ++i) {
@@ -152,9 +153,11 @@ void nameHl7(SampleTree &tree, const Hl7Names &names)
                                               : tree.nodes[size_t(node.children.front())].value;
         node.label = node.label.isEmpty() ? label : node.label + QLatin1Char(' ') + label;
     }
+
     // The strict parser names components after their data type, as in "XPN.1".
     const bool isDefaultParser = std::ranges::any_of(
         tree.nodes, [](const ContentNode &node) { return node.name.count(u'.') == 2; });
+
     // From the leaves up, merge a lone part into its parent's row and join several as in ER7.
     for (size_t at = tree.nodes.size(); at-- > 1;) {
         ContentNode &node = tree.nodes[at];
@@ -283,6 +286,7 @@ SampleTree sampleTree(const QByteArray &serialized)
     const TextKind kind = authoring::textKindOf(serialized, u"JSON"_s);
     if (kind != TextKind::Xml && kind != TextKind::Json)
         return {};
+
     SampleTree tree;
     tree.isXml = kind == TextKind::Xml;
     const Outline outline = authoring::outline(serialized, kind,
@@ -294,6 +298,7 @@ SampleTree sampleTree(const QByteArray &serialized)
         addJsonNodes(tree, outline);
         return tree;
     }
+
     addXmlNodes(tree, outline);
     std::optional<Hl7Names> hl7;
     if (serialized.left(1000).contains("<HL7Message"))
@@ -369,6 +374,7 @@ FieldDrag SampleTreeModel::fieldOfNode(size_t at) const
     const QString root = m_side == TemplateSide::Inbound ? u"msg"_s : u"tmp"_s;
     if (at == 0)
         return {m_side, root, false, m_isXml, {}};
+
     const ContentNode &own = nodes()[at];
     const NodeFacts &facts = m_facts[at];
     FieldDrag drag{m_side,
@@ -389,6 +395,7 @@ FieldDrag SampleTreeModel::fieldOfNode(size_t at) const
         drag.isXml = false;
         return drag;
     }
+
     // A whole element that is alone in the sample stands for all of them, as an Iterator needs.
     if (!drag.isText && m_isXml && facts.item.size == 1)
         drag.path = root + facts.item.path;
@@ -406,6 +413,7 @@ std::optional<FieldDrag> SampleTreeModel::textAt(const QModelIndex &index) const
     auto at = size_t(index.internalId());
     if (!index.isValid() || m_facts[at].isSegment)
         return std::nullopt;
+
     while (!nodes()[at].children.empty()) {
         const std::vector<int> &children = nodes()[at].children;
         const auto isAttribute = [this](int child) {
@@ -524,6 +532,7 @@ QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
     const ContentNode *at = node(index);
     if (!at)
         return {};
+
     const auto id = size_t(index.internalId());
     const bool isName = index.column() == 0;
     if (role == NameRole)
@@ -550,10 +559,12 @@ QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
         return m_paths[id];
     if (role == Qt::AccessibleDescriptionRole && isName && isMapped(id))
         return tr("Mapped");
+
     if (role == Qt::DisplayRole && !isName && !m_values.texts.isEmpty()) {
         if (const QString key = outputKey(m_facts[id].field); m_values.texts.contains(key))
             return m_values.texts.value(key);
     }
+
     if (role == Qt::ToolTipRole && isName) {
         const QModelIndex value = index.siblingAtColumn(1);
         QStringList lines{at->description.isEmpty() ? at->label : at->description,
@@ -636,16 +647,19 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
                              radius);
         rect.setRight(rect.right() - scaled(10, row.font));
     }
+
     painter->setFont(secondaryFont(row.font));
     if (index.data(SampleTreeModel::MissingRole).toBool()) {
         painter->setPen(tokens[Token::Warning]);
         painter->drawText(rect, Qt::AlignRight | Qt::AlignVCenter, u"!"_s);
         rect.setRight(rect.right() - scaled(10, row.font));
     }
+
     const QFontMetrics metrics = painter->fontMetrics();
     const QString caption = index.data(SampleTreeModel::CaptionRole).toString();
     const QModelIndex cell = index.siblingAtColumn(1);
     const bool isBranch = row.state & QStyle::State_Children;
+
     // The rows of an expanded branch show its value.
     QString value = isBranch && (row.state & QStyle::State_Open)
         ? QString()
@@ -658,6 +672,7 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     const QString explained = u"%1 (%2)"_s.arg(value, meaning);
     if (!value.isEmpty() && !meaning.isEmpty() && metrics.horizontalAdvance(explained) < room)
         value = explained;
+
     // The name gives way to the value, down to its number and first letters.
     room = std::max(room,
                     rect.width() - gap - std::max(rect.width() * 2 / 5, scaled(48, row.font)));

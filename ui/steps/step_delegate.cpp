@@ -88,6 +88,7 @@ void paintCell(QPainter *painter, const QStyleOptionViewItem &option, const QMod
         free.setLeft(free.left() + painter->fontMetrics().horizontalAdvance(shown)
                      + scaled(8, font));
     };
+
     painter->setFont(font);
     // The end of a path says more than its start.
     draw(text, ink, index.column() == TargetColumn ? Qt::ElideLeft : Qt::ElideRight);
@@ -222,9 +223,11 @@ bool StepDelegate::editorEvent(QEvent *event, QAbstractItemModel *model,
         || event->type() == QEvent::MouseButtonDblClick;
     if (!isPress && event->type() != QEvent::MouseButtonRelease)
         return false;
+
     const auto *mouse = static_cast<QMouseEvent *>(event);
     if (mouse->button() != Qt::LeftButton || index.column() > 0)
         return false;
+
     const QVariant join = index.data(JoinRole);
     const bool onTick = tickRect(option)
                             .adjusted(-scaled(6, option.font), -scaled(6, option.font),
@@ -240,6 +243,7 @@ bool StepDelegate::editorEvent(QEvent *event, QAbstractItemModel *model,
                               index.data(Qt::CheckStateRole).toInt() == Qt::Checked ? Qt::Unchecked
                                                                                     : Qt::Checked,
                               Qt::CheckStateRole);
+
     return model->setData(
         index, int(RuleJoin(join.toInt()) == RuleJoin::Or ? RuleJoin::And : RuleJoin::Or),
         JoinRole);

@@ -316,9 +316,11 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
                                          QRegularExpression::UseUnicodePropertiesOption);
     if (!isShown(field, step))
         return std::nullopt;
+
     const QByteArray value = step.value(field.path);
     if (!field.whenBlank.isEmpty() && value.trimmed().isEmpty())
         return StepProblem{field.whenBlank};
+
     switch (field.input) {
     case Input::Expression:
     case Input::LongExpression: return expressionProblem(value);

@@ -136,6 +136,7 @@ StepForm::StepForm(ChannelDocument &document, QWidget *parent)
         if (m_script->isAncestorOf(focused))
             m_isScriptEntered = true;
     });
+
     m_script->setNeighbors([this] { return neighborsOfStep(m_document.tree(), m_list, step()); });
     m_script->setUndo(ScriptEditor::Undo::External);
     connect(m_script, &ScriptEditor::typingPaused, this, [this] {
@@ -239,6 +240,7 @@ void StepForm::addRow(const StepField &field)
         const StepField &own = input->field();
         m_help->setText(own.help.isEmpty() ? QString() : u"%1: %2"_s.arg(own.label, own.help));
     });
+
     connect(row.input, &StepInput::left, this, [this, location] {
         m_document.endMerging();
         if (!step() || location >= m_rows.size()) // The form is being rebuilt.
@@ -257,6 +259,7 @@ void StepForm::refresh()
     setEnabled(shown);
     if (!shown)
         return;
+
     if (stepKind(shown->name) != m_kind)
         build(stepKind(shown->name));
     // Compare only the fields; the sequence number and operator belong to the list.
@@ -267,6 +270,7 @@ void StepForm::refresh()
         const PropertyTree *once = fresh.find(row.input->field().path);
         return now && once ? *now == *once : now == once;
     });
+
     for (Row &row : m_rows) {
         if (row.input->field().path == "field")
             showCondition(*row.input, *shown);
@@ -281,6 +285,7 @@ void StepForm::refresh()
         else
             check(row, *shown);
     }
+
     if (m_kind == StepKind::JavaScript && !m_isScriptWaiting
         && m_script->text() != shown->string("script"))
         m_script->setText(shown->string("script"));

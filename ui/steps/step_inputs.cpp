@@ -314,6 +314,7 @@ void DestinationsInput::read(const PropertyTree &step, const ChannelConfig &chan
         for (const PropertyTree &id : list->children)
             ticked.push_back(id.text.trimmed().toInt());
     }
+
     std::vector<std::pair<MetaDataId, QString>> rows;
     for (const ConnectorConfig &destination : channel.destinations)
         rows.emplace_back(destination.metaDataId,
@@ -322,6 +323,7 @@ void DestinationsInput::read(const PropertyTree &step, const ChannelConfig &chan
         if (!channel.connector(id))
             rows.emplace_back(id, tr("D%1  (there is no such destination)").arg(id));
     }
+
     m_isReading = true;
     while (m_list->count() > int(rows.size()))
         delete m_list->takeItem(m_list->count() - 1);
@@ -336,6 +338,7 @@ void DestinationsInput::read(const PropertyTree &step, const ChannelConfig &chan
                                 ? Qt::Checked
                                 : Qt::Unchecked);
     }
+
     m_isReading = false;
     m_list->setFixedHeight(scaled(24, this) * std::clamp(m_list->count(), 1, 8) + scaled(4, this));
 }

@@ -229,6 +229,7 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+
     const Row &row = rowAt(index);
     const StepProblem *problem = problemOf(row);
     const OutcomeText *outcome = outcomeOf(row);

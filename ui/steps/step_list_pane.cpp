@@ -177,6 +177,7 @@ void StepListPane::makeView()
         if (!m_isRefreshing)
             Q_EMIT currentChanged();
     });
+
     connect(m_view, &QTreeView::activated, this, &StepListPane::activate);
     // Queued, because the edit may rebuild the rows that are still handling the event.
     connect(m_model, &StepListModel::cellEdited, this, &StepListPane::cellEdited,
@@ -227,6 +228,7 @@ void StepListPane::makeTargetEdit()
         else
             Q_EMIT rowTyped(m_typedTarget->text(), m_target->text());
     });
+
     m_typedTarget = new QLabel(m_target);
     m_typedTarget->setTextFormat(Qt::PlainText);
     m_typedTarget->hide();
@@ -252,6 +254,7 @@ void StepListPane::arrangeTable()
         asksForSource           ? tr("Source or value, or \"\" to clear it")
             : table().isInPlace ? tr("Type a field to set, copy or clear it")
                                 : tr("Drag a field onto the outbound tree, or type a target here"));
+
     // The source is typed in its column.
     const int margin = scaled(6, this);
     const int sourceStart = std::max(m_view->columnViewportPosition(SourceColumn),
@@ -279,12 +282,14 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
         event->accept();
         return true;
     }
+
     if (watched == m_target && event->type() == QEvent::KeyPress
         && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Tab && m_typedTarget->isHidden()
         && !m_target->text().trimmed().isEmpty()) {
         Q_EMIT m_target->returnPressed();
         return true;
     }
+
     // An empty table invites typing, although the focus is on its rows.
     if (watched == m_view && event->type() == QEvent::KeyPress && m_view->rowsHeight() == 0
         && m_target->isVisible()) {
@@ -297,6 +302,7 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
             return true;
         }
     }
+
     // Like a cell, a complete row is committed when the user leaves it.
     if (watched == m_target && event->type() == QEvent::FocusOut) {
         const auto commit = [this] {
@@ -307,6 +313,7 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
         if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason)
             QMetaObject::invokeMethod(this, commit, Qt::QueuedConnection);
     }
+
     if (watched == m_target ? event->type() == QEvent::FocusOut : event->type() == QEvent::Resize)
         QMetaObject::invokeMethod(this, &StepListPane::arrangeTable, Qt::QueuedConnection);
     return QWidget::eventFilter(watched, event);
@@ -412,6 +419,7 @@ void StepListPane::makeCommands()
         m_ofSelection.push_back(action);
         return action;
     };
+
     m_add = addCommand(u"add"_s, tr("Add a step or rule of any type"), u"plus"_s,
                        Qt::CTRL | Qt::SHIFT | Qt::Key_N, [this] {
                            m_addMenu->popup(m_view->mapToGlobal(QPoint()));
@@ -427,10 +435,12 @@ void StepListPane::makeCommands()
     needsOne(addCommand(u"rename"_s, tr("Rename"), {}, Qt::Key_F2, [this] {
         m_view->editRole(m_view->currentIndex().siblingAtColumn(0), Qt::EditRole);
     }));
+
     m_editScript = addCommand(u"editScript"_s, tr("Edit as a script"), {}, {}, [this] {
         reveal(current());
         Q_EMIT editRequested();
     });
+
     needsOne(addCommand(u"toggle"_s, tr("Enable or disable"), {}, Qt::Key_Space,
                         [this] { toggleEnabled(); }));
     m_join = addCommand(u"join"_s, tr("Swap \"and\" and \"or\""), {}, {}, [this] { toggleJoin(); });
@@ -441,6 +451,7 @@ void StepListPane::makeCommands()
         copy();
         remove();
     }));
+
     m_ofList << addCommand(u"paste"_s, tr("Paste"), {}, QKeySequence::Paste, [this] { paste(); });
     m_ofList.last()->setToolTip(tr("Steps or rules from the clipboard"));
     needsOne(addCommand(u"remove"_s, tr("Delete"), u"trash"_s, QKeySequence::Delete,
@@ -498,6 +509,7 @@ void StepListPane::setList(const StepList &list)
         if (menu->isVisible())
             menu->close();
     }
+
     m_list = list;
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setAccessibleName(isFilter ? tr("Rules") : tr("Steps"));
@@ -582,6 +594,7 @@ bool StepListPane::writeTable(const QString &text, const mapping::Table &table,
         if (const mapping::Row *selected = written ? rowAt(after, row) : nullptr)
             m_next = selected->position;
     };
+
     const Result<void> done = m_document.edit(text, write);
     if (!m_next.empty()) // Nothing has changed.
         setCurrent(std::exchange(m_next, {}));
@@ -635,6 +648,7 @@ void StepListPane::refresh()
                 also, QItemSelectionModel::Select | QItemSelectionModel::Rows);
         }
     }
+
     m_isRefreshing = false;
     if (m_view->rowsHeight() == 0)
         m_emptyText->setText(emptyListText(m_document.channel(), m_list) + u'\n'
@@ -758,6 +772,7 @@ void StepListPane::move(const std::vector<StepPath> &paths, const StepPath &to)
         setTable(tr("Move %n steps", nullptr, int(paths.size())), moved, *first);
         return;
     }
+
     edit(tr("Move %n steps", nullptr, int(paths.size())), [&](PropertyTree &tree) {
         m_next = moveSteps(tree, m_list, paths, to);
         m_nextCount = int(paths.size());
@@ -765,6 +780,7 @@ void StepListPane::move(const std::vector<StepPath> &paths, const StepPath &to)
     if (to.size() > 1
         || std::ranges::all_of(paths, [](const StepPath &path) { return path.size() == 1; }))
         return;
+
     for (const StepPath &path : selected()) {
         const QString missing = missingParent(*stepHolder(m_document.tree(), m_list),
                                               *stepElement(m_document.tree(), m_list, path));
@@ -781,6 +797,7 @@ void StepListPane::moveByOne(int direction)
     std::vector<StepPath> paths = selected();
     if (paths.empty())
         return;
+
     const StepPath &leading = direction < 0 ? paths.front() : paths.back();
     StepPath to = adjacentPlace(leading, direction);
     // A row that may be only on its way past a loop must not be changed by it.
@@ -796,6 +813,7 @@ void StepListPane::moveByOne(int direction)
             to.back() += direction < 0 ? 0 : 1;
         }
     }
+
     if (!to.empty())
         move(paths, to);
 }

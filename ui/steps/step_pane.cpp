@@ -153,6 +153,7 @@ void StepPane::generate()
         : stepElement(m_document.tree(), m_list, {m_path.front()});
     if (!whole)
         return;
+
     const bool isPart = m_path.size() > 1;
     const auto ticket = m_latest.start();
     whenReady(

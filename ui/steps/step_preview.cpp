@@ -117,6 +117,7 @@ void StepPreview::update()
         script.linesBefore = before.value_or(0);
         editor = before ? editor : nullptr;
     }
+
     m_workbench->setScript(script, editor);
     if (std::exchange(m_list, list) != list) {
         showOutcomes();
@@ -157,6 +158,7 @@ void StepPreview::showOutcomes()
         m_steps.dimOutcomes();
         return;
     }
+
     std::map<StepPath, OutcomeText> outcomes;
     for (size_t at = 0; run && at < run->result.elements.size(); ++at) {
         const ElementOutcome &outcome = run->result.elements[at];
@@ -167,6 +169,7 @@ void StepPreview::showOutcomes()
             && (!outcomes.contains(path) || outcome.verdict == ElementOutcome::Verdict::Failed))
             outcomes[path] = outcomeText(*run, at, {isMaskOn(), run});
     }
+
     if (run)
         addRowResults(outcomes, m_steps.table(), *run,
                       positionOfStep(m_steps.list(), -hiddenStepsOf(run->channel, m_steps.list())),
@@ -181,6 +184,7 @@ void StepPreview::offerFields()
     const bool isResponse = list.part == StepPart::ResponseTransformer;
     if (!connector || (isResponse && !connector->responseTransformer))
         return;
+
     const TransformerConfig &transformer = isResponse ? *connector->responseTransformer
                                                       : connector->transformer;
     const PreviewRun *run = m_session.lastRun().get();
@@ -189,6 +193,7 @@ void StepPreview::offerFields()
             ? TemplateCommands::contentFor(run->messages().front(), list, side)
             : QByteArray();
     };
+
     QByteArray input = previewed(TemplateSide::Inbound);
     // Without a run that follows the edits, the sample itself is the best guess.
     const bool isFollowed = m_session.isFresh()
@@ -200,6 +205,7 @@ void StepPreview::offerFields()
         input = sample->message.content;
     m_trees.inbound()->setVariables(run ? variablesIn(*run, list.connector, {isMaskOn(), run})
                                         : QMap<QString, QString>());
+
     // A stored message has been split off its batch already.
     const bool isUnsplit = sample && m_session.sample().kind != PreviewSample::Kind::Stored;
     m_trees.inbound()->setUnsplitSample(isUnsplit ? sample->message.content : QByteArray());
@@ -214,6 +220,7 @@ void StepPreview::offerFields()
                                  transformer.outbound.name.toUtf8(), QByteArray::number(isMasked)};
     if (std::exchange(m_fieldSources, sources) == sources)
         return;
+
     const auto collect = [sources, isMasked, in = transformer.inbound, out = transformer.outbound] {
         MessageFields fields;
         const auto add = [&](const QString &variable, const DataTypeConfig &type,
@@ -229,6 +236,7 @@ void StepPreview::offerFields()
         }
         return fields;
     };
+
     QStringList json;
     if (transformer.inbound.name == u"JSON")
         json += u"msg"_s;

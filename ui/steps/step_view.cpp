@@ -140,11 +140,13 @@ void StepView::fitColumns()
 {
     if (!model() || model()->columnCount() == 1)
         return;
+
     Widths widths;
     for (size_t column = 0; column < widths.size(); ++column) {
         const QString title = model()->headerData(int(column), Qt::Horizontal).toString();
         widths[column] = header()->fontMetrics().horizontalAdvance(title) + scaled(18, this);
     }
+
     Widths wanted = widths;
     measureRows({}, 0, widths, wanted);
     const int whole = viewport()->width();
@@ -162,6 +164,7 @@ void StepView::fitColumns()
             }
         }
     }
+
     const int share = std::max(0, spare) / 5;
     for (size_t column = 0; column < widths.size(); ++column)
         setColumnWidth(int(column), widths[column] + (column == ConversionColumn ? 0 : share));

@@ -121,15 +121,18 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
         if (!channels->find(m_document->id()))
             Q_EMIT subjectRemoved();
     });
+
     connect(&problems, &ProblemList::changed, this, [this](const QString &channel) {
         if (channel == m_document->id())
             showProblems();
     });
+
     showProblems();
     const auto offerCodeTemplates = [this, &configurationService] {
         m_step->form()->setCodeTemplates(
             codeTemplatesOf(m_document->id(), configurationService.codeTemplateLibraries()));
     };
+
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             offerCodeTemplates);
     offerCodeTemplates();
@@ -161,6 +164,7 @@ void StepsPage::connectPanes()
             m_notice->dismiss(); // The notice about unsaved edits no longer applies.
         Q_EMIT titleChanged();
     });
+
     connect(m_document.get(), &ChannelDocument::saved, m_notice, &MessageBar::dismiss);
     connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
         const auto compare = [this] {
@@ -171,9 +175,11 @@ void StepsPage::connectPanes()
             m_notice, tr("The channel was changed elsewhere."), [this] { m_document->reload(); },
             compare);
     });
+
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_notice->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
     });
+
     connect(m_steps, &StepListPane::currentChanged, this, [this] {
         showStep();
         m_preview->update();
@@ -183,6 +189,7 @@ void StepsPage::connectPanes()
             Q_EMIT moved();
         }
     });
+
     connect(m_steps, &StepListPane::tableChanged, this, &StepsPage::orientTrees);
     connect(m_steps, &StepListPane::contentHeightChanged, this, &StepsPage::fitList);
     connect(m_step, &StepPane::editorChanged, this, &StepsPage::fitList);
@@ -206,11 +213,13 @@ void StepsPage::connectPanes()
                                                                  : TemplateSide::Outbound);
         });
     }
+
     connect(m_showTrees, &QAction::toggled, this, [this](bool isShown) {
         m_preview->workbench()->restorePage();
         arrangePanes();
         QSettings().setValue(showTreesKey, isShown);
     });
+
     connect(m_step->form()->scriptEditor(), &ScriptEditor::lineFinished, &m_checkTimer,
             qOverload<>(&QTimer::start));
     connect(&m_checkTimer, &QTimer::timeout, this, &StepsPage::check);
@@ -221,6 +230,7 @@ void StepsPage::connectPanes()
         arrangePanes();
         fitList();
     });
+
     for (QAction *command : m_steps->commands()) // Their effect must be seen.
         connect(command, &QAction::triggered, workbench, &ScriptWorkbench::restorePage);
     connect(m_columns, &QSplitter::splitterMoved, this,
@@ -359,11 +369,13 @@ void StepsPage::goTo(const NavigationTarget &location)
         }
         setList(list);
     }
+
     if (place->step.isEmpty()) {
         if (!m_step->isAncestorOf(QApplication::focusWidget()) && m_steps->isVisible())
             m_steps->view()->setFocus();
         return;
     }
+
     const StepPath path = stepPathOf(m_document->tree(), m_list, place->step);
     const bool isInStep = path == m_steps->current()
         && m_step->isAncestorOf(QApplication::focusWidget());
@@ -374,6 +386,7 @@ void StepsPage::goTo(const NavigationTarget &location)
         m_preview->workbench()->restorePage();
         m_steps->view()->setFocus();
     }
+
     if (!place->field.isEmpty() && m_steps->hasForm())
         m_step->form()->goToField(place->field);
     if (place->line > 0)

@@ -170,6 +170,7 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
                           && m_trees.inbound()->currentField()
                           && m_trees.outbound()->currentField());
     };
+
     for (SamplePane *pane : {trees.inbound(), trees.outbound()}) {
         pane->setFieldCommands(commands());
         connect(pane, &SamplePane::fieldChanged, this, updateCommand);
@@ -182,9 +183,11 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
                     report(setValue(target, text));
                 });
     }
+
     connect(m_map, &QAction::triggered, this, [this] {
         report(mapFields(*m_trees.inbound()->currentField(), *m_trees.outbound()->currentField()));
     });
+
     connect(&steps, &StepListPane::tableChanged, this, updateCommand);
     connect(&steps, &StepListPane::tableChanged, this, &TableEditor::followTable);
     connect(&steps, &StepListPane::currentChanged, this, &TableEditor::markOutput);
@@ -286,15 +289,18 @@ Result<void> TableEditor::mapFields(const FieldDrag &source, const FieldDrag &ta
         if (Result<Choices> choices = planBranches(source, target); choices || !from || !to)
             return offer(std::move(choices), Origin::Drag);
     }
+
     if (hl7Depth(from->field) == 1 && table.inbound.kind == mapping::Format::Kind::Hl7
         && table.targetFormat().kind == mapping::Format::Kind::Hl7)
         to = targets().wholeTextIn(target);
     const std::vector<mapping::Conversion> conversions = proposeConversions(*from, *to);
+
     // A code or a date is the first component of a field that has several. A number may not be.
     if (!conversions.empty() && conversions.front().kind != mapping::Conversion::Kind::Number
         && from->hasParts && !from->isText)
         from = m_trees.inbound()->textIn(source);
     Assignment assignment{to->field, {sourceFor(*from)}, {}, conversions};
+
     // XML does not say which elements may repeat, so the one around the target might.
     if (table.targetFormat().kind == mapping::Format::Kind::Xml && from->isRepeated
         && !hasParticularItem(to->field) && to->field.size() > 1)
@@ -334,10 +340,12 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
     if (!text)
         return report(
             Error{ErrorCode::Invalid, tr("The inbound field has parts. Choose one of them.")});
+
     const auto *present = row.empty() ? nullptr
                                       : std::get_if<Assignment>(&rowAt(table, row)->content);
     if (!present)
         return;
+
     mapping::Source source = sourceFor(*text);
     source.field = mapping::withAllItems(
         withCurrentItems(source.field, sourceLookup(loopsAround(table, row)).lists), 0);
@@ -351,6 +359,7 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
         reading.copy = Assignment::Copy::Text;
         keepRepetitions(reading, table, row);
     }
+
     ask(tr("This row has a source. Replace it, or join the two?"),
         {withConversionsText(tr("Replace with %1").arg(sourcesText(readings[0], table.inbound)),
                              present->conversions, readings[0].conversions),
@@ -407,6 +416,7 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
             assignment.target.back().index = mapping::PathPart::single;
         return offer(planDrop(table, assignment), Origin::Typing);
     }
+
     const bool isFieldToField = hl7Depth(onlyField(assignment)) == 1
         && table.inbound.kind == mapping::Format::Kind::Hl7
         && table.targetFormat().kind == mapping::Format::Kind::Hl7;
@@ -414,12 +424,14 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
                                                          : targets().textIn(target);
     if (!leaf)
         return Error{ErrorCode::Invalid, tr("The outbound field has parts. Choose one of them.")};
+
     adaptToFields(assignment);
     if (assignment.copy == Assignment::Copy::Text) {
         assignment.target = leaf->field;
         assignment.conversions = proposeConversions(
             m_trees.inbound()->fieldAt(onlyField(assignment)), *leaf);
     }
+
     if (assignment.sources.size() > 1)
         keepRepetitions(assignment, table, {0});
     return offer(planTyped(assignment, text), Origin::Typing);
@@ -437,9 +449,11 @@ Result<void> TableEditor::addTarget(const QString &text)
             target.back().index = item->back().index;
         return offer(planLoop(table, source, target), Origin::Typing);
     }
+
     Assignment assignment{{}, std::vector<mapping::Source>(1)};
     RETURN_IF_ERROR(readTarget(text, targetLookup({}), assignment));
     ASSIGN_OR_RETURN(const Choices choices, planRow(table, assignment));
+
     // The user wants to see the row that the target has already.
     const mapping::DropChoice &first = choices.front();
     if (const mapping::Row *row = rowAt(table, first.row); row && first.overwrites) {
@@ -452,6 +466,7 @@ Result<void> TableEditor::addTarget(const QString &text)
             return {};
         }
     }
+
     m_steps.askForSource();
     return {};
 }
@@ -474,6 +489,7 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
     const mapping::RowPath row = rowOfStep(table, path);
     if (row.empty())
         return {};
+
     const bool isOutputPosition = column == TargetColumn
         && std::holds_alternative<Assignment>(rowAt(table, row)->content);
     if (isOutputPosition)
@@ -481,6 +497,7 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
     auto *assignment = std::get_if<Assignment>(&rowAt(table, row)->content);
     if (!assignment)
         return editLoop(table, row, column, text);
+
     const std::vector<mapping::Loop> loops = loopsAround(table, row);
     const bool isNew = column == SourceColumn
         && assignment->sources == std::vector<mapping::Source>(1);
@@ -497,6 +514,7 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
         if (const Result<mapping::Path> item = readField(text, sourceLookup(loops)))
             keepCopiedItem(*assignment, item->back().index, table.inbound.kind);
     }
+
     if (isOutputPosition)
         table = withNumbering(table, mapping::Numbering::Template);
     m_steps.setTable(tr("Edit a mapping"), table, m_steps.currentRow());
@@ -511,6 +529,7 @@ Result<void> TableEditor::editLoop(mapping::Table table, const mapping::RowPath 
     auto *loop = std::get_if<mapping::Loop>(&row.content);
     if (!loop)
         return {};
+
     std::vector<mapping::Loop> loops = loopsAround(table, path);
     const bool isBlank = text.trimmed().isEmpty();
     if (column == ConversionColumn) {
@@ -538,6 +557,7 @@ Result<void> TableEditor::editLoop(mapping::Table table, const mapping::RowPath 
                 loop->templateItem = 0;
         }
     }
+
     m_steps.setTable(tr("Edit a loop"), table, m_steps.currentRow());
     return {};
 }
@@ -550,6 +570,7 @@ void TableEditor::editConversions(const QPoint &position)
                                          : std::get_if<Assignment>(&rowAt(table, row)->content);
     if (!assignment)
         return;
+
     const mapping::Path source = onlyField(*assignment);
     const ConversionSubject subject{
         *assignment, table.targetFormat().kind == mapping::Format::Kind::Json,
@@ -566,6 +587,7 @@ void TableEditor::editConversions(const QPoint &position)
             report(Error{ErrorCode::Invalid, tr("The row was changed elsewhere.")});
         }
     };
+
     QMenu *menu = conversionMenu(subject, &m_steps, accept);
     addValueChoices(menu, *assignment, table, sourceLookup(loopsAround(table, row)), accept);
     menu->popup(position);
@@ -577,6 +599,7 @@ Result<void> TableEditor::offer(Result<Choices> choices, Origin origin)
 {
     if (!choices)
         return choices.error();
+
     std::ranges::for_each(*choices, countSetIds);
     const auto apply = [this, all = *choices](size_t chosen) {
         const mapping::DropChoice &choice = all[chosen];
@@ -589,6 +612,7 @@ Result<void> TableEditor::offer(Result<Choices> choices, Origin origin)
         apply(0);
         return {};
     }
+
     QStringList texts;
     for (const mapping::DropChoice &choice : *choices)
         texts << choiceText(choice);
@@ -598,6 +622,7 @@ Result<void> TableEditor::offer(Result<Choices> choices, Origin origin)
     else if (choices->size() > 1)
         question = tr("There can be several. Which do you mean?");
     QMenu *menu = ask(question, texts, origin, apply);
+
     // A drop may have missed its field, so Enter must not lose another mapping.
     if (origin == Origin::Drag && choices->front().overwrites)
         menu->setActiveAction(menu->actions().back());

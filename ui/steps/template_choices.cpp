@@ -104,6 +104,7 @@ void askForHl7Type(QWidget *parent,
     dialog->setWindowTitle(TemplateChoices::tr("HL7 v2 message"));
     auto *types = new QListWidget(dialog);
     types->setObjectName(u"hl7Types"_s);
+
     // An item view does not take its name from its label.
     types->setAccessibleName(TemplateChoices::tr("Message type"));
     auto *version = new QComboBox(dialog);
@@ -119,6 +120,7 @@ void askForHl7Type(QWidget *parent,
         types->addItems(names);
         types->setCurrentRow(std::max(0, int(names.indexOf(chosen))));
     });
+
     version->setCurrentText(u"2.5.1"_s);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);

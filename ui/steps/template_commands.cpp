@@ -128,6 +128,7 @@ void TemplateCommands::fillTemplateMenu()
                                   reason);
                 });
     }
+
     m_showText = menu->addAction(tr("Edit the template as text"));
     m_showText->setCheckable(true);
 }
@@ -260,6 +261,7 @@ QByteArray TemplateCommands::contentFor(const Message &message, const StepList &
             [&](const ConnectorMessage &one) { return one.metaDataId == id; });
         return found == message.connectorMessages.end() ? nullptr : &*found;
     };
+
     const auto first = [](std::initializer_list<const std::optional<Content> *> contents) {
         for (const auto *content : contents) {
             if (content->has_value())
@@ -267,6 +269,7 @@ QByteArray TemplateCommands::contentFor(const Message &message, const StepList &
         }
         return QByteArray();
     };
+
     const ConnectorMessage *own = at(list.connector);
     const ConnectorMessage *source = at(sourceMetaDataId);
     if (!own)
@@ -278,6 +281,7 @@ QByteArray TemplateCommands::contentFor(const Message &message, const StepList &
     }
     if (side == TemplateSide::Outbound)
         return first({&own->encoded});
+
     // A destination's input is the source's Encoded content.
     return own->isSource() || !source ? first({&own->processedRaw, &own->raw})
                                       : first({&own->raw, &source->encoded});

@@ -47,6 +47,7 @@ QStringList likelyQualifiers(const mapping::Path &field, const FieldLookup &look
         else if (names[0] == u"OBX")
             texts << u"OBX-3.1"_s;
     }
+
     for (const mapping::Path &known : lookup.fields) {
         const mapping::Source sibling{
             .field = field,
@@ -54,6 +55,7 @@ QStringList likelyQualifiers(const mapping::Path &field, const FieldLookup &look
         if (sibling.qualifier.up == 1 && sibling.qualifier.key.size() == 1)
             texts << shownField(qualifierField(sibling), lookup.format, mapping::FirstItem::Named);
     }
+
     texts.removeDuplicates();
     return texts;
 }

@@ -99,6 +99,7 @@ void ListenerPane::makeFields()
     m_error->setObjectName(u"listenerError"_s);
     m_reply->setObjectName(u"listenerReply"_s);
     m_reply->setAccessibleName(tr("Reply"));
+
     // In the order of TestReply::Kind.
     m_reply->addItems({tr("ACK (AA, 200)"), tr("NACK (AE, 500)"), tr("Reject (AR, 400)"),
                        tr("Custom text"), tr("No reply"), tr("Drop the connection")});
@@ -129,6 +130,7 @@ void ListenerPane::startOrStop()
 {
     if (m_state == State::Switching)
         return;
+
     if (m_state == State::Listening) {
         readNews();
         setState(State::Switching);
@@ -136,11 +138,13 @@ void ListenerPane::startOrStop()
                   [this](const Result<void> &) { setState(State::Stopped); });
         return;
     }
+
     bool isNumber = false;
     const TestListenerAddress address{TestProtocol(m_protocol->current()), m_host->text().trimmed(),
                                       m_port->text().toInt(&isNumber)};
     if (!isNumber)
         return setState(State::Stopped, tr("The port must be a number."));
+
     setState(State::Switching);
     applyReply(); // The engine may have restarted since the last change.
     whenReady(this, m_service.startListener(address), [this](const Result<void> &started) {
@@ -224,6 +228,7 @@ void ListenerPane::showExchanges(const std::vector<TestExchange> &exchanges)
                             int(isBad ? Token::Error : Token::Text));
         hasCurrentChanged |= entry.item == m_list->currentItem();
     }
+
     qint64 bytes = 0;
     for (const auto &[number, entry] : m_entries)
         bytes += entry.exchange.message.bytes.size();
@@ -232,6 +237,7 @@ void ListenerPane::showExchanges(const std::vector<TestExchange> &exchanges)
         bytes -= oldest.exchange.message.bytes.size();
         delete oldest.item;
     }
+
     if (followsNewest)
         m_list->setCurrentItem(m_list->topLevelItem(0));
     if (hasCurrentChanged)

@@ -147,6 +147,7 @@ void SenderPane::sendOrCancel()
 {
     if (m_isSending)
         return m_sending.cancel();
+
     TestRequest request;
     request.protocol = TestProtocol(m_protocol->current());
     request.address = m_address->text().trimmed();
@@ -166,6 +167,7 @@ void SenderPane::sendOrCancel()
         m_isSending = false;
         showSending();
     };
+
     m_sending = m_service.send(request);
     whenReady(this, m_sending, showResult,
               [showResult] { showResult(Error{ErrorCode::Stopped, tr("Canceled")}); });

@@ -190,6 +190,7 @@ void HistoryCheckView::showSummary()
                            tr("The channel has changed since this check."), {},
                            {{tr("Check again"), [this] { check(); }}});
     }
+
     TestObstacle offered = report.obstacle;
     for (SideEffects *effects : {&offered.blocked, &offered.unrecorded})
         effects->setFlag(SideEffect::Channels, false); // A check never routes a message.
@@ -200,6 +201,7 @@ void HistoryCheckView::showSummary()
         return m_bar->show(MessageBar::Kind::Error, tr("The check could not run."),
                            obstacleText(report.obstacle, m_shown), std::move(links));
     }
+
     qint64 unchecked = 0;
     for (const UncheckedMessages &each : report.unchecked)
         unchecked += each.count;
@@ -279,6 +281,7 @@ void HistoryCheckView::addDifference(const HistoryDifference &difference)
         for (const int column : {FieldColumn, CountColumn, WhereColumn})
             group->setData(column, TextColorTokenRole, int(Token::Text2));
     }
+
     if (m_table->topLevelItemCount() > maxRowsWithExamples)
         return;
     for (const HistoryDifference::Example &example : difference.examples) {
@@ -332,12 +335,14 @@ void HistoryCheckView::showCurrent()
     m_values->hide();
     if (!group)
         return;
+
     const auto example = std::ranges::find(group->examples, currentMessage(),
                                            &HistoryDifference::Example::messageId);
     const TestDifference &difference = example->difference;
     const auto text = [&](const std::optional<QString> &value) {
         return partText(difference.part, value.value_or(QString()).toUtf8(), m_shown);
     };
+
     const QString before = text(difference.expected);
     const QString after = text(difference.actual);
     if (std::max(before.size(), after.size()) > longestCellValue) {

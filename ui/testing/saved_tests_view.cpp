@@ -143,11 +143,13 @@ void SavedTestsView::reload(const QString &folder)
         if (m_channel.isEmpty() || channel.id == m_channel)
             ids.push_back(channel.id);
     }
+
     struct Loading
     {
         size_t missing = 0;
         Entries entries = {};
     };
+
     const auto loading = std::make_shared<Loading>(Loading{ids.size()});
     m_loading.discard();
     if (m_bar->text() == m_loadError)
@@ -207,9 +209,11 @@ void SavedTestsView::showLoaded(Entries loaded)
         std::erase_if(loaded, [](const auto &each) { return !each.second.item; });
         m_entries = std::move(loaded);
     }
+
     for (const auto &[channel, setup] : m_tested)
         dropOutdatedOutcomes(channel, m_lookup(channel));
     showCurrent();
+
     // An imported channel runs only when the user asks for it.
     if (const ChannelSnapshot *own = m_channels.find(m_channel); own && !own->needsReview)
         runAll();
@@ -277,6 +281,7 @@ void SavedTestsView::showVerdict(const Entry &entry)
 {
     if (!entry.outcome)
         return;
+
     const TestOutcome &outcome = *entry.outcome;
     MessageBar *bar = m_result->bar();
     // A recording is made in the dialog, where the user sees what will be saved.
@@ -387,6 +392,7 @@ void SavedTestsView::runNext()
     updateCommands();
     if (m_queue.empty())
         return;
+
     const Key key = m_queue.front();
     PreviewSetup setup = m_lookup(key.first);
     setup.allowed = m_allowed;

@@ -168,6 +168,7 @@ QWidget *TestDialog::makeResults()
         heading->addWidget(box);
         m_maps += box;
     }
+
     m_ignored->setObjectName(u"testIgnored"_s);
     m_ignored->setAccessibleName(tr("Ignored fields"));
     m_ignored->setFont(editorFont());
@@ -247,11 +248,13 @@ Result<void> TestDialog::takeEdits()
         if (m_maps[at]->isChecked())
             test.maps += comparableMaps[at];
     }
+
     test.ignored.clear();
     for (const QString &rule : m_ignored->toPlainText().split(u'\n')) {
         if (!rule.trimmed().isEmpty())
             test.ignored += rule.trimmed();
     }
+
     test.calls = m_calls->content();
     test.clock = m_clock->text().trimmed();
     test.timeZone = m_timeZone->text().trimmed();
@@ -276,6 +279,7 @@ void TestDialog::setDeidentified(bool isOn)
         m_deidentify->setChecked(false);
         return showRecording(taken.error(), {});
     }
+
     if (!isOn) {
         if (m_identified)
             m_draft = *std::exchange(m_identified, std::nullopt);
@@ -283,6 +287,7 @@ void TestDialog::setDeidentified(bool isOn)
         showPrivacyNotice();
         return record({});
     }
+
     setEnabled(false); // An edit would be lost, or saved as it is.
     whenReady(this, m_service.deidentify(m_draft), [this](const Result<Deidentified> &result) {
         setEnabled(true);
@@ -351,12 +356,14 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
                            tr("Remove any patient data from its input and its calls."));
         }
     }
+
     const auto links = permissionLinks(obstacle, permission,
                                        [this](RunPermission more) { record(more); });
     if (!obstacle.text.isEmpty()) {
         return m_problem->show(MessageBar::Kind::Error, tr("The channel can't be run."),
                                obstacleText(obstacle, shown()), links);
     }
+
     if (obstacle.unrecorded)
         m_problem->show(MessageBar::Kind::Warning, tr("A call has no recording."),
                         tr("The results may differ from those of the deployed channel."), links);

@@ -147,6 +147,7 @@ std::vector<MessageBar::Link> permissionLinks(const TestObstacle &obstacle, RunP
         links.push_back({TestDisplayTr::tr("Record from the real peers"),
                          std::bind(run, RunPermission{had.allowed, recordableEffects})});
     }
+
     const SideEffects blocked = obstacle.blocked & ~obstacle.unrecorded;
     const std::pair<SideEffect, QString> kinds[] = {
         {SideEffect::Files, TestDisplayTr::tr("files")},
@@ -154,11 +155,13 @@ std::vector<MessageBar::Link> permissionLinks(const TestObstacle &obstacle, RunP
         {SideEffect::Processes, TestDisplayTr::tr("other programs")},
         {SideEffect::Jvm, TestDisplayTr::tr("unrestricted Java")},
     };
+
     QStringList names;
     for (const auto &[kind, name] : kinds) {
         if (blocked.testFlag(kind))
             names += name;
     }
+
     if (!names.isEmpty()) {
         links.push_back({TestDisplayTr::tr("Run once with access to %1").arg(names.join(u", "_s)),
                          std::bind(run, RunPermission{had.allowed | blocked, had.recorded})});

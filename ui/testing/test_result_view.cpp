@@ -78,6 +78,7 @@ void TestResultView::showTest(const ChannelTest &test, const std::optional<TestO
                 m_table->setCurrentItem(item);
         }
     }
+
     m_table->setVisible(!m_outcome.differences.empty());
     showContent();
 }

@@ -79,6 +79,7 @@ void drawChip(QPainter *painter, MessageStatus status, const QFont &font, const 
     } else if (status == MessageStatus::Received) {
         shift = -1.2;
     }
+
     // Use a path to center the letter by its outline rather than by the font metrics.
     QFont letterFont = font;
     letterFont.setPixelSize(100);

@@ -287,6 +287,7 @@ QRect Style::subControlRect(ComplexControl control, const QStyleOptionComplex *o
         }
         return visualRect(bar->direction, bar->rect, rect.translated(bar->rect.topLeft()));
     }
+
     if (control == CC_ComboBox && subControl == SC_ComboBoxArrow) {
         const int width = scaled(24, widget);
         return visualRect(
@@ -542,6 +543,7 @@ void Style::drawToolButton(const QStyleOptionToolButton *button, QPainter *paint
         proxy()->drawControl(CE_ToolButtonLabel, &copy, painter, widget);
         return;
     }
+
     const int side = scaled(16, widget);
     QRect rect = button->rect.adjusted(scaled(toolButtonPadding, widget), 0,
                                        -scaled(toolButtonPadding, widget), 0);
@@ -554,6 +556,7 @@ void Style::drawToolButton(const QStyleOptionToolButton *button, QPainter *paint
         paintIcon(painter, chevron, u"chevron-down"_s,
                   tokens[enabled ? Token::Text2 : Token::Disabled]);
     }
+
     int flags = Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine | Qt::TextShowMnemonic;
     if (!proxy()->styleHint(SH_UnderlineShortcut, button, widget))
         flags |= Qt::TextHideMnemonic;
@@ -570,6 +573,7 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
                            proxy()->subControlRect(CC_ScrollBar, bar, SC_ScrollBarSlider, widget));
         return;
     }
+
     if (control == CC_ComboBox) {
         paintField(painter, option, widget);
         const QRect arrow = proxy()->subControlRect(CC_ComboBox, option, SC_ComboBoxArrow, widget);
@@ -582,6 +586,7 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
                 option->palette)[hasState(option, State_Enabled) ? Token::Text2 : Token::Disabled]);
         return;
     }
+
     if (control == CC_SpinBox) {
         if (const auto *box = qstyleoption_cast<const QStyleOptionSpinBox *>(option))
             paintSpinBox(painter, box,
@@ -589,6 +594,7 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
                          proxy()->subControlRect(CC_SpinBox, box, SC_SpinBoxDown, widget), widget);
         return;
     }
+
     if (control == CC_ToolButton) {
         if (const auto *button = qstyleoption_cast<const QStyleOptionToolButton *>(option))
             drawToolButton(button, painter, widget);

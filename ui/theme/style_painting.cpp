@@ -54,6 +54,7 @@ void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidge
                            markRadius);
         return;
     }
+
     const Token fill = !enabled ? Token::Window
         : pressed               ? Token::QuietSelection
         : hovered               ? Token::Faint
@@ -179,6 +180,7 @@ void paintScrollBar(QPainter *painter, const QStyleOptionSlider *bar, const QRec
     painter->fillRect(bar->rect, bar->palette.color(QPalette::Base));
     if (bar->minimum == bar->maximum)
         return;
+
     const bool active = hasState(bar, QStyle::State_Sunken)
         || (hasState(bar, QStyle::State_MouseOver)
             && bar->activeSubControls == QStyle::SC_ScrollBarSlider);

@@ -121,6 +121,7 @@ QPalette Tokens::palette() const
         {QPalette::Dark, Token::Control},
         {QPalette::Shadow, Token::Line},
     };
+
     for (const auto &[role, token] : roles)
         palette.setColor(role, color(token));
     palette.setColor(QPalette::Inactive, QPalette::Highlight, color(Token::QuietSelection));

@@ -129,6 +129,7 @@ void AttachmentsPage::setAttachments(MessageId message,
         && std::equal(attachments.begin(), attachments.end(), m_attachments.begin(),
                       m_attachments.end(), isSame))
         return; // Keep the selection.
+
     m_message = message;
     m_attachments = attachments;
     m_wanted.clear();
@@ -152,6 +153,7 @@ void AttachmentsPage::setAttachments(MessageId message,
         item->setToolTip(0, attachment.type);
         item->setToolTip(2, attachment.id);
     }
+
     m_pixelIds.sort(); // Fragments begin with their padded number.
     if (!m_pixelIds.isEmpty())
         m_list->insertTopLevelItem(
@@ -193,12 +195,14 @@ void AttachmentsPage::showContent(MessageId message, const QString &id,
     }
     if (m_pixelIds.contains(id))
         return addPixels(attachment->content);
+
     m_shown = *attachment;
     m_unfolds = false;
     m_save->setEnabled(true);
     showChosen();
     if (!m_shown->streamed || m_shown->streamed->size() > maxStreamedPreviewBytes)
         return;
+
     // However small it is, content from another machine can take long.
     runInlineOrAsync(
         this, engineHost(*this).isEmpty() ? m_shown->streamed->size() : maxInlineBytes + 1,
@@ -258,6 +262,7 @@ void AttachmentsPage::showFullSize()
 {
     if (m_fullSize)
         return m_fullSize->raise();
+
     if (!m_list->currentItem())
         m_list->setCurrentItem(m_list->topLevelItem(0));
     m_fullSize = new QDialog(this);
@@ -271,6 +276,7 @@ void AttachmentsPage::showFullSize()
         static_cast<QBoxLayout *>(layout())->addWidget(m_preview, 1);
         std::exchange(m_fullSize, nullptr)->deleteLater();
     });
+
     auto *dialogLayout = new QVBoxLayout(m_fullSize);
     dialogLayout->addWidget(m_preview, 1);
     dialogLayout->addWidget(buttons);
@@ -291,6 +297,7 @@ void AttachmentsPage::showChosen()
             showNoPreview(streamed->size());
         return; // Otherwise it is being read.
     }
+
     const bool isText = isReadableText(startOfText(bytes, maxTextSize));
     const bool isDocument = isPdf(bytes);
     const bool isDicom = m_shown->type == dicomMimeType || authoring::hasDicomPreamble(bytes);
@@ -322,6 +329,7 @@ void AttachmentsPage::showText()
         m_bar->show(MessageBar::Kind::Info,
                     tr("First %1 of %2 shown").arg(byteSize(shown.bytes.size()), byteSize(all)));
     }
+
     const TextKind kind = authoring::textKindOf(shown.bytes, {});
     if (shown.bytes.size() > maxInlineBytes)
         showNotice(tr("Reading…"));

@@ -60,6 +60,7 @@ std::map<qsizetype, qsizetype> runsToFold(const QByteArray &content)
         const qsizetype end = endOfRun(content, at + shortestRun);
         runs[std::exchange(at, end)] = end;
     }
+
     const QByteArrayView head = QByteArrayView(content).first(
         std::min(content.size(), searchedForDocuments));
     for (const QByteArrayView signature : {QByteArrayView("JVBERi0"), {"iVBORw0KGgo"}, {"/9j/"}}) {

@@ -92,6 +92,7 @@ void ChangesPage::setMessage(const Message *message, const ChannelConfig &channe
         return std::tuple(config.id, config.revision, stored.messageId,
                           source ? source->receivedDate : 0);
     };
+
     if (!message || !m_subject
         || identity(*message, channel) != identity(m_subject->message, m_subject->channel))
         m_replayed.reset();
@@ -107,6 +108,7 @@ void ChangesPage::setMessage(const Message *message, const ChannelConfig &channe
     fill();
     if (!m_subject)
         return;
+
     m_notice->setText(tr("Reading…"));
     compare();
 }

@@ -53,10 +53,12 @@ void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
     if (!content.isText || !content.dataType || !hasXmlForm(*content.dataType)
         || (content.kind == TextKind::Xml) != content.isSerialized)
         return;
+
     const Conversions::Convert &convert = content.isSerialized ? content.conversions.deserialized
                                                                : content.conversions.serialized;
     if (!convert)
         return;
+
     const QString name = content.isSerialized ? dataTypeLabel(content.dataType->name) : u"XML"_s;
     QAction *copy = copies.addAction(name);
     copy->setObjectName(u"copyOtherForm"_s);
@@ -101,6 +103,7 @@ void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content)
                     copyText);
             });
     };
+
     if (content.isText) {
         add(ContentMenuTr::tr("Text"),
             [](const QByteArray &bytes) { return QString::fromUtf8(bytes); });
@@ -115,6 +118,7 @@ void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content)
         addOtherForm(*copies, context, content);
         add(ContentMenuTr::tr("JSON string"), jsonString);
     }
+
     add(ContentMenuTr::tr("Base64"),
         [](const QByteArray &bytes) { return QString::fromLatin1(bytes.toBase64()); });
     add(ContentMenuTr::tr("Hex"),
@@ -142,11 +146,13 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
     QString value = text.selectedLine();
     if (value.isEmpty() && field)
         value = text.content().text.mid(field->start, field->end - field->start);
+
     // A text is searched as it is written, and a field by its decoded value.
     const QString written = value.trimmed();
     value = text.kind() == TextKind::Xml ? authoring::plainXmlText(written) : written;
     if (value.isEmpty())
         return;
+
     const QString word = contentKeyword(storedAs(stage).type);
     const QString shown = QString(value.size() > 30 ? value.first(30) + u"…"_s : value)
                               .replace(QLatin1Char('&'), QLatin1String("&&"));
@@ -156,6 +162,7 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
         QObject::connect(action, &QAction::triggered, &menu,
                          [chosen, terms = contentTerm(word, written, wanted)] { chosen(terms); });
     };
+
     if (field && !text.textCursor().hasSelection()) {
         menu.addAction(ContentMenuTr::tr("Only messages with “%1” in %2").arg(shown, field->name()),
                        &menu,
@@ -164,6 +171,7 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
                        })
             ->setObjectName(u"filterByField"_s);
     }
+
     add("filterByValue", ContentMenuTr::tr("Only messages with “%1” in %2"), Wanted::Present);
     add("excludeValue", ContentMenuTr::tr("Exclude messages with “%1” in %2"), Wanted::Absent);
     menu.addSeparator();

@@ -148,6 +148,7 @@ void ContentPane::updateHeader()
     group->setEnabled(!m_views->showsNotice() || m_views->canShow(View::Table));
     m_header->setSavable(!bytes().isEmpty());
     const std::optional<FhirCheck> &fhir = m_views->fhirCheck();
+
     // The title of a response has room only for its code.
     const bool hasVerdict = fhir
         && (m_stage.type != ContentType::Response || !fhir->problems.empty());
@@ -155,6 +156,7 @@ void ContentPane::updateHeader()
                          fhir && !fhir->problems.empty() ? Token::Error : Token::Text2);
     if (m_views->isCleared())
         return m_header->setType({});
+
     QString type = m_views->source().content.dataType;
     if (type.isEmpty() && m_views->kind() == TextKind::Hl7)
         type = u"HL7V2"_s;
@@ -213,6 +215,7 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
         showContent(stage, {});
         return;
     }
+
     const QByteArray &data = stage.content->data;
     const bool isLater = data.size() > maxInlineBytes;
     if (isLater)
@@ -254,6 +257,7 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
         m_source.emptyNotice = tr("The Content setting was not sent. The request has no body, or "
                                   "its parameters as the body. See All settings in the menu.");
     }
+
     QString sameness;
     if (stage.earlier && !stage.isEarlierContradicted && (!hasPayload || sent->isPayloadSent)
         && stage.earlier->data == (hasPayload ? m_payload->data : data))
@@ -337,6 +341,7 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
         };
         menu.addAction(tr("Show as column"), this, showAsColumn)->setObjectName(u"showAsColumn"_s);
     }
+
     if (!m_mask && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::filterRequested)))
         addFilterTerms(menu, *text(), m_stage,
                        [this](const QString &terms) { Q_EMIT filterRequested(terms); });

@@ -126,6 +126,7 @@ std::vector<ContentSearch::Span> ContentSearch::foundInField(const Term &term, c
     const auto characters = [&bytes](int start, int end) {
         return QString::fromUtf8(QByteArrayView(bytes).sliced(start, end - start)).size();
     };
+
     std::vector<Span> spans;
     int offset = 0; // Values come in the order of their starts.
     qsizetype position = 0;
@@ -145,6 +146,7 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
     std::vector<Span> spans;
     if (!appliesTo(stage))
         return spans;
+
     for (const Term &term : m_terms) {
         if (!appliesTo(term, stage))
             continue;
@@ -169,6 +171,7 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
                 spans.push_back({match.capturedStart(), match.capturedEnd()});
         }
     }
+
     // Merge overlapping hits of different terms.
     std::sort(spans.begin(), spans.end(),
               [](const Span &a, const Span &b) { return a.start < b.start; });

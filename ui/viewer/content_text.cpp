@@ -90,6 +90,7 @@ private:
             row.setPosition({left + indent, top});
             top += row.height() + gap;
         }
+
         rows->endLayout();
         const bool hasOtherCount = block.lineCount() != rows->lineCount();
         block.setLineCount(rows->lineCount());
@@ -178,10 +179,12 @@ ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new
             m_gutter->update(0, rect.y(), m_gutter->width(), rect.height());
         highlightVisibleLines();
     });
+
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] {
         verticalScrollBar()->setValue(verticalScrollBar()->sliderPosition());
         Q_EMIT scrolled();
     });
+
     connect(this, &QPlainTextEdit::cursorPositionChanged, this, [this] {
         if (m_isFilling)
             return;
@@ -218,6 +221,7 @@ void ContentText::setContent(PreparedText text)
         m_numbers.push_back(before == LineEnd::Broken || end == LineEnd::Filler ? 0 : ++number);
         before = end;
     }
+
     if (m_content.ends.size() > 1 && m_content.text.endsWith(QLatin1Char('\n')))
         m_numbers.back() = 0; // The empty block after the last line ending has no number.
     m_marks.clear();
@@ -245,6 +249,7 @@ void ContentText::appendSlice()
         const qsizetype newLine = m_content.text.indexOf(QLatin1Char('\n'), end);
         end = newLine < 0 ? m_content.text.size() : newLine + 1;
     }
+
     const QString slice = withStandIns(m_content.text.mid(m_nextSlice, end - m_nextSlice));
     const bool wasFilling = std::exchange(m_isFilling, true);
     if (m_nextSlice == 0) {
@@ -254,6 +259,7 @@ void ContentText::appendSlice()
         cursor.movePosition(QTextCursor::End);
         cursor.insertText(slice);
     }
+
     m_isFilling = wasFilling;
     m_nextSlice = end;
     bringPendingIntoView();
@@ -437,6 +443,7 @@ void ContentText::highlightVisibleLines()
 {
     if (kind() == TextKind::Plain || m_isFilling)
         return;
+
     const Tokens &tokens = Tokens::of(palette());
     for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
         if (blockBoundingGeometry(block).translated(contentOffset()).top() > viewport()->height())
@@ -583,6 +590,7 @@ void ContentText::paintEvent(QPaintEvent *event)
         paintDifferences(below, Layer::BelowText);
         paintHits(below, Layer::BelowText);
     }
+
     QPlainTextEdit::paintEvent(event);
     QPainter painter(viewport());
     painter.setFont(font());

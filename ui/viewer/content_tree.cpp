@@ -96,6 +96,7 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
             parent,
             {name, part.label, {}, range.outerStart, range.outerEnd, 0, 0, {}, part.description});
     };
+
     QString valueType; // OBX-2: the type of the segment's OBX-5
     QString segment;
     int occurrence = 0;
@@ -152,6 +153,7 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
         for (const int at : {segmentNode, fieldNode, componentNode})
             nodes[at].end = std::max(nodes[at].end, nodes[at].parent < 0 ? 0 : range.outerEnd);
     }
+
     ContentNodes tree = nodes.take();
     foldSingles(tree);
     return tree;
@@ -203,10 +205,12 @@ ContentNodes filterNodes(const ContentNodes &nodes, const QString &text)
         isKept[at] = isKept[above] || shownName(node).contains(text, Qt::CaseInsensitive)
             || node.value.contains(text, Qt::CaseInsensitive);
     }
+
     for (size_t at = nodes.size(); at-- > 1;) {
         if (isKept[at])
             isKept[size_t(nodes[at].parent)] = true;
     }
+
     NodeBuilder found;
     std::vector<int> newIndexes(nodes.size());
     for (size_t at = 1; at < nodes.size(); ++at) {

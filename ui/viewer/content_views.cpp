@@ -126,6 +126,7 @@ void ContentViews::setSource(Source source)
     m_treeIsFilled = m_hexIsFilled = false;
     m_hex->setData({});
     clearTables();
+
     // The data type's name is also on the XML that scripts see, and on a sender's status report.
     m_isDicom = (dataType == authoring::dicomTypeName && !bytes.isEmpty()
                  && authoring::textKindOf(bytes, {}) != TextKind::Xml)
@@ -218,6 +219,7 @@ void ContentViews::fillTables()
         m_bar->show(MessageBar::Kind::Info, {}, tr("The image is an attachment."),
                     {{tr("Show"), [this] { Q_EMIT imageRequested(); }}});
     }
+
     const auto work = [bytes = m_isDicom ? m_source.content.data : QByteArray(),
                        head = m_source.httpHead, check = m_fhir,
                        fields = m_hasObservations ? m_text->sharedFields() : nullptr,
@@ -237,6 +239,7 @@ void ContentViews::fillTables()
             parts.tables.push_back(httpTable(*head, mask.get()));
         return parts;
     };
+
     runInlineOrAsync(this, bytes().size(), work,
                      m_tablesRequest.start().guard(
                          [this](const ReadableView::Parts &parts) { m_tables->setParts(parts); }));
@@ -324,11 +327,13 @@ void ContentViews::findHits()
         Q_EMIT hitsChanged();
         return;
     }
+
     struct Found
     {
         std::vector<TextRange> hits;
         size_t behind = 0;
     };
+
     runInlineOrAsync(
         this, m_folded.bytes.size(),
         [search = m_search, stage = m_source.stage, text = m_text->content(),

@@ -101,6 +101,7 @@ OutlineSource::OutlineSource(const DisplayText &text, TextKind kind)
             std::replace(source.text.begin() + fold.start, source.text.begin() + fold.end,
                          QChar(u','), QChar(u' '));
     }
+
     m_bytes.reserve(text.text.size());
     m_positions.reserve(size_t(text.text.size()) + text.ends.size());
     int contentEnd = 0; // Fillers may follow.

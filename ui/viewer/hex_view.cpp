@@ -95,6 +95,7 @@ void HexView::paintEvent(QPaintEvent *)
         painter.drawText(QRectF(x, y, charWidth() * double(text.size()) + 1, height),
                          Qt::AlignLeft | Qt::AlignVCenter, text);
     };
+
     for (qint64 number = top;
          number < lineCount() && (number - top) * height < viewport()->height(); ++number) {
         const int y = int(number - top) * height;
@@ -183,6 +184,7 @@ void HexView::keyPressEvent(QKeyEvent *event)
         moveCaret(m_data.size() - 1, Qt::ShiftModifier);
         return;
     }
+
     switch (event->key()) {
     case Qt::Key_Left: moveCaret(m_caret - 1, event->modifiers()); return;
     case Qt::Key_Right: moveCaret(m_caret + 1, event->modifiers()); return;

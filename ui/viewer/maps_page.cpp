@@ -101,6 +101,7 @@ void MapsPage::fill()
         connector && (m_showCredentials->isChecked() || maskCredentials(*connector)));
     if (!connector)
         return;
+
     std::vector<std::pair<QString, const ValueMap *>> maps{
         {tr("Channel map"), &connector->channelMap},
         {tr("Connector map"), &connector->connectorMap},
@@ -108,10 +109,12 @@ void MapsPage::fill()
         {tr("Source map"), &connector->sourceMap},
         {tr("Columns"), &connector->metaData},
     };
+
     if (m_globalMaps) {
         maps.emplace_back(tr("Global channel map"), &m_globalMaps->first);
         maps.emplace_back(tr("Global map"), &m_globalMaps->second);
     }
+
     const Tokens &tokens = Tokens::of(palette());
     for (const auto &[name, map] : maps) {
         auto *group = new QTreeWidgetItem(m_tree,

@@ -235,6 +235,7 @@ void MessageDetails::fillErrors()
         link.setFontUnderline(true);
         return link;
     };
+
     QTextBlockFormat gap;
     gap.setTopMargin(scaled(8, this));
     for (const ConnectorMessage &connector :
@@ -293,6 +294,7 @@ void MessageDetails::fillErrors()
             }
         }
     }
+
     QTextCharFormat quiet;
     quiet.setForeground(tokens[Token::Text2]);
     if (m_errorCount == 0 && m_message)
@@ -311,6 +313,7 @@ void MessageDetails::fillErrors()
         cursor.insertText(shownError(m_mask ? m_mask->hidden(attempt.reason) : attempt.reason),
                           quiet);
     }
+
     // Wrapping would move the caret away from the place that it marks in the line above.
     static const QRegularExpression caret(uR"(^[\s|]*\^+$)"_s);
     QTextBlockFormat unwrapped;
@@ -322,6 +325,7 @@ void MessageDetails::fillErrors()
             QTextCursor(line.previous()).mergeBlockFormat(unwrapped);
         }
     }
+
     m_errors->moveCursor(QTextCursor::Start);
     m_tabs->setTabData(int(Page::Errors), m_errorCount > 0);
     m_tabs->setAccessibleTabName(int(Page::Errors), tr("Errors, %1").arg(m_errorCount));
@@ -332,10 +336,12 @@ void MessageDetails::fillInfo()
     m_info->clear();
     if (!m_message)
         return;
+
     const auto add = [](auto *parent, const QString &name, const QString &value) {
         if (!value.isEmpty())
             setFullValue(new QTreeWidgetItem(parent, {name}), 1, value);
     };
+
     const auto time = [](Timestamp at) { return at ? shortTime(at) : QString(); };
     add(m_info, tr("Message"), grouped(m_message->messageId));
     add(m_info, tr("Received"),

@@ -54,10 +54,12 @@ QWidget *createRevisionLink(MessagePanes *panes)
             ? message->connectorMessages.front().revision
             : 0;
     };
+
     QObject::connect(panes, &MessagePanes::messageChanged, link, [link, revision] {
         link->setText(MessagePanes::tr("Revision %1").arg(revision()));
         link->setVisible(revision() > 0);
     });
+
     QObject::connect(link, &QAbstractButton::clicked, panes, [panes, revision] {
         const ChannelId id = panes->channel().id;
         Q_EMIT panes->path()->navigationRequested({PageId::History, id,
@@ -250,6 +252,7 @@ void MessagePanes::revealErrors()
     };
     if (!m_message)
         return;
+
     const std::vector<ConnectorMessage> &connectors = m_message->connectorMessages;
     const auto failed = std::ranges::find_if(connectors, hasFailed);
     // The Response pane has the reason of a refusal, so Changes is of more use then.
@@ -265,6 +268,7 @@ void MessagePanes::revealErrors()
         m_pageBeforeErrors = int(m_details->page());
         m_details->setPage(Page::Errors);
     }
+
     if (failed == connectors.end())
         return;
     const ConnectorMessage *shown = findConnector(*m_message, destination());
@@ -282,12 +286,14 @@ void MessagePanes::connectTools()
         focusDetails();
         m_maximize->toggle();
     });
+
     connect(m_findBar, &PaneFindBar::hitRequested, this, &MessagePanes::goToHit);
     connect(m_findBar, &PaneFindBar::textChanged, this, &MessagePanes::updateSearch);
     connect(m_findBar, &PaneFindBar::closed, this, [this] {
         pane(m_active)->focusContent();
         setSearch({});
     });
+
     connect(m_details, &MessageDetails::pageChanged, this, &MessagePanes::updateTree);
     connect(m_details, &MessageDetails::scriptRequested, this, &MessagePanes::scriptRequested);
     connect(m_details->attachments(), &AttachmentsPage::contentRequested, this,
@@ -399,6 +405,7 @@ void MessagePanes::updateMask()
         showMessage();
         return;
     }
+
     const qsizetype bytes = contentSize(*m_message);
     if (bytes > maxInlineBytes)
         showMessage();
@@ -458,22 +465,27 @@ void MessagePanes::addPane(ContentType type)
         showStage(stage);
         focusPane(number);
     });
+
     connect(pane, &ContentPane::maximizeRequested, this, [this, number] {
         focusPane(number);
         m_maximize->toggle();
     });
+
     connect(pane, &ContentPane::ruleRequested, this, [this, pane](const SourceLocation &rule) {
         Q_EMIT scriptRequested(pane->stage().connector, rule);
     });
+
     connect(pane, &ContentPane::contentArrived, this, [this, pane] {
         m_links->compare();
         if (pane == this->pane(m_active))
             updateTree();
     });
+
     connect(pane, &ContentPane::imageRequested, this, [this] {
         m_details->setPage(MessageDetails::Page::Attachments);
         m_details->attachments()->showImage();
     });
+
     connect(pane, &ContentPane::storageRequested, this, &MessagePanes::storageRequested);
     connect(pane, &ContentPane::filterRequested, this, &MessagePanes::filterRequested);
     connect(pane, &ContentPane::columnRequested, this, &MessagePanes::columnRequested);
@@ -510,6 +522,7 @@ void MessagePanes::follow(MetaDataId destination)
         place->setStage(stage);
         fillPane(place);
     }
+
     m_path->setShownConnector(destination);
     if (isAnother)
         updateChanges();
@@ -602,6 +615,7 @@ void MessagePanes::updateTree()
     const auto ticket = m_treeRequest.start();
     if (m_details->page() != MessageDetails::Page::Tree)
         return;
+
     const ContentPane *active = pane(m_active);
     const ContentText *text = active->text();
     const QString notice = !m_message ? m_notice
@@ -712,6 +726,7 @@ void MessagePanes::goToHit(int step)
         goTo(m_active, step > 0 ? before : before - 1);
         return;
     }
+
     for (int away = 1; away <= paneCount(); ++away) {
         const int number = (m_active - 1 + step * away + paneCount()) % paneCount() + 1;
         const std::vector<TextRange> &hits = pane(number)->text()->hits();

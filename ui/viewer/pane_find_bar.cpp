@@ -35,6 +35,7 @@ PaneFindBar::PaneFindBar(QWidget *parent)
         layout->addWidget(button);
         m_hitActions += action;
     };
+
     addStep(-1, "previousHit",
             createCommand("messages.previousHit", tr("Pre&vious hit"), u"chevron-up"_s,
                           Qt::SHIFT | Qt::Key_F3, tr("Go to the previous search hit"), this));
@@ -43,6 +44,7 @@ PaneFindBar::PaneFindBar(QWidget *parent)
                           tr("Go to the next search hit"), this));
     layout->addWidget(m_hits);
     connect(m_input, &QLineEdit::textChanged, this, &PaneFindBar::textChanged);
+
     // Typing into a bar that a filter has brought up opens it.
     connect(m_input, &QLineEdit::textEdited, this, [this] { m_isOpen = true; });
     connect(new QShortcut(Qt::Key_Escape, m_input, nullptr, nullptr, Qt::WidgetShortcut),

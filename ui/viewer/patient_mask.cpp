@@ -77,6 +77,7 @@ void allowXmlMarkup(const QString &text, Harmless &harmless)
         uR"(<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)|)"
         uR"(<[/?]?([\w.:-]++)(?:\s++[\w.:-]++\s*=\s*(?:"[^"]*+"|'[^']*+'))*+\s*[/?]?>)"_s,
         QRegularExpression::DotMatchesEverythingOption);
+
     // The serializer of HL7 v2 makes an element of any line, whatever it says.
     const bool isHl7 = QStringView(text).left(200).contains(u"<HL7Message");
     for (const QRegularExpressionMatch &match : markup.globalMatch(text)) {
@@ -232,6 +233,7 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
     const TextKind kind = authoring::textKindOf(start, dataType);
     if (kind != TextKind::Hl7 && kind != TextKind::Xml)
         return;
+
     QSet<QString> known(m_values.begin(), m_values.end());
     const Hl7Names names = Hl7Names::ofMessage(QString::fromUtf8(start));
     for (const FieldRange &range : authoring::hl7Fields(start, kind)) {
@@ -278,6 +280,7 @@ void PatientMask::hide(DisplayText &text, TextKind kind) const
         joined += QStringView(text.text).sliced(start, end - start);
         start = end + 1;
     }
+
     joined = withoutKnown(joined);
     start = 0;
     const QChar *next = joined.constData();
@@ -286,6 +289,7 @@ void PatientMask::hide(DisplayText &text, TextKind kind) const
         next += end - start;
         start = end + 1;
     }
+
     for (TextFold &fold : text.folds) // Keep embedded documents out of copies.
         fold.hidden = text.text.mid(fold.start, fold.end - fold.start).toUtf8();
 }

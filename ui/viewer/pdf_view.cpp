@@ -165,11 +165,13 @@ void PdfView::take(LatestRequest::Ticket ticket, int page, const Result<DecodedP
         draw();
         return;
     }
+
     if (drawn && drawn->pageCount > 0) {
         m_pageCount = drawn->pageCount;
         m_page = page;
         refreshButtons();
     }
+
     if (!drawn) {
         showNotice(tr("%1. Save the file to open it elsewhere.").arg(drawn.error().message));
     } else if (drawn->problem == DecodedPicture::Problem::NeedsPassword) {
@@ -187,6 +189,7 @@ void PdfView::take(LatestRequest::Ticket ticket, int page, const Result<DecodedP
         m_picture->setAccessibleName(tr("Page %1 of %2").arg(page).arg(pageCount()));
         m_picture->setAccessibleDescription(drawn->text);
     }
+
     m_area->verticalScrollBar()->setValue(0);
     Q_EMIT shown();
 }

@@ -71,6 +71,7 @@ ReadableTable observationTable(const DisplayText &text, TextKind kind, const Fie
             components[path.component - 1] = kind == TextKind::Xml ? authoring::plainXmlText(value)
                                                                    : value;
     }
+
     ReadableTable table{u"observations"_s,
                         {ReadableTr::tr("Observation"), ReadableTr::tr("Value"),
                          ReadableTr::tr("Units"), ReadableTr::tr("Flag"), ReadableTr::tr("Range"),

@@ -64,6 +64,7 @@ void ReadableView::addTable(const ReadableTable &table)
                 item->setForeground(column, Tokens::of(palette())[Token::Error]);
         }
     }
+
     tree->addTopLevelItems(top);
     if (std::ranges::any_of(table.rows, &ReadableTable::Row::depth))
         tree->expandAll();
@@ -73,11 +74,13 @@ void ReadableView::addTable(const ReadableTable &table)
         tree->setColumnWidth(column,
                              std::min(tree->columnWidth(column), scaled(isLast ? 900 : 180, this)));
     }
+
     if (table.rows.size() > maxRows) {
         const QString note = tr("The first %1 of %2 rows are listed.")
                                  .arg(grouped(maxRows), grouped(qint64(table.rows.size())));
         (new QTreeWidgetItem(tree, QStringList{note}))->setFirstColumnSpanned(true);
     }
+
     m_tables->addWidget(tree);
     tree->show();
 }

@@ -73,6 +73,7 @@ void viewEmbedded(const QByteArray &file, QWidget *parent)
         layout->addWidget(picture, 1);
         picture->setImage(file);
     }
+
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     layout->addWidget(buttons);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
@@ -107,6 +108,7 @@ void offerEmbedded(const QByteArray &base64, MessageBar &bar, const std::functio
         links.push_back({SaveContentTr::tr("Open"),
                          [&bar, decoded] { viewEmbedded(decoded, bar.parentWidget()); }});
     }
+
     if (!decoded.isEmpty()) {
         links.push_back({SaveContentTr::tr("Save decoded…"), [&bar, decoded] {
                              const QString path = QFileDialog::getSaveFileName(
@@ -115,6 +117,7 @@ void offerEmbedded(const QByteArray &base64, MessageBar &bar, const std::functio
                                  saveContent(decoded, path, bar);
                          }});
     }
+
     links.push_back({SaveContentTr::tr("Show as text"), unfold});
     const QString type = decoded.isEmpty()
         ? QString()

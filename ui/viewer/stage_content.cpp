@@ -63,6 +63,7 @@ QString notStoredReason(std::optional<StorageMode> mode, StageKey key)
         break;
     case StorageMode::Development: kept = StageContentTr::tr("keeps everything"); break;
     }
+
     QStringList better;
     for (auto candidate = allStorageModes.rbegin(); candidate != allStorageModes.rend();
          ++candidate) {
@@ -71,6 +72,7 @@ QString notStoredReason(std::optional<StorageMode> mode, StageKey key)
             better += name[0] + name.sliced(1).toLower();
         }
     }
+
     const QString last = better.takeLast();
     const QString modes = better.isEmpty()
         ? last
@@ -79,6 +81,7 @@ QString notStoredReason(std::optional<StorageMode> mode, StageKey key)
         return StageContentTr::tr(
                    "Not stored: the channel had another storage mode then. %1 would keep it.")
             .arg(modes);
+
     return StageContentTr::tr("Not stored: mode %1 %2. %3 would keep it.")
         .arg(storageModeName(*mode), kept, modes);
 }
@@ -154,6 +157,7 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
         return StageContentTr::tr(
                    "%1 has no response transformer steps: the response was used unchanged.")
             .arg(connectorLabel(connector.metaDataId, connector.connectorName));
+
     return message.processed ? StageContentTr::tr("There is no such content for this message.")
                              : StageContentTr::tr("Not available yet.");
 }
@@ -331,6 +335,7 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
             stage.reason = StageContentTr::tr("%1 did not get this message.").arg(name);
         return stage;
     }
+
     stage.connectorName = connector->connectorName;
     if (key.type == ContentType::Response)
         stage.response = connector->response;
@@ -362,6 +367,7 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
             stage.dataType = dataTypeOf(*connector, *config, key.type);
         return stage;
     }
+
     const bool followsFilter = key.type != ContentType::Raw && key.type != ContentType::ProcessedRaw
         && !(connector->isSource() && comesAfterSending(key.type));
     if (followsFilter && !connector->filteredBy.empty()) {
@@ -369,11 +375,13 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
         stage.reason = StageContentTr::tr("Filtered by %1.").arg(rulesText(stage.filteredBy));
         return stage;
     }
+
     const bool isRemoved = message.processed
         && (channel.removeContentOnCompletion
             && (!channel.removeOnlyFilteredOnCompletion
                 || connector->status == MessageStatus::Filtered));
     const auto settings = StorageSettings::forMode(channel.storageMode);
+
     // A destination's Raw is the source's Encoded, stored once.
     const bool isStored = key.type == ContentType::Raw && !connector->isSource()
         ? settings.storeSourceEncoded

@@ -96,6 +96,7 @@ QString x12SegmentName(QStringView id)
         {"TS3", "Transaction Statistics"},
         {"UM", "Health Care Services Review Information"},
     };
+
     for (const auto &[known, name] : names) {
         if (id == QLatin1String(known))
             return QLatin1String(name);

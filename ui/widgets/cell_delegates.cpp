@@ -73,6 +73,7 @@ void TextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     paintBackground(painter, itemOption);
     if (isHidden(index, itemOption))
         return;
+
     painter->save();
     QRect rect = contentRect(itemOption);
     const QString iconName = index.data(IconRole).toString();
@@ -86,6 +87,7 @@ void TextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                 itemOption.palette)[iconInk.isValid() ? Token(iconInk.toInt()) : Token::Text2]);
         rect.setLeft(rect.left() + side + scaled(6, itemOption.font));
     }
+
     const QString tag = index.data(TagRole).toString();
     const QSize tagBox = tag.isEmpty() ? QSize(0, 0) : tagSize(tag, itemOption.font);
     const int tagGap = tag.isEmpty() ? 0 : scaled(8, itemOption.font);
@@ -189,6 +191,7 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         const double radius = scaled(6, itemOption.font) / 2.0;
         painter->drawEllipse(QRectF(glyph).center(), radius, radius);
     }
+
     rect.setLeft(glyph.right() + scaled(6, itemOption.font));
     painter->setFont(itemOption.font);
     painter->setPen(inkOf(index, itemOption));

@@ -261,6 +261,7 @@ void CodeTableEditor::addText(const QByteArray &text)
                                                          : authoring::mapping::readCodeTable(text);
     if (!codes)
         return showError(codes.error().message);
+
     QHash<QString, int> rowsByCode;
     for (int row = m_table->rowCount() - 1; row-- > 0;)
         rowsByCode.insert(m_table->item(row, FromColumn)->text(), row);
@@ -274,6 +275,7 @@ void CodeTableEditor::addText(const QByteArray &text)
             added.emplace_back(from, to);
         }
     }
+
     quiet.unblock();
     appendRows(added);
     m_error->hide();

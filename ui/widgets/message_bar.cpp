@@ -107,19 +107,23 @@ void MessageBar::show(Kind kind, const QString &lead, const QString &text, std::
         item->widget()->deleteLater();
         delete item;
     }
+
     for (Link &link : links) {
         auto *button = new LinkButton(link.text, this);
         connect(button, &LinkButton::clicked, this, std::move(link.action));
         m_links->addWidget(button);
     }
+
     setFocusProxy(m_hasLinks ? m_links->itemAt(0)->widget() : nullptr);
     restyle();
     update(); // The frame's color depends on the kind.
+
     // A bar that describes a state is renewed whenever a count changes, which is no news.
     if (!std::exchange(m_hasMessage, true) || !m_close->isHidden()) {
         m_appeared = std::chrono::steady_clock::now();
         m_isPostponed = false;
     }
+
     if (m_role == Role::Content || !parentWidget()) {
         QFrame::show();
     } else {
@@ -128,6 +132,7 @@ void MessageBar::show(Kind kind, const QString &lead, const QString &text, std::
             QFrame::show(); // It competes when its page is shown.
         showOneBanner(window());
     }
+
     QAccessibleEvent event(m_text, QAccessible::Alert);
     QAccessible::updateAccessibility(&event);
 }
@@ -153,9 +158,11 @@ void MessageBar::showOneBanner(const QWidget *window)
         return !bar->m_hasMessage || bar->m_role == Role::Content || bar->window() != window
             || !bar->parentWidget()->isVisible();
     });
+
     const bool isUrgent = std::ranges::any_of(bars, [](const MessageBar *bar) {
         return bar->m_role == Role::Urgent && !bar->m_isPostponed;
     });
+
     // Postponed bars return in the order in which they were postponed.
     const auto rank = [isUrgent](const MessageBar *bar) {
         const bool canWait = bar->m_kind == Kind::Info || bar->m_kind == Kind::Good
@@ -164,6 +171,7 @@ void MessageBar::showOneBanner(const QWidget *window)
         const auto time = bar->m_appeared.time_since_epoch();
         return std::tuple(!bar->m_isPostponed, !yields, bar->m_isPostponed ? -time : time);
     };
+
     const auto front = std::ranges::max_element(bars, {}, rank);
     for (MessageBar *bar : std::as_const(bars)) {
         bar->m_more->setText(tr("%1 more").arg(bars.size() - 1));

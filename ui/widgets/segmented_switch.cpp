@@ -60,6 +60,7 @@ protected:
             paintIcon(&painter, box, m_iconName, isEnabled() ? tokens[m_iconInk] : ink);
             area.setLeft(box.right() + scaled(6, this));
         }
+
         painter.setFont(isChecked() ? semibold(font()) : font());
         painter.setPen(ink);
         painter.drawText(area, Qt::AlignCenter, text());

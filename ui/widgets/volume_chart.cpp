@@ -42,6 +42,7 @@ void paintVolumeBars(QPainter *painter, const QRectF &plot,
         color.setAlphaF(alpha);
         return color;
     };
+
     // The color for text is too dark to be told from red, or from the line of the backlog.
     const QColor amber = tokens.kind() == Tokens::Kind::Light ? tokens[Token::Warning].lighter(175)
                                                               : tinted(Token::Warning, 0.6f);
@@ -186,6 +187,7 @@ void VolumeChart::paintAxes(QPainter *painter, const Tokens &tokens) const
                               Qt::AlignLeft, grouped(m_waitingTop * half / 2));
         }
     }
+
     // Labels the bars that begin at multiples of the shortest round time that leaves room.
     const qint64 barSeconds = (m_volume.back().end - m_volume.front().start) / 1000
         / std::ssize(m_volume);
@@ -198,6 +200,7 @@ void VolumeChart::paintAxes(QPainter *painter, const Tokens &tokens) const
         if (double(shorter) >= leastSeconds)
             every = shorter;
     }
+
     painter->setPen(tokens[Token::Text2]);
     double free = 0;
     for (int bar = 0; bar < std::ssize(m_volume); ++bar) {

@@ -186,6 +186,7 @@ const ActionTable<BrokerCall> &brokerActions()
         {"roll-back ID", "Roll back a transaction", RunningEngine,
          [](BrokerCall &c) { return c.call(&S::rollBack, c.number()); }},
     };
+
     static const ActionTable<BrokerCall> table{u"broker"_s, actions};
     return table;
 }

@@ -52,6 +52,7 @@ Result<ExitCode> importCertificate(const CommandLine &line, EngineAccess &engine
             return failed(content.error());
         files.append(*content);
     }
+
     QStringList passwords;
     if (line.has(u"--password-file"_s)) {
         const Result<QByteArray> content = readInput(line.value(u"--password-file"_s));
@@ -59,6 +60,7 @@ Result<ExitCode> importCertificate(const CommandLine &line, EngineAccess &engine
             return failed(content.error());
         passwords = QString::fromUtf8(*content).remove(u'\r').split(u'\n');
     }
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Create, rpc::Subscription::Status));
     return exitCodeOf(awaitResult(services.configuration.importCertificate(

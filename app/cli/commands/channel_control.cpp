@@ -51,11 +51,13 @@ Result<ExitCode> send(const CommandLine &line, EngineAccess &engine)
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return misused(destinations.error());
+
     if (!destinations->empty())
         message.destinationIds = *destinations;
     const auto sourceMap = sourceMapOption(line);
     if (!sourceMap)
         return misused(sourceMap.error());
+
     for (auto entry = sourceMap->begin(); entry != sourceMap->end(); ++entry)
         message.sourceMap.insert(entry.key(), entry->toString());
     ASSIGN_OR_RETURN(const EngineServices services,
@@ -64,6 +66,7 @@ Result<ExitCode> send(const CommandLine &line, EngineAccess &engine)
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     ASSIGN_OR_RETURN(const auto outcome,
                      awaitResult(services.messages.send(channel, std::move(message))));
+
     // Unlike the message, its trace has no content, so reading it is not audited as a view. A
     // channel that stores no messages has no outcome.
     const Result<MessageTrace> trace = awaitResult(
@@ -132,6 +135,7 @@ ExitCode reportOutcomes(const EngineAccess &engine, ChannelAction action,
                        : u"%1: %2"_s.arg(channel->name, text));
         failedIds.insert(failure.id);
     }
+
     QStringList done;
     qsizetype started = 0;
     for (const ChannelSnapshot &channel : channels) {
@@ -140,6 +144,7 @@ ExitCode reportOutcomes(const EngineAccess &engine, ChannelAction action,
             started += channel.state == ChannelState::Started;
         }
     }
+
     QString summary = pastTenseOf(action) + u' '
         + (ids.size() == 1 && done.size() == 1 ? done.first() : counted(done.size(), u"channel"_s));
     if (action == ChannelAction::Deploy && (ids.size() > 1 || started == 0))
@@ -148,6 +153,7 @@ ExitCode reportOutcomes(const EngineAccess &engine, ChannelAction action,
         printSuccess(summary);
         return ExitCode::Done;
     }
+
     return failed(
         {ErrorCode::Invalid, u"%1, %2 failed"_s.arg(summary, QString::number(failedIds.size()))});
 }

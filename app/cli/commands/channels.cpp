@@ -146,6 +146,7 @@ Result<ExitCode> complete(const CommandLine &line, EngineAccess &engine)
             printOut(choice.toUtf8());
         return ExitCode::Done;
     }
+
     // A command that takes no folder means the workspace's channels, even inside a clone.
     CommandLine source = line;
     if (!hasOption(line.files[0], u"--folder"_s))

@@ -97,6 +97,7 @@ Result<ExitCode> connectorAction(const CommandLine &line, EngineAccess &engine)
         return misused({ErrorCode::Invalid, u"connector-action needs --connector N"_s});
     if (line.has(u"--save"_s) && line.files.isEmpty())
         return misused({ErrorCode::Invalid, u"--save needs an action"_s});
+
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
@@ -104,10 +105,12 @@ Result<ExitCode> connectorAction(const CommandLine &line, EngineAccess &engine)
     const ConnectorConfig *connector = config.connector(call.connector);
     if (!connector)
         return Error{ErrorCode::NotFound, u"there is no connector %1"_s.arg(call.connector)};
+
     const ConnectorTypeInfo *type = findConnectorType(authoring::connectorTypes(),
                                                       connector->transportName, connector->mode);
     if (!type)
         return Error{ErrorCode::NotFound, connector->transportName + u" is not supported"_s};
+
     QString output;
     if (call.action.isEmpty()) {
         output = actionListText(*type, connector->properties);
@@ -122,6 +125,7 @@ Result<ExitCode> connectorAction(const CommandLine &line, EngineAccess &engine)
                                               outcome.changes));
         output = actionOutcomeText(outcome);
     }
+
     if (!output.isEmpty())
         printOut(output.toUtf8());
     return ExitCode::Done;

@@ -52,6 +52,7 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
         if (m_isEngineMissing || !isStopped)
             return attached.error();
     }
+
     EngineOptions options = workspaceOptions(m_line);
     const bool isReading = need == Need::Read || need == Need::Inspect;
     const QDir folder(options.dataDir);
@@ -63,6 +64,7 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
             u"there is no workspace in %1. Name another with --data-dir DIR, or create this "
             "one with \"millrace import FILE...\""_s.arg(options.dataDir)};
     }
+
     if (isReading)
         options.access = EngineOptions::Access::ReadOnly;
     options.lifetime = need == Need::Publish ? EngineOptions::Lifetime::OneCommand
@@ -71,6 +73,7 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
         ASSIGN_OR_RETURN(const auto remote, attachOnce(line, rpc::Subscription::Status));
         return awaitResult(remote->services().monitor.recordEvent(event.name, event.attributes));
     };
+
     ASSIGN_OR_RETURN(m_local, Engine::open(options));
     return m_local->services();
 }

@@ -120,6 +120,7 @@ Result<EventQuery> readEventQuery(const CommandLine &line)
         return Error{ErrorCode::Invalid,
                      u"%1 takes %2, not \"%3\""_s.arg(option, expected, line.value(option))};
     };
+
     EventQuery query;
     if (line.has(u"--level"_s)) {
         const auto level = eventLevelFromName(line.value(u"--level"_s).toUpper());
@@ -127,10 +128,12 @@ Result<EventQuery> readEventQuery(const CommandLine &line)
             return refuse(u"--level"_s, u"INFORMATION, WARNING or ERROR"_s);
         query.level = *level;
     }
+
     for (const EventOutcome outcome : {EventOutcome::Success, EventOutcome::Failure}) {
         if (line.value(u"--outcome"_s).toUpper() == eventOutcomeName(outcome))
             query.outcome = outcome;
     }
+
     if (line.has(u"--outcome"_s) && !query.outcome)
         return refuse(u"--outcome"_s, u"SUCCESS or FAILURE"_s);
     for (const QString &option : {u"--since"_s, u"--before"_s}) {
@@ -144,6 +147,7 @@ Result<EventQuery> readEventQuery(const CommandLine &line)
         else
             query.until = time.toMSecsSinceEpoch();
     }
+
     query.text = line.value(u"--text"_s);
     return query;
 }
@@ -160,6 +164,7 @@ Result<ExitCode> events(const CommandLine &line, EngineAccess &engine)
     Result<EventQuery> query = readEventQuery(line);
     if (!query)
         return misused(query.error());
+
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     if (line.has(u"--export"_s)) {
         const auto path = enginePath(line, line.value(u"--export"_s));
@@ -174,6 +179,7 @@ Result<ExitCode> events(const CommandLine &line, EngineAccess &engine)
         printDone(line, u"Exported"_s, *count, u"event"_s);
         return ExitCode::Done;
     }
+
     for (Listing listing(line, printJson);;) {
         const auto page = services.monitor.serverEvents(*query).result();
         if (!page)
@@ -201,6 +207,7 @@ Result<ExitCode> alerts(const CommandLine &line, EngineAccess &engine)
                                             : service.setAlertEnabled(id, option == u"--enable")));
         }
     }
+
     if (changes)
         return ExitCode::Done;
     if (line.has(u"--export"_s)) {
@@ -212,6 +219,7 @@ Result<ExitCode> alerts(const CommandLine &line, EngineAccess &engine)
             printError(u"warning: "_s + warning);
         return ExitCode::Done;
     }
+
     Listing listing(line, printJson);
     for (const Alert &alert : services.configuration.alerts())
         listing.print(alertJson(alert));
@@ -229,11 +237,13 @@ Result<ExitCode> settings(const CommandLine &line, EngineAccess &engine)
         }
         values.insert(pair.left(equals), pair.mid(equals + 1));
     }
+
     const bool testsEmail = line.has(u"--send-test-email"_s);
     if (testsEmail && !values.isEmpty()) {
         printError(u"--send-test-email cannot be combined with --set"_s);
         return ExitCode::Usage;
     }
+
     if (!values.isEmpty()) {
         ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
         RETURN_IF_ERROR(
@@ -241,12 +251,14 @@ Result<ExitCode> settings(const CommandLine &line, EngineAccess &engine)
         printSuccess(u"Changed "_s + values.keys().join(u", "_s));
         return ExitCode::Done;
     }
+
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     ConfigurationService &service = services.configuration;
     if (testsEmail) {
         const Result<void> sent = service.sendTestEmail(service.workspaceSettings()).result();
         return sent ? ExitCode::Done : failed(sent.error());
     }
+
     if (printsText(line))
         printSettingsText(service.workspaceSettings());
     else

@@ -75,6 +75,7 @@ Result<PropertyTree> channelFromTemplate(const CommandLine &line, QString &folde
             u"there is no template \"%1\"; see millrace help create-channel"_s.arg(wanted)};
     if (name.isEmpty())
         return Error{ErrorCode::Invalid, u"create-channel needs --name NAME"_s};
+
     const QString resource = u":/templates/%1.xml"_s.arg(QLatin1String(chosen->file));
     for (const QString &value : {u"port"_s, u"folder"_s}) {
         const bool isNeeded = authoring::builtInFile(resource).contains(
@@ -85,14 +86,17 @@ Result<PropertyTree> channelFromTemplate(const CommandLine &line, QString &folde
                              wanted, isNeeded ? u"needs"_s : u"takes no"_s, value)};
         }
     }
+
     ASSIGN_OR_RETURN(const qint64 port, line.number(u"--port"_s, 1, 1, 65535));
     if (line.has(u"--folder"_s)) {
         ASSIGN_OR_RETURN(const QString absolute, enginePath(line, line.value(u"--folder"_s)));
         folder = absolute;
     }
+
     ASSIGN_OR_RETURN(
         PropertyTree channel,
         authoring::readElement(authoring::filledTemplate(resource, {name, int(port), folder})));
+
     // The AS4 templates have the identity of the example's channels.
     channel.set("id", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
     channel.set("name", name.toUtf8());
@@ -187,11 +191,13 @@ public:
                 RETURN_IF_ERROR(awaitResult(
                     m_services.configuration.createCertificate(alias, {alias + u".test"_s})));
         }
+
         for (const QString &name : {u"receive"_s, u"receipts"_s}) {
             ASSIGN_OR_RETURN(const int port,
                              awaitResult(channels.findFreePort(example::firstPort)));
             RETURN_IF_ERROR(add(example::channelFile(name, port, inbox)));
         }
+
         ASSIGN_OR_RETURN(const auto existing, awaitResult(m_services.as4.configuration()));
         const as4::Configuration missing = example::missingConfiguration(
             existing, channels.channelConfig(example::receiverId),

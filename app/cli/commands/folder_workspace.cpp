@@ -134,17 +134,20 @@ Result<OpenedWorkspace> openFiles(const QString &root, const CommandLine &line,
         ASSIGN_OR_RETURN(project,
                          isProject ? ProjectFolder::read(root) : ProjectFolder::readExports(root));
     }
+
     for (const QString &omission : project.omissions())
         printError(u"warning: "_s + omission, LogLevel::Warning);
     ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
     ASSIGN_OR_RETURN(const QStringList leftOut,
                      isProject ? services.folder.load(root).result()
                                : loadExports(project, services));
+
     // The files were read twice, and an editor or git may have changed them in between.
     for (const ChannelSnapshot &channel : services.channels.snapshots()) {
         if (!project.item({.id = channel.id}))
             return Error{ErrorCode::Busy, root + u": the files changed while they were read"_s};
     }
+
     if (line.has(u"--configuration-map"_s))
         RETURN_IF_ERROR(loadConfigurationMap(line.value(u"--configuration-map"_s), services));
     const ChannelId channel = project.channelAt(line.value(u"--folder"_s, QDir::currentPath()));
@@ -207,6 +210,7 @@ Result<OpenedWorkspace> openWhatIsUsable(const CommandLine &line, EngineAccess &
             return Error{ErrorCode::Invalid, u"a folder of files takes no --ssh"_s};
         return openFiles(root, line, engine);
     }
+
     if (usesOnlyChannelFile(line)) {
         // A pipe can be read only once, and the command has yet to do that.
         const QString path = line.value(u"--channel-file"_s);
@@ -216,6 +220,7 @@ Result<OpenedWorkspace> openWhatIsUsable(const CommandLine &line, EngineAccess &
             opened->isChannelFile = true;
         return opened;
     }
+
     if (!namesWorkspace(line) && !hasWorkspace(line.dataDir))
         return nothingToOpen(line);
     if (line.has(u"--configuration-map"_s)) {
@@ -223,6 +228,7 @@ Result<OpenedWorkspace> openWhatIsUsable(const CommandLine &line, EngineAccess &
             ErrorCode::Invalid,
             u"--configuration-map is for a folder of files; a workspace has its own map"_s};
     }
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      linked == LinkedFolder::Check ? openCheckedWorkspace(line, engine)
                                                    : engine.open(Need::Read));

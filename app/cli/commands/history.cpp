@@ -54,6 +54,7 @@ QJsonObject folderStatusJson(const FolderStatus &status)
                         {u"changedFiles"_s, QJsonArray::fromStringList(issue.changedFiles)},
                         {u"changedTests"_s, QJsonArray::fromStringList(issue.changedTests)}});
     }
+
     return {{u"folder"_s, status.folder},
             {u"error"_s, status.error},
             {u"trusted"_s, status.trust == FolderTrust::Trusted},
@@ -150,15 +151,18 @@ ExitCode printHistory(const CommandLine &line, HistoryService &service,
             listing.print(revisionJson(revision));
         return ExitCode::Done;
     }
+
     const auto before = service.document(subject, line.value(u"--diff"_s).toLongLong()).result();
     if (!before)
         return failed(before.error());
+
     const qint64 last = line.has(u"--to"_s) || revisions->empty()
         ? line.value(u"--to"_s).toLongLong()
         : revisions->front().number;
     const auto after = service.document(subject, last).result();
     if (!after)
         return failed(after.error());
+
     for (const QString &text : differenceLines(*before, *after))
         printOut(text.toUtf8());
     return ExitCode::Done;
@@ -274,6 +278,7 @@ Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
             return ExitCode::Usage;
         }
     }
+
     if (line.has(u"--discard-undelivered"_s) && !line.has(u"--take"_s))
         return misused({ErrorCode::Invalid, u"--discard-undelivered goes with --take"_s});
     ASSIGN_OR_RETURN(const EngineServices services,
@@ -285,6 +290,7 @@ Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
         return failed({ErrorCode::Invalid, error});
     if (status["folder"_L1].toString().isEmpty() && optionCount == 0)
         return failed({ErrorCode::NotFound, u"no folder is linked; use --link DIR"_s});
+
     if (printsText(line))
         printFolderText(state);
     else
@@ -293,6 +299,7 @@ Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
         printError(u"warning: %1: this line may contain a password, token or key; move it to the "
                    "configuration map before you commit"_s.arg(place.toString()));
     }
+
     for (const QString &omission : state.omissions)
         printError(u"warning: "_s + omission, LogLevel::Warning);
     for (const FolderIssue &issue : state.issues) {

@@ -44,6 +44,7 @@ Result<std::vector<File>> readImportedFolder(const QString &name, std::vector<Er
             reasons << error.message;
         return inFile(name, {ErrorCode::Invalid, reasons.join(u"\n  "_s)});
     }
+
     if (!isProject) {
         for (const Error &error : project.errors())
             leftOut.push_back(inFile(name, error));
@@ -55,6 +56,7 @@ Result<std::vector<File>> readImportedFolder(const QString &name, std::vector<Er
         files.front().notes = project.omissions();
         return files;
     }
+
     File file{name, {}};
     file.notes = project.omissions();
     ASSIGN_OR_RETURN(file.content, authoring::prepareImport({}, project.toServerConfiguration()));
@@ -62,6 +64,7 @@ Result<std::vector<File>> readImportedFolder(const QString &name, std::vector<Er
         return !found.item->tests.isEmpty() || found.key.kind == FolderItemKind::DocumentTypes
             || found.key.kind == FolderItemKind::As4;
     };
+
     if (std::ranges::any_of(project.items(), hasMore)) {
         file.notes << u"tests, document types and AS4 profiles are not imported; use \"millrace "
                       "folder --link\" for them"_s;
@@ -109,6 +112,7 @@ QString importSummary(const std::vector<ImportOutcome> &outcomes, qsizetype keys
         if (!items.isEmpty())
             parts << counted(items.size(), noun);
     };
+
     add(u"channel"_s, &ImportOutcome::channels);
     add(u"group"_s, &ImportOutcome::groups);
     add(u"tag"_s, &ImportOutcome::tags);
@@ -147,6 +151,7 @@ Result<File> channelWithParts(const CommandLine &line, EngineAccess &engine,
     Result<ChannelConfig> channel = services.channels.channelConfig(id);
     if (!channel)
         return channel.error();
+
     QStringList notes;
     for (const File &part : parts) {
         const auto added = authoring::importChannelPart(*channel, part.content.xml, target);
@@ -193,6 +198,7 @@ Result<void> resolveConflicts(const CommandLine &line, std::vector<File> &files,
             files[at].content = contents[at];
         return {};
     }
+
     const auto conflicts = authoring::conflictingChannels(contents, existing);
     for (const File &file : files) {
         QStringList refused;
@@ -245,11 +251,13 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
         printError(u"--accept: "_s + accepted.error().message);
         return ExitCode::Usage;
     }
+
     const auto place = partTarget(line);
     if (!place) {
         printError(place.error().message);
         return ExitCode::Usage;
     }
+
     std::vector<File> files;
     std::vector<Error> leftOut;
     for (const QString &name : line.files) {
@@ -260,22 +268,27 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
             ASSIGN_OR_RETURN(files.emplace_back(), readImportedFile(name));
         }
     }
+
     // A library that is meant for all channels is enabled only for those that are there already.
     std::ranges::stable_partition(files,
                                   [](const File &file) { return !file.content.channels.empty(); });
+
     // A mistaken argument must not leave a new workspace behind.
     if (const auto &refusal = files.front().content.refusal; refusal && !line.has(u"--ssh"_s)
         && !line.has(u"--into"_s) && !QFileInfo::exists(line.dataDir))
         return inFile(files.front().name, *refusal);
+
     if (line.has(u"--into"_s)) {
         const Result<File> channel = channelWithParts(line, engine, files, *place);
         if (!channel)
             return failed(channel.error());
         files = {*channel};
     }
+
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Create));
     if (const auto resolved = resolveConflicts(line, files, services.channels); !resolved)
         return failed(resolved.error());
+
     std::vector<ChannelId> imported;
     std::vector<ImportOutcome> outcomes;
     QSet<QString> keys;
@@ -294,6 +307,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
             code = failed(
                 inFile(file.name, {ErrorCode::Invalid, u"only part of it was imported"_s}));
     }
+
     for (const Error &error : leftOut)
         code = failed({error.code, u"not imported: "_s + error.message});
     printPathCommand(line, services, imported);

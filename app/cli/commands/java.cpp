@@ -53,12 +53,14 @@ Result<void> changeChannelJava(const CommandLine &line, const EngineServices &se
             return Error{ErrorCode::Invalid, u"\"%1\" is both added and removed"_s.arg(name)};
         RETURN_IF_ERROR(removeResourceByName(channel, name, resources));
     }
+
     for (const QString &name : added) {
         const LibraryResource *resource = findResource(resources, {}, name);
         if (!resource)
             return noSuchResource(name);
         addResource(channel.document, *resource);
     }
+
     if (const qsizetype mode = javaModeNames().indexOf(line.value(u"--mode"_s)); mode >= 0)
         setJavaMode(channel.document, JavaMode(mode));
     ASSIGN_OR_RETURN(const ChannelConfig changed, authoring::readChannel(channel.document));
@@ -73,6 +75,7 @@ Result<ExitCode> printChannelJava(const CommandLine &line, EngineAccess &engine)
     const Result<ChannelConfig> channel = id ? channels.channelConfig(*id) : id.error();
     if (!channel)
         return failed(channel.error());
+
     QJsonArray resources;
     for (const QString &resourceId : channel->resourceIds)
         resources << resourceName(*channel, resourceId);
@@ -81,6 +84,7 @@ Result<ExitCode> printChannelJava(const CommandLine &line, EngineAccess &engine)
         if (problem.kind == ProblemKind::Java)
             problems << problem.sentence();
     }
+
     ASSIGN_OR_RETURN(const auto choice, awaitResult(channels.chooseJava(*channel)));
     printRecord(line,
                 {{u"mode"_s, javaModeNames().at(int(channel->javaMode))},
@@ -123,9 +127,11 @@ Result<ExitCode> addResource(const CommandLine &line, EngineAccess &engine)
     }
     if (line.value(u"--name"_s).isEmpty())
         return misused({ErrorCode::Invalid, u"add-resource needs --name NAME"_s});
+
     const auto path = enginePath(line, directory);
     if (!path)
         return misused(path.error());
+
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Create));
     return exitCodeOf(retryOnConflict([&]() -> Result<void> {
         const std::vector<LibraryResource> original = services.configuration.resources();

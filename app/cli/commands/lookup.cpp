@@ -175,16 +175,19 @@ Result<ExitCode> workWithLookupTables(const CommandLine &line, EngineAccess &eng
         return misused(
             {ErrorCode::Invalid, u"usage: millrace lookup "_s + QLatin1String(action->usage)});
     }
+
     const QStringList allowed = words(action->options)
         + words("--data-dir --key-file --ssh --remote-program");
     for (const auto &[option, values] : line.options) {
         if (!allowed.contains(option))
             return misused({ErrorCode::Invalid, u"lookup %1 does not take %2"_s.arg(verb, option)});
     }
+
     LookupTable imported;
     if (action->run == importLookupTable) {
         ASSIGN_OR_RETURN(imported, readImportedLookup(line));
     }
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(!action->success                      ? Need::Read
                                      : line.files.front() == u"import" ? Need::Create

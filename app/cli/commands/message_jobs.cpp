@@ -66,12 +66,14 @@ QJsonObject storedJobJson(const ReprocessJob &job, const QHash<ChannelId, QStrin
         results.insert(name, count);
         summary += u"%1 %2"_s.arg(count).arg(name);
     }
+
     QJsonArray ids;
     QStringList names;
     for (const ChannelId &id : job.channelIds) {
         ids.append(id);
         names += channelNames.value(id, id);
     }
+
     return {{u"id"_s, job.id},
             {u"state"_s, jobStateName(job.state)},
             {u"reason"_s, job.reason},
@@ -274,11 +276,13 @@ Result<ExitCode> finishReprocessing(const CommandLine &line,
         progress.setProgress(job.progressValue(), job.progressMaximum());
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
+
     if (job.resultCount() == 0) {
         return Error{ErrorCode::Stopped,
                      u"the job was canceled; the command \"jobs\" says what it has sent, and "
                      "\"reprocess --resume JOB\" sends the rest"_s};
     }
+
     if (const Result<JobOutcome> outcome = job.result();
         outcome && !outcome->abortReason.isEmpty()) {
         printError(u"%1; \"reprocess --resume %2\" sends the rest"_s.arg(
@@ -365,6 +369,7 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
                 request.results.erase(*result);
         }
     }
+
     if (line.has(u"--key-column"_s))
         request.keyColumn = line.value(u"--key-column"_s);
     if (line.has(u"--leave-out-outdated"_s))
@@ -521,6 +526,7 @@ Result<ExitCode> listJobs(const CommandLine &line, EngineAccess &engine)
 {
     if (line.has(u"--cancel"_s))
         return cancelJob(line, engine);
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Inspect, rpc::Subscription::Status));
     std::vector<ChannelId> channels;
@@ -528,6 +534,7 @@ Result<ExitCode> listJobs(const CommandLine &line, EngineAccess &engine)
         ASSIGN_OR_RETURN(channels.emplace_back(),
                          namedChannel(services.channels, line.value(u"--channel"_s)));
     }
+
     ASSIGN_OR_RETURN(
         const auto jobs,
         awaitResult(services.messages.reprocessJobs(channels, std::numeric_limits<int>::max())));
@@ -543,6 +550,7 @@ Result<ExitCode> listJobs(const CommandLine &line, EngineAccess &engine)
         printOut(::isatty(STDOUT_FILENO) ? escapedForTerminal(QString::fromUtf8(json)).toUtf8()
                                          : json);
     };
+
     Listing(line, printArray).print({{u"jobs"_s, rows}});
     return ExitCode::Done;
 }
@@ -551,12 +559,15 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
 {
     if (line.has(u"--resume"_s))
         return resumeJob(line, engine);
+
     const auto selection = messageSelection(line);
     if (!selection)
         return misused(selection.error());
+
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return misused(destinations.error());
+
     using enum ReprocessRequest::Target;
     using enum ReprocessRequest::Recipients;
     ReprocessRequest request{{},
@@ -565,6 +576,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
                              line.has(u"--resend"_s) ? All : Undelivered};
     if (const Result<void> read = readRepairChoices(line, request); !read)
         return misused(read.error());
+
     const bool onlyPlans = line.has(u"--dry-run"_s);
     // A plan depends on the deployed version and on the running jobs.
     ASSIGN_OR_RETURN(const EngineServices services,
@@ -588,6 +600,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         printRecord(line, json, printJson);
         return ExitCode::Done;
     }
+
     const auto lacksKeyColumn = [](const ReprocessPlan &each) {
         return each.keyColumn.isEmpty() && each.messages > 0;
     };
@@ -595,6 +608,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         && std::ranges::any_of(plans, lacksKeyColumn))
         return misused(
             {ErrorCode::Invalid, u"--leave-out-outdated needs --key-column in this channel"_s});
+
     for (const ReprocessPlan &each : plans)
         warnOfPlan(request, each, services.channels.snapshots());
     return finishReprocessing(line, [&] { return services.messages.reprocess(request); });
@@ -662,9 +676,11 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
     const auto selection = messageSelection(line);
     if (!selection)
         return misused(selection.error());
+
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return misused(destinations.error());
+
     const bool all = line.has(u"--all"_s);
     if (!all && (line.has(u"--restart"_s) || line.has(u"--clear-statistics"_s)))
         return misused({ErrorCode::Invalid, u"--restart and --clear-statistics go with --all"_s});
@@ -672,11 +688,13 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
         return misused({ErrorCode::Invalid, u"--destination does not go with --all"_s});
     if (all && line.has(u"--connector"_s))
         return misused({ErrorCode::Invalid, u"--connector does not go with --all"_s});
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Write, subscriptionForSelection(line)));
     DeleteRequest request{{}, unlessEmpty(*destinations)};
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
     const ChannelId channel = request.messages.query.channelId;
+
     // A running channel keeps its unfinished messages, and so must one whose engine is down.
     if (!engine.isAttached() && !all && !request.messages.ids
         && !request.messages.query.isProcessed) {
@@ -686,11 +704,13 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
             printError(u"warning: "_s + warned.error().message, LogLevel::Warning);
         request.messages.query.isProcessed = true;
     }
+
     if (line.has(u"--dry-run"_s)) {
         ASSIGN_OR_RETURN(const ConnectorCounts counts, countUndelivered(line, services, request));
         printRecord(line, dryRunJson(counts), printJson);
         return ExitCode::Done;
     }
+
     if (all) {
         warnOfAllUndelivered(services.monitor, channel);
         using enum DeleteAllRequest::WhenRunning;
@@ -700,6 +720,7 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
                                    {channel, line.has(u"--restart"_s) ? StopAndRestart : Refuse,
                                     line.has(u"--clear-statistics"_s)})));
     }
+
     // An error that also concerns the deletion is reported with it.
     if (const Result<ConnectorCounts> counts = countUndelivered(line, services, request))
         warnOfUndelivered(*counts);
@@ -718,9 +739,11 @@ Result<ExitCode> importMessages(const CommandLine &line, EngineAccess &engine)
             return misused(path.error());
         files << *path;
     }
+
     const Result<QString> password = archivePassword(line);
     if (!password)
         return failed(password.error());
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Write, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const ChannelId channel,
@@ -736,6 +759,7 @@ Result<ExitCode> importMessages(const CommandLine &line, EngineAccess &engine)
             "the messages with their attachments"_s.arg(outcome.missingAttachments),
             LogLevel::Warning);
     }
+
     if (outcome.foreign > 0)
         printError(u"%1 of the imported messages were exported from another channel"_s.arg(
                        outcome.foreign),
@@ -771,26 +795,32 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
         return misused(named.error());
     if (!line.has(u"--channel"_s) && (line.has(u"--id"_s) || line.has(u"--since"_s)))
         return misused({ErrorCode::Invalid, u"--id and --since go with --channel"_s});
+
     const auto selection = messageSelection(line);
     if (!selection)
         return misused(selection.error());
+
     ExportRequest request;
     const auto path = enginePath(line, line.files.first());
     if (!path)
         return misused(path.error());
+
     request.path = *path;
     request.existing = line.has(u"--replace"_s) ? ExistingFile::Replace : ExistingFile::Keep;
     const auto content = oneContent(line);
     if (!content)
         return misused(content.error());
+
     request.content = *content;
     const auto archive = archiveFormat(line);
     if (!archive)
         return misused(archive.error());
+
     request.archive = *archive;
     const Result<QString> password = archivePassword(line);
     if (!password)
         return failed(password.error());
+
     request.password = *password;
     const QString format = line.value(u"--format"_s, u"millrace"_s);
     if (format == u"oie")
@@ -805,6 +835,7 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
     const auto written = resultWithProgress("Exporting", services.messages.exportMessages(request));
     if (!written)
         return failed(written.error());
+
     printDone(line, u"Exported"_s, *written, u"message"_s);
     return ExitCode::Done;
 }

@@ -122,10 +122,12 @@ Result<ExitCode> listFieldStatistics(const CommandLine &line, EngineAccess &engi
 {
     if (const Result<void> named = checkSearchedChannels(line); !named)
         return misused(named.error());
+
     FieldStatisticsRequest request;
     const auto limit = line.number(u"--limit"_s, request.maxMessages, 1, 10'000'000);
     if (!limit)
         return misused(limit.error());
+
     request.maxMessages = int(*limit);
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     ASSIGN_OR_RETURN(request.queries, searchQueries(line, services));
@@ -133,6 +135,7 @@ Result<ExitCode> listFieldStatistics(const CommandLine &line, EngineAccess &engi
     if (compares) {
         ASSIGN_OR_RETURN(request.baseline, searchQueries(line, services, u"--baseline"_s));
     }
+
     ASSIGN_OR_RETURN(const FieldStatistics statistics,
                      resultWithProgress("Reading", services.messages.fieldStatistics(request)));
     engine.flushEvents();
@@ -144,6 +147,7 @@ Result<ExitCode> listFieldStatistics(const CommandLine &line, EngineAccess &engi
                        statistics.messages == 0 ? u"--query"_s : u"--baseline"_s),
                    LogLevel::Warning);
     }
+
     Listing(line, printJson)
         .print(compares ? fieldComparisonJson(statistics) : fieldStatisticsJson(statistics));
     return ExitCode::Done;
@@ -156,6 +160,7 @@ Result<ExitCode> listVolume(const CommandLine &line, EngineAccess &engine)
                                                      : qsizetype(VolumePeriod::Day);
     if (period < 0)
         return misused({ErrorCode::Invalid, u"--period must be one of "_s + periods.join(u", "_s)});
+
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     const std::vector<ChannelSnapshot> channels = services.channels.snapshots();
     VolumeRequest request{
@@ -168,6 +173,7 @@ Result<ExitCode> listVolume(const CommandLine &line, EngineAccess &engine)
         for (const ChannelSnapshot &channel : channels)
             request.channels.insert(channel.id);
     }
+
     ASSIGN_OR_RETURN(const auto all, awaitResult(services.monitor.volume(request)));
     Listing listing(line);
     for (const ChannelSnapshot &channel : channels) {

@@ -47,15 +47,18 @@ Result<std::vector<ChannelId>> selectedChannels(const CommandLine &line,
         ASSIGN_OR_RETURN(const ChannelId id, namedChannel(services.channels, name));
         named.insert(id);
     }
+
     std::set<ChannelId> members;
     for (const QString &name : line.values(u"--group"_s)) {
         ASSIGN_OR_RETURN(const ChannelGroup group, namedGroup(services, name));
         members.insert(group.channels.begin(), group.channels.end());
     }
+
     for (const QString &name : line.values(u"--tag"_s)) {
         ASSIGN_OR_RETURN(const ChannelTag tag, namedTag(services, name));
         members.insert(tag.channels.begin(), tag.channels.end());
     }
+
     std::vector<ChannelId> ids;
     for (const ChannelSnapshot &channel : services.channels.snapshots()) {
         if (named.contains(channel.id)
@@ -63,6 +66,7 @@ Result<std::vector<ChannelId>> selectedChannels(const CommandLine &line,
                 && (channel.enabled || disabled == DisabledMembers::Included)))
             ids.push_back(channel.id);
     }
+
     if (ids.empty()) {
         return Error{ErrorCode::NotFound,
                      disabled == DisabledMembers::Included

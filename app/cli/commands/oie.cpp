@@ -87,6 +87,7 @@ Result<void> applyOieFingerprint(const OieCall &call, ServerProfile &profile)
     if (!profile.url.startsWith(u"https"_s, Qt::CaseInsensitive)
         || (wanted.isEmpty() && !call.line.has(u"--url"_s)))
         return {};
+
     ASSIGN_OR_RETURN(const ServerCertificate presented,
                      awaitResult(call.servers.readCertificate(profile.url)));
     const QString fingerprint = QString::fromLatin1(presented.info.fingerprint);
@@ -287,16 +288,19 @@ Result<ExitCode> pushToOie(const OieCall &call)
         for (const QString &line : difference.lines)
             printOieLine(u"  "_s + line);
     }
+
     std::ranges::for_each(review.checks, printOieLine);
     printOieWarnings(review.warnings + review.harm);
     for (const QString &refusal : review.refusals)
         printError(escapedForTerminal(refusal));
     if (!review.refusals.isEmpty())
         return ExitCode::Failed;
+
     const bool lacksConsent = !review.harm.isEmpty() && !call.line.has(u"--accept-differences"_s);
     const bool isWanted = call.line.has(u"--yes"_s);
     if (isWanted && !lacksConsent)
         return printOieResult(call.servers.push(call.server, id, review.token));
+
     printOieLine(lacksConsent
                      ? u"Nothing was pushed. If this is intended, add --yes --accept-differences."_s
                      : u"Nothing was pushed. To push, add --yes."_s);
@@ -407,6 +411,7 @@ Result<ExitCode> workWithOie(const CommandLine &line, EngineAccess &engine)
     if (line.files.size() != words(action->usage).size())
         return misused(
             {ErrorCode::Invalid, u"usage: millrace oie "_s + QLatin1String(action->usage)});
+
     const bool readsFolder = line.files.first() == u"push" || line.files.first() == u"prove";
     QStringList options = words(action->options)
         + words("--json --data-dir --key-file --ssh --remote-program");
@@ -417,6 +422,7 @@ Result<ExitCode> workWithOie(const CommandLine &line, EngineAccess &engine)
             return misused(
                 {ErrorCode::Invalid, u"oie %1 does not take %2"_s.arg(line.files.first(), option)});
     }
+
     if (readsFolder)
         RETURN_IF_ERROR(openCheckedWorkspace(line, engine));
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(action->need));

@@ -61,9 +61,11 @@ std::optional<FilePlace> ProblemPlaces::placeOf(const ChannelConfig &channel,
     const SourceLocation &at = position.location;
     if (at.kind == SourceLocation::Kind::CodeTemplate)
         return placeOfTemplate(at.name, at.line);
+
     const ConnectorConfig *connector = channel.connector(position.connector);
     if (!connector)
         return {};
+
     const auto step = [&](ProblemPart part, const std::vector<ScriptElement> &steps) {
         return size_t(at.index) < steps.size()
             ? placeOf(channel.id,
@@ -72,6 +74,7 @@ std::optional<FilePlace> ProblemPlaces::placeOf(const ChannelConfig &channel,
     };
     if (at.kind == SourceLocation::Kind::Rule)
         return step(ProblemPart::Filter, connector->filter.rules);
+
     switch (at.context) {
     case CodeContext::SourceFilterTransformer:
     case CodeContext::DestinationFilterTransformer:

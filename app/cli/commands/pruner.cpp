@@ -37,6 +37,7 @@ Result<ExitCode> prune(const CommandLine &line, EngineAccess &engine)
         engine.refresh();
         return ExitCode::Done;
     }
+
     // Opening a mistyped folder for writing would create a workspace, and prune nothing.
     RETURN_IF_ERROR(engine.open(Need::Inspect, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const EngineServices services,
@@ -49,6 +50,7 @@ Result<ExitCode> prune(const CommandLine &line, EngineAccess &engine)
         if (!report.problem.isEmpty())
             code = ExitCode::Failed;
     }
+
     printRecord(line, {{u"channels"_s, channels}}, printJson);
     return code;
 }
@@ -62,6 +64,7 @@ Result<PrunerSettings> withPrunerOptions(const CommandLine &line, PrunerSettings
             return Error{ErrorCode::Invalid,
                          u"%1 takes a number, not \"%2\""_s.arg(option, line.value(option))};
     }
+
     if (line.has(u"--enable"_s) || line.has(u"--disable"_s))
         edited.enabled = line.has(u"--enable"_s);
     edited.schedule = line.value(u"--schedule"_s, edited.schedule);
@@ -75,6 +78,7 @@ Result<PrunerSettings> withPrunerOptions(const CommandLine &line, PrunerSettings
         edited.archives = true;
         ASSIGN_OR_RETURN(edited.archiveFolder, enginePath(line, line.value(u"--archive"_s)));
     }
+
     if (line.has(u"--no-archive"_s))
         edited.archives = false;
     return edited;
@@ -85,6 +89,7 @@ Result<ExitCode> prunerSettings(const CommandLine &line, EngineAccess &engine)
     const auto checked = withPrunerOptions(line, {});
     if (!checked)
         return misused(checked.error());
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Write, rpc::Subscription::Status));
     return retryOnConflict([&]() -> Result<ExitCode> {

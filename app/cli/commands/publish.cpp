@@ -197,19 +197,23 @@ Result<ExitCode> editPublisherItems(const CommandLine &line, EngineAccess &engin
                          engine.open(Need::Inspect, rpc::Subscription::Status));
         return printPublisherResult(line, (services.publisher.*list)());
     }
+
     Result<QString> text = readUtf8File(line.value(fileOption));
     if (text && fileOption == u"--schema") {
         ASSIGN_OR_RETURN(const QByteArray schema,
                          authoring::selfContainedSchema(text->toUtf8(), line.value(fileOption)));
         text = QString::fromUtf8(schema);
     }
+
     if (!text)
         return text.error().code == ErrorCode::Invalid ? misused(text.error())
                                                        : failed(text.error());
+
     Item added{line.value(u"--save"_s)};
     const auto applied = applyOptions(line, *text, added);
     if (!applied)
         return misused(applied.error());
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Create, rpc::Subscription::Status));
     return exitCodeOf(retryOnConflict([&]() -> Result<void> {
@@ -227,6 +231,7 @@ Result<ExitCode> publish(const CommandLine &line, EngineAccess &engine)
         return misused({ErrorCode::Invalid, u"publish needs --type NAME"_s});
     if (line.has(u"--to"_s) && line.value(u"--to"_s).isEmpty())
         return misused({ErrorCode::Invalid, u"--to is empty"_s});
+
     bool isOpen = false;
     for (const QString &file : line.files) {
         const Result<QByteArray> content = readInput(file);
@@ -287,9 +292,11 @@ Result<ExitCode> publishAudit(const CommandLine &line, EngineAccess &engine)
     if (line.has(u"--resubmit-all"_s)
         && (line.has(u"--status"_s) || line.has(u"--before"_s) || line.has(u"--limit"_s)))
         return misused({ErrorCode::Invalid, u"--resubmit-all takes no filter but --type"_s});
+
     publisher::AuditQuery query{.documentType = line.value(u"--type"_s)};
     if (line.has(u"--type"_s) && query.documentType.isEmpty()) // It would select all types.
         return Error{ErrorCode::Invalid, u"--type is empty"_s};
+
     publisher::AuditStatus wanted{};
     qint64 entry = 0;
     for (const Result<void> &read :
@@ -300,6 +307,7 @@ Result<ExitCode> publishAudit(const CommandLine &line, EngineAccess &engine)
         if (!read)
             return misused(read.error());
     }
+
     if (line.has(u"--status"_s))
         query.status = wanted;
     if (line.has(u"--resubmit"_s) || line.has(u"--resubmit-all"_s)) {
@@ -309,11 +317,13 @@ Result<ExitCode> publishAudit(const CommandLine &line, EngineAccess &engine)
             return printPublisherResult(line, services.publisher.resubmit(entry));
         return printPublisherResult(line, services.publisher.resubmitAll(query.documentType));
     }
+
     if (line.has(u"--delete"_s)) {
         ASSIGN_OR_RETURN(const EngineServices services,
                          engine.open(Need::Write, rpc::Subscription::Status));
         return exitCodeOf(awaitResult(services.publisher.deleteAudited(entry)));
     }
+
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Inspect, rpc::Subscription::Status));
     if (line.has(u"--show"_s))

@@ -77,6 +77,7 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
     bool deploysAll = line.has(u"--deploy-all"_s);
     const EngineServices &services = engine.services();
     const Result<void> checked = deploysAll ? checkLinkedFolder(line, services) : Result<void>();
+
     // A lost folder must not keep a service from starting.
     const bool filesDiffer = !checked && services.folder.status().error.isEmpty();
     if (filesDiffer) {
@@ -88,6 +89,7 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
                        + checked.error().message,
                    LogLevel::Warning);
     }
+
     deploysAll = deploysAll && checked;
     for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
         const auto file = std::ranges::find_if(imported.files, [&channel](const auto &ids) {
@@ -96,6 +98,7 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
         if (channel.enabled && (file != imported.files.end() || deploysAll))
             groups[size_t(file - imported.files.begin())].push_back(channel.id);
     }
+
     const std::vector<ChannelFailure> failures =
         engine.deployment().deployAtStartup(groups).result();
     bool hasFailed = filesDiffer;

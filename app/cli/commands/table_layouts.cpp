@@ -157,6 +157,7 @@ const std::vector<CommandTables> &commandTables()
             {"ENTRY", "entry", Number}, {"TIME", "time", Time}, {"STATUS", "status"},
             {"TYPE", "type"}, {"CONNECTION", "connection"}, {"ERROR", "error"}}}}},
     };
+
     // clang-format on
     return all;
 }

@@ -90,6 +90,7 @@ Result<TestReply> readTestReply(const CommandLine &line)
                          line.value(u"--reply"_s))};
     if (kind->second == Silence && line.has(u"--delay"_s))
         return Error{ErrorCode::Invalid, u"--delay has no effect with --reply none"_s};
+
     ASSIGN_OR_RETURN(const auto delay, line.number(u"--delay"_s, 0, 0, maxTestMilliseconds));
     TestReply reply{kind->second, {}, std::chrono::milliseconds(delay)};
     if (line.has(u"--reply-file"_s)) {
@@ -151,12 +152,15 @@ ExitCode testListen(const CommandLine &line)
     const auto port = line.number(u"--port"_s, std::nullopt, 1, 65535);
     if (!port)
         return misused(port.error());
+
     const auto count = line.number(u"--count"_s, unlimited, 1, unlimited);
     if (!count)
         return misused(count.error());
+
     const Result<TestReply> reply = readTestReply(line);
     if (!reply)
         return reply.error().code == ErrorCode::Io ? failed(reply.error()) : misused(reply.error());
+
     TestListenerAddress address;
     address.protocol = line.has(u"--http"_s) ? TestProtocol::Http : TestProtocol::Mllp;
     address.port = int(*port);
@@ -166,6 +170,7 @@ ExitCode testListen(const CommandLine &line)
     peer->setReply(*reply);
     if (const Result<void> started = peer->startListener(address).result(); !started)
         return failed(started.error());
+
     printError(u"listening on %1:%2"_s.arg(address.host).arg(address.port));
     return printExchanges(line, *peer, *count);
 }

@@ -93,6 +93,7 @@ QByteArray junitReport(const std::vector<ChannelOutcomes> &channels)
             writeTestCase(xml, channel.channel, name, outcome);
         xml.writeEndElement();
     }
+
     xml.writeEndDocument();
     return report;
 }

@@ -28,11 +28,13 @@ Result<ChannelTest> testToRecord(const CommandLine &line, const EngineServices &
         return Error{ErrorCode::NotFound,
                      u"there is no test named \"%1\"; a new one needs --input FILE"_s.arg(name)};
     }
+
     ChannelTest test = existing.value_or(ChannelTest{.name = name});
     if (!existing) {
         ASSIGN_OR_RETURN(const QByteArray content, readInput(line.value(u"--input"_s)));
         test.input = authoring::decodeMessageFile(content, channel.source);
     }
+
     ASSIGN_OR_RETURN(const ValueMap sourceMap, sourceMapValues(line));
     test.sourceMap.insert(sourceMap);
     ASSIGN_OR_RETURN(const auto replies, replyOptions(line));
@@ -105,6 +107,7 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
         }
         ASSIGN_OR_RETURN(test, deidentifiedTest(services, test));
     }
+
     ASSIGN_OR_RETURN(const TestRecording recording,
                      services.tests.recordTest(setup, test).result());
     if (!recording.obstacle.text.isEmpty()) {
@@ -112,6 +115,7 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
                      u"nothing was recorded\n  "_s
                          + failureLines({recording.obstacle}).join(u"\n  "_s)};
     }
+
     test.expected = recording.results;
     test.calls = recording.calls;
     printRecordingNotice(test.calls);
@@ -120,6 +124,7 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
         if (part.key().endsWith(u"/status"))
             printOut("  " + part.key().toUtf8() + ": " + part.value());
     }
+
     printOut(
         printable(u"  The clock stands at %1, in the zone %2."_s.arg(test.clock, test.timeZone))
             .toUtf8());

@@ -177,6 +177,7 @@ Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEff
         if (!outcomes.tests.empty())
             all.push_back(std::move(outcomes));
     };
+
     const ProblemPlaces places = hasPlacesInFiles(line, workspace)
         ? ProblemPlaces(workspace)
         : ProblemPlaces(workspace.services, nullptr);
@@ -191,10 +192,12 @@ Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEff
                                           problems, updates));
         add(std::move(outcomes));
     }
+
     engine.flushEvents();
     // A build must not pass because it looked in the wrong place.
     if (all.empty() && (!workspace.project || channels.empty()))
         return Error{ErrorCode::NotFound, u"there are no tests to run"_s};
+
     if (all.empty()) { // Some build servers reject a report without tests.
         all.push_back({counted(qsizetype(channels.size()), u"channel"_s) + u" without tests"_s});
         addAndPrint(all.back(), u"Validation"_s, TestOutcome());
@@ -231,6 +234,7 @@ QString historyText(const HistoryCheckReport &report, const ReplayVerdict &verdi
                                                      quotedValue(difference.actual));
         }
     }
+
     lines += printable(u"%1: %2"_s.arg(verdict.title().toUpper(), verdict.summary));
     for (const QString &note : verdict.notes)
         lines += u"  "_s + printable(note);
@@ -248,10 +252,12 @@ ExitCode runTestsOnce(const CommandLine &line, EngineAccess &engine, SideEffects
         all.push_back({u"millrace test"_s});
         all.back().tests.emplace_back(u"Run the tests"_s, TestOutcome{{ran.error().message}});
     }
+
     if (line.has(u"--junit"_s)) {
         if (const Result<void> written = writeJunitFile(line.value(u"--junit"_s), all); !written)
             return failed(written.error());
     }
+
     if (!ran)
         return ExitCode::Failed;
     int passed = 0;
@@ -260,6 +266,7 @@ ExitCode runTestsOnce(const CommandLine &line, EngineAccess &engine, SideEffects
         for (const auto &[name, outcome] : channel.tests)
             ++(outcome.passed() ? passed : notPassed);
     }
+
     printOut(u"%1 passed, %2 failed"_s.arg(passed).arg(notPassed).toUtf8());
     return notPassed == 0 ? ExitCode::Done : ExitCode::Failed;
 }
@@ -271,10 +278,12 @@ ExitCode watchTests(const CommandLine &line, SideEffects allowed)
     const QString root = projectFolderFor(line);
     if (root.isEmpty() || !ProjectFolder::isProject(root))
         return misused({ErrorCode::Invalid, u"--watch needs a folder of files; see --folder"_s});
+
     const auto fingerprint = [&] {
         const QFileInfo map(line.value(u"--configuration-map"_s));
         return std::pair(ProjectFolder::fingerprint(root), map.metadataChangeTime());
     };
+
     for (auto tested = fingerprint();;) {
         {
             EngineAccess engine(line); // While it waits, Ctrl+C leaves no temporary workspace.
@@ -330,17 +339,20 @@ Result<ExitCode> checkChannels(const CommandLine &line, EngineAccess &engine)
     const Result<std::vector<ChannelConfig>> selected = channelsToTest(line, workspace);
     if (!selected && workspace.leftOut.isEmpty())
         return selected.error();
+
     // The channel that was asked for may be among those that are left out.
     const std::vector<ChannelConfig> channels = selected ? *selected : std::vector<ChannelConfig>();
     // A build must not pass because it looked in the wrong place.
     if (channels.empty() && workspace.leftOut.isEmpty())
         return Error{ErrorCode::NotFound, u"there are no channels to check"_s};
+
     // A workspace has just been found equal to its linked folder, so the lines of those files fit.
     std::optional<ProjectFolder> files = workspace.project;
     if (const QString linked = workspace.services.folder.status().folder;
         !files && !linked.isEmpty() && !line.has(u"--ignore-files"_s) && !line.has(u"--ssh"_s)) {
         ASSIGN_OR_RETURN(files, ProjectFolder::read(linked));
     }
+
     const bool hasPlaces = files && hasPlacesInFiles(line, workspace);
     const std::vector<FoundProblem> problems = checkWorkspace(
         workspace, channels, {workspace.services, hasPlaces ? &*files : nullptr});
@@ -352,6 +364,7 @@ Result<ExitCode> checkChannels(const CommandLine &line, EngineAccess &engine)
         else
             printJsonLine(found.toJson());
     }
+
     if (printsText(line)) {
         printOut(u"%1: %2, %3"_s
                      .arg(counted(qsizetype(channels.size()), u"channel"_s),
@@ -369,6 +382,7 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
                                              std::numeric_limits<int>::max());
     if (!count)
         return misused(count.error());
+
     request.count = int(*count);
     request.ignored = line.values(u"--ignore"_s);
     const Result<SideEffects> allowed = allowOption(line);
@@ -377,13 +391,16 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
     if (!line.has(u"--channel"_s) && !line.has(u"--channel-file"_s))
         return misused(
             {ErrorCode::Invalid, u"check-history needs --channel-file FILE or --channel NAME"_s});
+
     ASSIGN_OR_RETURN(const EngineServices services, openCheckedWorkspace(line, engine));
     const Result<ChannelConfig> channel = channelToPreview(line, services);
     if (!channel)
         return failed(channel.error());
+
     request.setup = {.channel = *channel, .allowed = *allowed};
     if (const Result<void> read = readCallOptions(line, request.setup); !read)
         return misused(read.error());
+
     const Result<HistoryCheckReport> report = resultWithProgress(
         "Checking", services.tests.checkHistory(request));
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
@@ -396,6 +413,7 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
         printError(u"not recorded: %1; see --record-calls"_s.arg(
             sideEffectNames(report->obstacle.unrecorded).join(u", "_s)));
     }
+
     if (!report->obstacle.text.isEmpty())
         return failed({ErrorCode::Invalid, report->obstacle.text});
     const ReplayVerdict verdict = verdictOn(*report, *channel);

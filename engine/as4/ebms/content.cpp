@@ -63,6 +63,7 @@ Result<QByteArray> digestOf(const Blob &content, const EVP_MD *algorithm, LineBr
     });
     if (!read)
         return read.error();
+
     QByteArray digest(EVP_MD_get_size(algorithm), '\0');
     if (!ok || EVP_DigestFinal(context, bufferOf(digest), nullptr) != 1)
         return Error{ErrorCode::Io, u"OpenSSL cannot compute a digest"_s};
@@ -89,6 +90,7 @@ Result<Blob> gzip(const Blob &content, const Resources &resources)
         != Z_OK) {
         qBadAlloc();
     }
+
     const auto cleanup = qScopeGuard([&zlib] { deflateEnd(&zlib); });
     const std::unique_ptr<Spool::Writer> writer = resources.spool.newWriter(Spool::Use::Keep);
     QByteArray output(qsizetype(2 * blockBytes), Qt::Uninitialized); // Holds any block.

@@ -116,12 +116,14 @@ private:
             || !oaep.maskDigest) {
             return Fault(EbmsCode::PolicyNoncompliance, u"the key transport is not RSA-OAEP"_s);
         }
+
         const Result<std::vector<X509Token>> recipients = X509Token::find(
             m_protection.own, wrapped.child(ns::ds, "KeyInfo"), m_envelope.ids);
         if (!recipients)
             return notDecrypted(recipients.error().message);
         if (recipients->empty())
             return notDecrypted(u"the message is encrypted for another certificate"_s);
+
         QByteArray key;
         for (const X509Token &recipient : *recipients) {
             const Result<openssl::Owned<EVP_PKEY>> privateKey = recipient.privateKey();
@@ -152,9 +154,11 @@ Refusal replaceInBody(Envelope &envelope, Element data, const QByteArray &conten
         context.append(libxml::view((*space)->prefix)).append("=\"");
         context += xmlAttributeEscaper.escaped(libxml::view((*space)->href)) + '"';
     }
+
     const Result<libxml::Ptr<xmlDoc>> parsed = parseXml(context + '>' + content + "</context>");
     if (!parsed)
         return notDecrypted(u"the decrypted body is not XML"_s);
+
     for (xmlNode *node = Element::rootOf(*parsed).node()->children; node; node = node->next)
         xmlAddPrevSibling(data.node(), xmlDocCopyNode(node, envelope.document.get(), 1));
     xmlUnlinkNode(data.node());
@@ -162,6 +166,7 @@ Refusal replaceInBody(Envelope &envelope, Element data, const QByteArray &conten
     Result<IdIndex, Fault> ids = indexIds(Element::rootOf(envelope.document));
     if (!ids)
         return notDecrypted(ids.error().message);
+
     envelope.ids = std::move(*ids);
     return {};
 }

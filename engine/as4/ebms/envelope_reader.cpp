@@ -232,6 +232,7 @@ Refusal readFragmentHeader(Element element, FragmentHeader &header)
                        fields.id(fields.optional(mime, "Type")),
                        withoutAngleBrackets(fields.id(fields.optional(mime, "Start")))};
     }
+
     if (const Element action = fields.optional(element, "Action"))
         header.action = action.text();
     if (fields.optional(element, "CompressionAlgorithm")

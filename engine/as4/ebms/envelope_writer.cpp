@@ -160,6 +160,7 @@ void writeFragmentHeader(Markup &xml, const FragmentHeader &header, const QStrin
         xml.leaf("mf:Boundary", header.mime->boundary).leaf("mf:Type", header.mime->type);
         xml.leaf("mf:Start", header.mime->start).close();
     }
+
     if (header.action)
         xml.leaf("mf:Action", *header.action);
     if (header.compression) {
@@ -206,6 +207,7 @@ Result<QByteArray> composeEnvelope(const Message &message, PayloadCompression co
             user.payloads.clear();
         writeUserMessage(xml, user, compression);
     }
+
     if (message.signal)
         writeSignal(xml, *message.signal);
     xml.close();

@@ -180,11 +180,13 @@ Result<Blob> decryptGcm(const Blob &encrypted, const QByteArray &key, const Reso
     const qint64 size = encrypted.size() - gcmNonceBytes - gcmTagBytes;
     if (size < 0 || size > maxGcmBytes)
         return wrong;
+
     const Result<QByteArray> nonce = encrypted.mid(0, gcmNonceBytes).read(gcmNonceBytes);
     const Result<QByteArray> tag =
         encrypted.mid(gcmNonceBytes + size, gcmTagBytes).read(gcmTagBytes);
     if (!nonce || !tag)
         return (nonce ? tag : nonce).error();
+
     Aes aes(Aes::Mode::DecryptGcm, key, *nonce);
     const std::unique_ptr<Spool::Writer> writer = resources.spool.newWriter(Spool::Use::Keep);
     QByteArray plain;

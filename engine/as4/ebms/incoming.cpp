@@ -58,11 +58,13 @@ Result<Message, Fault> withContent(const Envelope &envelope, const std::vector<P
     Message message = envelope.message;
     if (!message.user)
         return message;
+
     const std::vector<Element> inBody = envelope.body.children();
     if (inBody.size() > 1
         || std::ranges::count_if(envelope.partInfos, meansBody) != std::ssize(inBody)) {
         return Fault(EbmsCode::ExternalPayloadError, u"PayloadInfo does not match the body"_s);
     }
+
     for (size_t i = 0; i < envelope.partInfos.size(); ++i) {
         Payload &payload = message.user->payloads[i];
         const auto found = std::ranges::find(attachments, payload.contentId, &Part::id);

@@ -96,6 +96,7 @@ Result<std::vector<Blob>, Fault> splitAtBoundary(const Blob &body, const QByteAr
     });
     if (!scanned)
         return faultOf(scanned.error(), EbmsCode::MimeInconsistency);
+
     offsets.push_back(body.size());
     std::vector<Blob> sections;
     for (size_t i = 0; i + 1 < offsets.size(); ++i) {
@@ -197,11 +198,13 @@ Result<Related, Fault> readRelated(const Package &package, const Resources &reso
         parts.erase(found);
         related.attachments = std::move(parts);
     }
+
     if (root.content.size() > maxEnvelopeBytes)
         return Fault(EbmsCode::InvalidHeader, u"the envelope is larger than 1 MiB"_s);
     const Result<QByteArray> envelope = root.content.read(maxEnvelopeBytes);
     if (!envelope)
         return Fault(envelope.error());
+
     related.envelope = *envelope;
     related.charset = ContentType(root.type.toLatin1()).parameter("charset");
     return related;

@@ -184,6 +184,7 @@ Result<std::vector<Reference>> makeReferences(const Envelope &envelope,
                               .digest = digest,
                               .transforms = {uri(ns::c14n)}});
     }
+
     for (Part &part : attachments) {
         Result<QByteArray> digest = digestPart(part, EVP_sha256(), maxSentXmlBytes, security, stop);
         if (!digest && digest.error().code == ErrorCode::Invalid) {
@@ -352,6 +353,7 @@ Result<std::vector<Reference>, Fault> verifyReferences(Element signature, const 
             std::erase(unsignedElements, target);
         references.push_back(readReference(element));
     }
+
     if (!unsignedElements.empty()) {
         const Element element = unsignedElements.front();
         return notAuthentic(
@@ -359,6 +361,7 @@ Result<std::vector<Reference>, Fault> verifyReferences(Element signature, const 
     }
     if (signedParts.size() != attachments.size())
         return notAuthentic(u"the signature does not cover all attachments"_s);
+
     for (const Element payload : envelope.body.children()) {
         if (const auto checked = checkComments(payload.node()->children, security); !checked)
             return notAuthentic(checked.error().message);

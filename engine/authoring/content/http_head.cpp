@@ -30,10 +30,12 @@ std::optional<HttpHead> httpHeadOf(ConnectorMessage message, ContentType type)
     if (type != (isRequest ? ContentType::Raw : ContentType::Response)
         || !MultiMap::in(map.value(key)))
         return std::nullopt;
+
     maskCredentials(message);
     const auto text = [&map](const QString &name) {
         return map.contains(name) ? map.value(name).toText() : QString();
     };
+
     HttpHead head;
     head.startLine = isRequest ? QString(text(u"method"_s) + u' ' + text(u"uri"_s))
                                : text(u"responseStatusLine"_s).section(u' ', 1);

@@ -233,9 +233,11 @@ Levels DropPlanner::openTargetLevels(const RowPath &loop, const Assignment &boun
             && std::ranges::mismatch(list, read, {}, &PathPart::name, &PathPart::name).in1
             != list.end();
     };
+
     while (m_table.targetFormat().kind != Format::Kind::Hl7 && levels.size() > 1
            && std::ranges::any_of(rowsIn(m_table, loop), fillsFromElsewhere))
         levels.erase(levels.begin());
+
     // Several given names are no reason to repeat a name that has its family name already.
     if (levels.size() == 1 && list.size() == source.size()
         && levels.front() + 1 < bound.target.size()
@@ -256,6 +258,7 @@ LoopLevels DropPlanner::levelsForRecords(const Assignment &bound, Levels source,
         field = source.back();
         source.pop_back();
     }
+
     if (m_table.targetFormat().kind == Format::Kind::Hl7) {
         std::erase_if(target, [&](size_t level) { return to[level].name.contains(u'.'); });
         size_t pairs = source.empty() || target.empty() ? 0 : 1;
@@ -265,17 +268,20 @@ LoopLevels DropPlanner::levelsForRecords(const Assignment &bound, Levels source,
             ++pairs;
         return {source, {target.end() - qsizetype(pairs), target.end()}};
     }
+
     LoopLevels levels{source};
     const bool isWholeField = field && *field + 1 == from.size();
     const auto near = std::ranges::find_if(target, [&](size_t level) {
         return level + 2 >= to.size() && (!isWholeField || level == target.back());
     });
+
     if (field && near != target.end() && m_table.targetFormat().kind != Format::Kind::Csv
         && (source.empty() || (!isWholeField && near != target.begin()))) {
         levels.source.push_back(*field);
         levels.target = {*near};
         target.erase(near, target.end());
     }
+
     if (source.empty() || target.empty())
         return levels;
     if (source.size() > 1 && target.size() > 1 && from[source.back()].name == u"NTE")
@@ -506,6 +512,7 @@ void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
         }
         return;
     }
+
     choice.mixesRepetitions = !loop.empty() && !unboundLevels(source).empty()
         && !startsWith(source, std::get<Loop>(rowAt(choice.table, loop)->content).source);
     std::vector<Row> &rows = rowsIn(choice.table, loop);
@@ -521,6 +528,7 @@ void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
         else
             choice.mixesRepetitions |= mixes(assignment, *other);
     }
+
     if (replaced) {
         auto &earlier = std::get<Assignment>(rows[*replaced].content);
         choice.earlierConversions = earlier.conversions;
@@ -531,6 +539,7 @@ void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
     } else {
         rows.insert(rows.begin() + qsizetype(position), Row{assignment});
     }
+
     choice.row = loop;
     choice.row.push_back(int(replaced.value_or(position)));
     keep(std::move(choice));

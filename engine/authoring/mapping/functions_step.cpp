@@ -90,6 +90,7 @@ QStringList takeStatements(const std::vector<PropertyTree> &steps)
         }
         statements[key] = u"Mapping.takeTemplateItem(tmp, %1);"_s.arg(path);
     }
+
     QStringList ordered;
     for (const auto &[key, statement] : statements)
         ordered << statement;
@@ -323,6 +324,7 @@ Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table
             needed << definition.landmarks;
         script += definition.text + u'\n';
     }
+
     if (edited == steps.end()) {
         if (table.inbound.hasHeader)
             setup << u"Mapping.inbound.expectTitles(msg, [%1]);"_s.arg(
@@ -334,6 +336,7 @@ Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table
                      javaScriptStep(u"Mapping functions"_s, QString::fromUtf8(whole)));
         return {};
     }
+
     for (const QString &text : std::as_const(needed)) {
         if (!edited->string("script").contains(text)) {
             return Error{ErrorCode::Invalid,

@@ -264,6 +264,7 @@ std::vector<Path> hl7SegmentPaths(const QString &structure, const QStringList &s
     std::vector<Path> paths;
     for (const QString &name : segments)
         paths.push_back(walk.next(name));
+
     // An ORC comes before the OBR that names its order.
     for (qsizetype at = 0; at < segments.size(); ++at) {
         if (segments[at] != u"ORC")

@@ -54,14 +54,17 @@ Result<CodeRecords> splitCodeRecords(const QByteArray &text)
         const auto first = std::ranges::find_if_not(read.records, isBlankCodeRecord);
         return first == read.records.end() || first->size() > 1;
     };
+
     const auto fits = [](const CodeRecords &read) {
         return std::ranges::all_of(read.records, [](const QStringList &record) {
             return record.size() == 2 || isBlankCodeRecord(record);
         });
     };
+
     const CodeRecords tabs = recordsOf(text, "\t");
     if (splitsFirstRow(tabs))
         return tabs;
+
     const CodeRecords semicolons = recordsOf(text, ";");
     const CodeRecords commas = recordsOf(text, ",");
     if (!splitsFirstRow(semicolons))
@@ -72,6 +75,7 @@ Result<CodeRecords> splitCodeRecords(const QByteArray &text)
         return commas;
     if (semicolons.hasStrayQuote != commas.hasStrayQuote)
         return commas.hasStrayQuote ? semicolons : commas;
+
     return Error{ErrorCode::Invalid,
                  u"Both commas and semicolons give two columns. Put quotes around the values."_s};
 }
@@ -86,6 +90,7 @@ Result<CodeTable> readCodeTable(const QByteArray &text)
         return Error{ErrorCode::Invalid,
                      u"Line %1 has a quote that is not closed"_s.arg(read.unclosedQuoteLine)};
     }
+
     const std::vector<QStringList> &records = read.records;
     CodeTable codes;
     QSet<QString> known;

@@ -93,10 +93,12 @@ std::optional<QString> plainScript(const Assignment &assignment, const Scope &sc
     if (!scope.table.isInPlace || scope.table.inbound.kind != Format::Kind::Hl7
         || !scope.levels.empty())
         return std::nullopt;
+
     // What the first line cannot say is not plain.
     QString script = u"// %1\n"_s.arg(rowText(assignment, scope.table));
     if (guessPlainAssignment(script) != assignment)
         return std::nullopt;
+
     const Path &target = assignment.target;
     const Source &source = assignment.sources.front();
     const bool isCopy = source.kind == Source::Kind::Field;
@@ -104,16 +106,19 @@ std::optional<QString> plainScript(const Assignment &assignment, const Scope &sc
         || (isCopy && (source.field.size() != target.size() || source.field[1].index == 0))
         || (assignment.copy == Assignment::Copy::Whole && (!isCopy || target.size() == 3)))
         return std::nullopt;
+
     for (const Path *path : {&target, &source.field}) {
         if (!path->empty() && (path->at(1).name == u"MSH.1" || path->at(1).name == u"MSH.2"))
             return std::nullopt;
     }
+
     for (const QString &name : {u"EVN"_s, u"PID"_s, u"PV1"_s}) {
         if (target[0].name == name || (isCopy && source.field[0].name == name)) {
             script += u"if (msg['%1'].length() > 1)\n    throw 'The step expects one %1 segment, "
                       "but the message has several.';\n"_s.arg(name);
         }
     }
+
     if (isCopy)
         return script + copyScript(source.field, target);
     return script
@@ -148,11 +153,13 @@ bool staysInOrder(const Assignment &assignment, const std::vector<Row> &earlier)
         const QStringList numbers = path.back().name.split(u'.');
         return std::pair(numbers.value(1).toInt(), numbers.value(2).toInt());
     };
+
     const QString &segment = assignment.target.front().name;
     const auto [field, component] = position(assignment.target);
     const auto isClearing = [](const Assignment &one) {
         return one.sources == std::vector<Source>(1);
     };
+
     constexpr int lastRequiredInHeader = 10;
     const bool isAlwaysThere = segment == u"MSH" && field <= lastRequiredInHeader;
     return isClearing(assignment) || std::ranges::all_of(earlier, [&](const Row &row) {

@@ -105,6 +105,7 @@ Conversion readConversion(TextCursor text)
         const QStringList formats = text.strings();
         return {Kind::Date, formats.value(0), formats.value(1)};
     }
+
     if (text.skip(u"Mapping.code(mappedValue")) {
         Conversion conversion{Kind::Codes};
         const QStringList codes = text.strings();
@@ -114,6 +115,7 @@ Conversion readConversion(TextCursor text)
             conversion.fallback = codes.last();
         return conversion;
     }
+
     if (text.skip(u"Mapping.compute(mappedValue, function (value) { return (")
         && text.skipLast(u"); })"))
         return {.kind = Kind::Expression, .expression = text.rest()};
@@ -157,6 +159,7 @@ Assignment readAssignment(const QString &script, const Scope &scope)
             assignment.variable = text.string().value_or(QString());
         }
     }
+
     for (Source &source : assignment.sources) {
         if (!takesPick(source, assignment, scope.table))
             source.pick = Source::Pick::Unchosen;
@@ -179,6 +182,7 @@ Loop readLoop(const QString &items, const QString &fetch, const Scope &scope)
         condition.subject = readSource(text, scope.inside({loop.source}));
         condition.subject.pick = Source::Pick::Unchosen;
     }
+
     text = TextCursor(fetch.section(u"Mapping.outbound.add("_s, 1));
     if (!text.rest().isEmpty())
         loop.target = asList(readReference(text, Side::Target, scope));

@@ -113,6 +113,7 @@ QString fieldText(const Path &path, const Format &format, FirstItem first)
         const int index = path.front().index;
         return (index == 0 ? u"first row: "_s : u"row %1: "_s.arg(index + 1)) + path.back().name;
     }
+
     const bool isJson = format.kind == Format::Kind::Json;
     QString text;
     for (const PathPart &part : path) {

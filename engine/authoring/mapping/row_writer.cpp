@@ -170,6 +170,7 @@ Result<QString> sourceScript(const Source &source, const Scope &scope, Reading r
     }
     case Source::Kind::Expression: break;
     }
+
     RETURN_IF_ERROR(checkExpression(source.text));
     return u"Mapping.text((%1))"_s.arg(source.text);
 }
@@ -290,6 +291,7 @@ Result<QString> wholeCopyScript(const Assignment &assignment, const Scope &scope
     if (assignment.sources.size() > 1 || source.kind != Source::Kind::Field
         || !assignment.conversions.empty() || !assignment.variable.isEmpty())
         return invalid(u"a whole field is copied from one field to another, unconverted"_s);
+
     ASSIGN_OR_RETURN(const QString to, targetReference(assignment.target, PathUse::Whole, scope));
     ASSIGN_OR_RETURN(const QString from,
                      reference(source.field, PathUse::Whole, Side::Source, scope));
@@ -338,12 +340,14 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
 {
     if (assignment.sources.empty())
         return invalid(u"there is no source"_s);
+
     for (const Source &source : assignment.sources) {
         const bool isChosen = source.pick != Source::Pick::Unchosen
             && source.pick != Source::Pick::Joined;
         if (isChosen && !takesPick(source, assignment, scope.table))
             return invalid(u"only an index or a loop can choose among the values of this source"_s);
     }
+
     if (assignment.copy == Assignment::Copy::Whole)
         return wholeCopyScript(assignment, scope);
     QString script;
@@ -353,6 +357,7 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
                                    : u"mappedValue = Mapping.join(mappedValue, %1, %2);\n"_s.arg(
                                          literal(assignment.separator), value);
     }
+
     for (const Conversion &conversion : assignment.conversions) {
         const bool givesText = conversion.kind != Conversion::Kind::Number
             && conversion.kind != Conversion::Kind::Boolean;
@@ -363,6 +368,7 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
         ASSIGN_OR_RETURN(const QString value, conversionScript(conversion, scope.style));
         script += u"mappedValue = %1;\n"_s.arg(value);
     }
+
     ASSIGN_OR_RETURN(const QString store, storeScript(assignment, scope));
     return QString(script + store);
 }
@@ -437,6 +443,7 @@ Result<PropertyTree> loopStep(const Loop &loop, const Scope &scope)
         if (!list->empty() && list->back().index != PathPart::current)
             return invalid(u"%1 is not a list"_s.arg(scope.text(*list, side)));
     }
+
     const size_t level = scope.levels.size();
     const QString items = numbered("inItems", level);
     const QString index = numbered("itemIndex", level);
@@ -448,9 +455,11 @@ Result<PropertyTree> loopStep(const Loop &loop, const Scope &scope)
         fetch += u"\nvar %1 = %2;"_s.arg(numbered("outItem", level), added);
         name = u"One %1 for each %2"_s.arg(pathText(loop.target), pathText(loop.source));
     }
+
     if (scope.style != Style::Version1)
         name = rowText(loop, scope.table).section(u'\n', 0, 0);
     PropertyTree step = newStep(iteratorStepClass, name);
+
     // An Iterator evaluates its target before every pass, but the items are collected only once.
     step.set("properties/target", u"%1 = %2 > 0 ? %1 : %3"_s.arg(items, index, all).toUtf8());
     step.set("properties/indexVariable", index.toUtf8());
@@ -530,6 +539,7 @@ Result<QString> elementScript(const Path &path, Side side, const Scope &scope)
                                       : u"Mapping.outbound.find(%1, true)"_s.arg(item);
         script += kind == Format::Kind::Csv ? u".*"_s : QString();
     }
+
     for (size_t at = found; at < path.size(); ++at) {
         const PathPart &part = path[at];
         if (kind == Format::Kind::Xml && !part.name.startsWith(u'@'))

@@ -49,6 +49,7 @@ std::optional<QString> TextCursor::string()
 {
     if (!m_rest.startsWith(u'\'') && !m_rest.startsWith(u'"'))
         return std::nullopt;
+
     QString value;
     for (qsizetype at = 1; at < m_rest.size(); ++at) {
         QChar c = m_rest.at(at);

@@ -282,6 +282,7 @@ Table readFormats(const PropertyTree &transformer, Arrival arrival)
                 table.inbound.columnNames << QString::fromUtf8(name.text);
         }
     }
+
     if (table.targetFormat().kind == Format::Kind::Xml)
         table.delimiters = outboundDelimiters(transformer);
     if (const PropertyTree *list = transformer.child("elements")) {

@@ -153,6 +153,7 @@ public:
         checkHeaderOfScript(transformer);
         if (!hasTableSteps(steps))
             return;
+
         const Table table = readTable(transformer,
                                       m_part == ProblemPart::Transformer ? arrivalAt(m_connector)
                                                                          : Arrival::Whole);
@@ -161,6 +162,7 @@ public:
                           u"with Process Batch, the table takes the first row of each message as a "
                           "header and skips it. %1"_s.arg(splitAdvice()));
         }
+
         checkColumns(table);
         checkRuleColumns(table);
         const std::vector<size_t> order = scriptElementOrder(*steps);
@@ -177,6 +179,7 @@ public:
                                   step.string("name")));
             }
         }
+
         checkOutdatedRows(table);
         checkCaseRows(table, *steps);
     }
@@ -204,6 +207,7 @@ private:
         static const QRegularExpression numbered(uR"(\Acolumn\d+\z)"_s);
         if (table.inbound.kind != Format::Kind::Csv || table.inbound.hasHeader)
             return;
+
         QStringList unknown;
         visitGeneratedRows(table.rows, [&](const Row &row) {
             for (const Path &field : sourceFieldsOf(row)) {
@@ -213,6 +217,7 @@ private:
                     unknown << name;
             }
         });
+
         if (unknown.removeDuplicates(); !unknown.isEmpty()) {
             report(ProblemSeverity::Warning, {},
                    u"the table reads %1, which the Column names of the data type lack. %2"_s.arg(

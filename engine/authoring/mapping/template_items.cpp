@@ -38,6 +38,7 @@ std::vector<int> newIndexes(const QByteArrayList &before, const QByteArrayList &
             }
         }
     };
+
     pairWhere([&](int old, int now) { return old == now && before[old] == after[now]; });
     pairWhere([&](int old, int now) { return before[old] == after[now]; });
     if (before.size() != after.size()) {
@@ -53,6 +54,7 @@ std::vector<int> newIndexes(const QByteArrayList &before, const QByteArrayList &
             return true;
         });
     }
+
     pairWhere([](int, int) { return true; });
     int end = int(after.size());
     for (int &index : indexes)

@@ -31,6 +31,7 @@ QStringList emptyRequiredFields(const QByteArray &message, const Hl7Names &names
             && seen.emplace(path.segment, path.occurrence, path.field).second)
             ++filled[{path.segment, path.field}];
     }
+
     const QStringList segments = mapping::hl7SegmentsOf(message);
     QStringList distinct = segments;
     distinct.removeDuplicates();

@@ -53,6 +53,7 @@ Result<ConsumerOptions> ConsumerEndpoint::negotiate()
         options.connection = connection().id;
         return options;
     }
+
     for (ConsumerOptions &name : subscriptionsNamedBy(link())) {
         name.connection = connection().id;
         if (std::optional<ConsumerOptions> found = broker().findDurable(name)) {
@@ -61,6 +62,7 @@ Result<ConsumerOptions> ConsumerEndpoint::negotiate()
             return *found;
         }
     }
+
     return Error{ErrorCode::NotFound,
                  u"there is no durable subscription named %1"_s.arg(
                      QString::fromUtf8(pn_link_name(link())))};
@@ -73,9 +75,11 @@ void ConsumerEndpoint::handleDelivery(pn_delivery_t *delivery)
     const auto found = m_unsettled.find(tag);
     if (!isActive() || found == m_unsettled.end() || found->second.hasOutcome)
         return;
+
     DeliveryState state = remoteState(delivery);
     if (!state.outcome && !pn_delivery_settled(delivery))
         return;
+
     // Settling without an outcome must neither lose the message nor repeat it forever.
     const Outcome outcome = state.outcome.value_or(Outcome{Outcome::Kind::Modified, true});
     state.outcome = outcome;
@@ -96,6 +100,7 @@ bool ConsumerEndpoint::produceOutput()
     pn_delivery_t *current = pn_link_current(link());
     if (pn_link_queued(link()) > 0 || (current && pn_delivery_pending(current) > 0))
         return false;
+
     qsizetype space = outputStepBytes;
     while (isActive() && space > 0 && !m_unsent.empty() && pn_link_credit(link()) > 0) {
         Unsent &message = m_unsent.front();

@@ -242,12 +242,14 @@ private:
             rest += QString::fromLatin1(localAttachmentToken(attachments.back().id));
             done = match.capturedEnd(group);
         }
+
         // Otherwise the unscanned attachments would be stored as part of the message.
         if (!result)
             return Error{
                 ErrorCode::Exhausted,
                 u"Attachment handler Regex: matching %1 takes too long on this message"_s.arg(
                     rule.name)};
+
         if (done > 0) {
             rest += QStringView(text).mid(done);
             content.text() = std::move(rest);
@@ -299,13 +301,16 @@ public:
             return extractStreamed(raw);
         if (raw.reprocessing && findAttachmentToken(raw.content)) // It could not be split before.
             return Extracted{raw.content, {}};
+
         const auto file = raw.form == ContentForm::Binary ? Result<QByteArray>(raw.content)
                                                           : dicomFromBase64(raw.content);
         if (!file)
             return failed(file.error());
+
         auto parts = takePixelData(*file);
         if (!parts)
             return failed(parts.error());
+
         Extracted extracted{parts->header.toBase64(), {}};
         // When reprocessing, the pixel data is already out, and the source map is the original's.
         if (parts->pieces.empty() && !raw.reprocessing && lacksPixelData(*file))
@@ -314,6 +319,7 @@ public:
             extracted.sourceValues.insert(pixelFragmentsKey, qint32(parts->pieces.size()));
         const QString id = Attachment::newId();
         const qsizetype width = QString::number(parts->pieces.size()).size();
+
         // Pad the numbers so that the IDs sort in order.
         for (size_t i = 0; i < parts->pieces.size(); ++i) {
             const QString number = QString::number(i).rightJustified(width, QLatin1Char('0'));
@@ -355,6 +361,7 @@ Result<std::unique_ptr<AttachmentHandler>, CompileError> makeHandler(
         return Made(std::make_unique<EntireMessageHandler>(config));
     if (config.type == QLatin1String("Regex"))
         return RegexHandler::create(config);
+
     if (config.type == QLatin1String("JavaScript")) {
         ASSIGN_OR_RETURN(const auto script,
                          scripts.compileScript(u"script"_s,
@@ -363,6 +370,7 @@ Result<std::unique_ptr<AttachmentHandler>, CompileError> makeHandler(
         return script.valid() ? Made(std::make_unique<JavaScriptHandler>(script, scripts))
                               : Made(std::make_unique<NoHandler>());
     }
+
     if (config.type == QLatin1String("DICOM"))
         return Made(std::make_unique<DicomHandler>());
     return CompileError(Error{ErrorCode::Invalid,

@@ -70,6 +70,7 @@ Result<QByteArray> Reattacher::replaceInSetting(const PropertyTree &setting, Rea
         replaced += *content;
         done = token.start + token.size;
     }
+
     if (done == 0)
         return text;
     replaced += QByteArrayView(text).sliced(done);
@@ -102,6 +103,7 @@ Result<QByteArray> Reattacher::wholeDicom(Streamed streamed)
     const auto isDicom = [&dicom](const std::optional<Content> &content) {
         return content && content->dataType == dicom;
     };
+
     const Content *header = isDicom(m_message.encoded) ? &*m_message.encoded
         : isDicom(m_message.raw)                       ? &*m_message.raw
                                                        : nullptr;
@@ -115,18 +117,22 @@ Result<QByteArray> Reattacher::wholeDicom(Streamed streamed)
         if (file && file->type == streamedDicomFileType)
             return contentOf(ownKey(), token->id, streamed);
     }
+
     if (!header)
         return m_message.raw ? m_message.raw->data : QByteArray();
     if (!m_storage.enabled)
         return header->data;
+
     ASSIGN_OR_RETURN(auto stored, reader().attachments(m_compiled.config.id, m_message.messageId));
     for (const AttachmentInfo &info : stored) {
         if (info.isStreamed && info.type == streamedPixelDataType)
             return withStreamedPixelData(header->data, info.id, streamed);
     }
+
     std::erase_if(stored, [&dicom](const AttachmentInfo &info) {
         return info.type != dicom || info.isStreamed;
     });
+
     const bool storesPixels = m_storage.storeAttachments
         && m_compiled.config.attachmentHandler.type == dicom;
     const Content &received = isDicom(m_message.raw) ? *m_message.raw : *header;
@@ -135,12 +141,15 @@ Result<QByteArray> Reattacher::wholeDicom(Streamed streamed)
         return missingAttachment();
     if (stored.empty())
         return header->data;
+
     std::sort(stored.begin(), stored.end(), [](const AttachmentInfo &a, const AttachmentInfo &b) {
         return a.id < b.id;
     }); // F1-, F2-
+
     const size_t extracted = m_message.sourceMap.value(pixelFragmentsKey).toText().toUInt();
     if (storesPixels && stored.front().id.startsWith(u'F') && stored.size() < extracted)
         return missingAttachment();
+
     std::vector<QByteArray> pieces;
     for (const AttachmentInfo &info : stored) {
         if (storesPixels && info.id.startsWith(u'F')
@@ -151,6 +160,7 @@ Result<QByteArray> Reattacher::wholeDicom(Streamed streamed)
         Budget::addInput(attachment.content.size());
         pieces.push_back(std::move(attachment.content));
     }
+
     ASSIGN_OR_RETURN(const auto bytes, dicomFromBase64(header->data));
     ASSIGN_OR_RETURN(const auto whole, putPixelData(bytes, std::move(pieces)));
     return whole.toBase64();
@@ -193,6 +203,7 @@ Result<std::vector<Reattacher::MessageKey>> Reattacher::route()
 {
     if (m_route)
         return *m_route;
+
     std::vector<MessageKey> found{ownKey()};
     const ValueList channels = routeEntries(m_message.sourceMap, u"sourceChannelId"_s);
     const ValueList messages = routeEntries(m_message.sourceMap, u"sourceMessageId"_s);
@@ -202,6 +213,7 @@ Result<std::vector<Reattacher::MessageKey>> Reattacher::route()
         if (std::ranges::count(found, message) == 0)
             found.push_back(message);
     };
+
     for (size_t i = m_storage.enabled ? 0 : 1; i < found.size(); ++i) {
         MessageQuery query;
         query.channelId = found[i].first;
@@ -217,6 +229,7 @@ Result<std::vector<Reattacher::MessageKey>> Reattacher::route()
         if (message.originalId)
             add({query.channelId, *message.originalId});
     }
+
     m_route = found;
     return found;
 }
@@ -332,6 +345,7 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compil
         if (token->isLocal())
             named.insert(token->id);
     }
+
     std::vector<Attachment> others;
     for (const AttachmentInfo &info : stored) {
         if (named.contains(info.id) && !info.isStreamed)
@@ -340,6 +354,7 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compil
                          reader->attachment(compiled.config.id, messageId, info.id));
         others.push_back(std::move(attachment));
     }
+
     ConnectorMessage original;
     original.messageId = messageId;
     original.sourceMap = sourceMap;

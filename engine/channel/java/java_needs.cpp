@@ -47,6 +47,7 @@ std::optional<JavaNeed> missingClass(const JavaUse &use)
             return JavaNeed{JavaNeed::Kind::Class, qualified, {qualified}, {}, {}};
         return JavaNeed{JavaNeed::Kind::Class, name, {name}, {}, {}, member};
     }
+
     const QString name = names.size() == 1 ? names.front() : names.front().section(u'.', -1);
     return JavaNeed{JavaNeed::Kind::Class, name, names, {}, {}};
 }
@@ -90,9 +91,11 @@ std::optional<JavaNeed> missingMethod(const JavaUse &use, BuiltInTrial &trial)
         return missingApiMethod(use);
     if (call.isGuess && isScriptMethod(use.classes.front().second))
         return std::nullopt;
+
     const auto builtIn = std::ranges::find_if(use.classes, [&](const auto &each) {
         return isBuiltInJavaMethod(each.first, each.second, call.arguments);
     });
+
     const auto &[name, method] = builtIn == use.classes.end() ? use.classes.front() : *builtIn;
     JavaNeed need{JavaNeed::Kind::Doubt, name, {name}, {}, {}, method};
     if (builtIn == use.classes.end()) {
@@ -102,16 +105,19 @@ std::optional<JavaNeed> missingMethod(const JavaUse &use, BuiltInTrial &trial)
             need.isOverload |= isBuiltInJavaMethod(name, method, count);
         return need;
     }
+
     if (!factories.contains(method))
         return std::nullopt;
     if (call.literals.isEmpty()) // A built-in Long has only 53 bits.
         return name == "java.lang.Long"_L1 ? std::optional(need) : std::nullopt;
+
     const BuiltInTrial::Outcome outcome = trial.call(name, method, call.literals);
     if (outcome == BuiltInTrial::Outcome::Unsupported) {
         need.kind = JavaNeed::Kind::Class;
         need.isOverload = true;
         return need;
     }
+
     const bool isLookUp = method == "getInstance"_L1 || method == "forName"_L1;
     return isLookUp && outcome == BuiltInTrial::Outcome::Threw ? std::optional(need) : std::nullopt;
 }
@@ -187,6 +193,7 @@ public:
                     u"Response of "_s + where, program);
             addProgram(program, ResponseTransformer);
         }
+
         if (!type)
             return;
         const PropertyTree &properties = connector.properties;
@@ -197,6 +204,7 @@ public:
                           connector.isSource() ? SourceReceiver : DestinationDispatcher);
             }
         }
+
         if (const auto jdbc = type->jdbcSettings ? type->jdbcSettings(properties) : std::nullopt) {
             add(missingDriver({.driver = jdbc->driver,
                                .url = jdbc->url,
@@ -255,6 +263,7 @@ private:
     {
         if (program.empty())
             return;
+
         std::vector<JavaSource> own;
         own.reserve(program.size());
         std::vector<const JavaSource *> sources;
@@ -272,6 +281,7 @@ private:
                 }));
             sources.push_back(analyzed.back().get());
         }
+
         for (const JavaUse &use : findJavaUses(sources)) {
             if (use.source >= program.size()) {
                 const CodeTemplate &shared = *templates[use.source - program.size()];
@@ -363,6 +373,7 @@ std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelSe
                          config.attachmentHandler.properties.value(u"javascript.script"_s),
                          CodeContext::Attachment);
     }
+
     const DataTypeConfig &inbound = config.source.transformer.inbound;
     const DataTypeInfo *type = services.dataTypes.find(inbound.name);
     if (SourceSettings::from(config.source.properties).processBatch && type && type->batchFormat) {
@@ -372,6 +383,7 @@ std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelSe
                              format->script, CodeContext::Batch);
         }
     }
+
     for (const ConnectorConfig *connector : runningConnectors(config))
         finder.addConnector(*connector,
                             services.connectors.find(connector->transportName, connector->mode));

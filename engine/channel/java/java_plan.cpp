@@ -30,6 +30,7 @@ public:
     {
         if (!m_resourceIds.insert(resource.id).second)
             return;
+
         const QString where = u"Resource \"%1\""_s.arg(resource.name);
         const Result<ResourceLibraries> libraries = listLibraries(resource);
         if (!libraries) {
@@ -38,12 +39,14 @@ public:
                                libraries.error().message + u'.');
             return;
         }
+
         if (!libraries->exists && resource.id != defaultResourceId) {
             m_report
                 .warning(ProblemKind::Java, resourcesLocation(), where,
                          u"the folder %1 does not exist."_s.arg(resource.directory))
                 .cause = where;
         }
+
         if (libraries->files.isEmpty())
             return;
         if (m_classPath.files.isEmpty())
@@ -75,9 +78,11 @@ public:
             });
             return found;
         };
+
         std::vector<JavaNeed> needs = ofKind({JavaNeed::Kind::Class, JavaNeed::Kind::Driver});
         const std::vector<JavaNeed> libraryClasses = ofKind({JavaNeed::Kind::LibraryClass});
         const QString obstacle = whyNoJvm();
+
         // Code that only might need the JVM selects it if that causes no warning and replaces no
         // built-in library with a missing one.
         if (m_mode == JavaMode::Automatic && obstacle.isEmpty()
@@ -85,6 +90,7 @@ public:
             std::ranges::copy_if(ofKind({JavaNeed::Kind::Doubt}), std::back_inserter(needs),
                                  isInstalled);
         }
+
         JavaPlan plan{chooseReason(needs)};
         JavaChoice &choice = plan.choice;
         const bool isRequired = m_mode == JavaMode::Jvm || hasLibraries();
@@ -109,11 +115,13 @@ public:
             if (needsJar)
                 warning.cause = need.name.section(u'.', 0, 2) + advice;
         }
+
         for (const JavaNeed &fault : ofKind({JavaNeed::Kind::Fault})) {
             // A library can replace the JDK's XSLT processor.
             if (!hasLibraries() || !fault.name.endsWith(u".TransformerFactory"))
                 m_report.warning(ProblemKind::Java, fault.location, fault.where, fault.explanation);
         }
+
         if (choice.usesJvm)
             reportMissingLibraries(libraryClasses);
         plan.problems = m_report.take();

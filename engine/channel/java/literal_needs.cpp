@@ -33,6 +33,7 @@ std::vector<JavaNeed> needsOfStylesheet(const JavaLiteral &literal)
     JavaNeed need{JavaNeed::Kind::Class, factory, {factory}, {}, {}};
     need.explanation = u"%1 of the stylesheet, so the JDK's XSLT processor is needed, which"_s.arg(
         verdict.reason);
+
     // Any other text may be only a part of a stylesheet, or be meant for another processor.
     const bool isCertain = literal.kind == JavaLiteral::Kind::Stylesheet;
     switch (verdict.kind) {
@@ -48,6 +49,7 @@ std::vector<JavaNeed> needsOfStylesheet(const JavaLiteral &literal)
                                 "because %1. Correct it."_s.arg(verdict.reason))};
     case StylesheetVerdict::Kind::Faulty: break;
     }
+
     if (!isCertain)
         return {};
     return {

@@ -394,6 +394,7 @@ void QueueBuffer::merge(std::vector<Row> rows, QueuePlace after)
         if (bucket.missingFrom > after) // Otherwise rows before this page are still missing.
             bucket.missingFrom = std::max(bucket.missingFrom, end);
     }
+
     for (Row &row : rows) {
         const MessageId id = row.message.messageId;
         const QueuePlace place = row.message.placeInQueue();
@@ -405,6 +406,7 @@ void QueueBuffer::merge(std::vector<Row> rows, QueuePlace after)
         m_unloadedCount = std::max<qint64>(0, m_unloadedCount - 1);
         put(bucket, std::move(row.message));
     }
+
     // These rows were committed after the page was read and may fall within its range, so read
     // again from there.
     for (const auto &[id, place, number] : m_late) {
@@ -412,6 +414,7 @@ void QueueBuffer::merge(std::vector<Row> rows, QueuePlace after)
         if (bucket.covers(place) && !isInMemory(id, place) && !m_withdrawn.contains(id))
             forgetFrom(bucket, place);
     }
+
     if (hasAllRows())
         m_unloadedCount = 0;
 }

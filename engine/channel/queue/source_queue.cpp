@@ -82,6 +82,7 @@ Result<void> SourceQueue::start(WorkerPool &chains, std::stop_token halted)
         const std::lock_guard lock(m_mutex);
         m_stopped = newStopSource();
     }
+
     // A message that has found a backlog may still be about to join it.
     const bool hadBacklog = !isEmpty();
     const Result<void> loaded = load(halted);
@@ -89,6 +90,7 @@ Result<void> SourceQueue::start(WorkerPool &chains, std::stop_token halted)
         stop();
         return loaded;
     }
+
     // Most channels never have anything in the queue, and are spared a thread.
     const bool isNeeded = m_compiled.batching || hadBacklog || !isEmpty();
     const int threads = isTurnedOn() ? m_compiled.sourceSettings.processingThreads : int(isNeeded);

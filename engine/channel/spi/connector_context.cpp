@@ -67,6 +67,7 @@ Result<QByteArray> ConnectorContext::render(const TemplateText &text, TemplateTa
     const auto trace = [&] {
         rendered = isCredential ? text.traceCredential(scope) : text.trace(scope);
     };
+
     // The source map comes from a peer, who may not even be authenticated yet.
     if (Budget::current())
         trace();

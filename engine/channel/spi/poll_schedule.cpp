@@ -74,6 +74,7 @@ Result<PollSchedule> PollSchedule::from(const PropertyTree &properties, const QT
         return invalid("pollingType",
                        u"is \"%1\", but it must be INTERVAL, TIME or CRON"_s.arg(type));
     }
+
     if (!read)
         return read.error();
     return schedule;

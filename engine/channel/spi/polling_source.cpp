@@ -104,6 +104,7 @@ void PollingSource::pollOnce(const std::stop_token &stop)
         report(ConnectionState::Idle, endpoint());
         return;
     }
+
     const QString &why = polled.error().message;
     // Report a repeated failure only once, however long the attempt took.
     static const QRegularExpression duration(uR"(\b\d[\d.]* ?(ms|milliseconds?|s|seconds?)\b)"_s);

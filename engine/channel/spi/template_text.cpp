@@ -38,6 +38,7 @@ public:
     {
         if (method != "get" || arguments.size() != 1 || arguments[0].isNull())
             return {};
+
         const QString key = QString::fromUtf8(arguments[0].text());
         const ScriptMaps &maps = m_scope.maps;
         if (maps.configuration && maps.configuration->contains(key)) {
@@ -45,11 +46,13 @@ public:
             m_configured.insert("maps", value.text());
             return TemplateCall::done(value);
         }
+
         m_configured.remove("maps");
         for (const SharedMap *map : {maps.global, maps.globalChannel}) {
             if (map && map->contains(key))
                 return TemplateCall::done(currentTemplateValue(map->entry(key)));
         }
+
         if (const ConnectorMessage *m = m_scope.message) {
             for (const ValueMap *map :
                  {&m->sourceMap, &m->channelMap, &m->connectorMap, &m->responseMap}) {
@@ -103,9 +106,11 @@ public:
         if (name == "maps") // A map variable cannot shadow it.
             return TemplateValue(
                 std::shared_ptr<TemplateObject>(std::make_shared<MapsTool>(m_scope, m_configured)));
+
         const QString key = QString::fromLatin1(name);
         if (m_scope.variables && m_scope.variables->contains(key))
             return toTemplateValue(m_scope.variables->value(key));
+
         if (const ConnectorMessage *m = m_scope.message) {
             for (const ValueMap *map :
                  {&m->responseMap, &m->connectorMap, &m->channelMap, &m->sourceMap}) {
@@ -113,6 +118,7 @@ public:
                     return toTemplateValue(*found);
             }
         }
+
         const auto &configuration = m_scope.maps.configuration;
         const Value configured = configuration ? configuration->value(key) : Value();
         if (!configured.isNull())
@@ -121,6 +127,7 @@ public:
             if (const Value entry = map ? map->entry(key) : Value(); !entry.isNull())
                 return currentTemplateValue(entry);
         }
+
         if (!configured.isNull())
             return toTemplateValue(configured);
         if (std::optional<TemplateValue> value = findOfMessage(name))

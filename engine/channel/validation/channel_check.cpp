@@ -85,6 +85,7 @@ public:
             }
             own.push_back(std::move(use));
         }
+
         for (const ConnectorResource &use : own) {
             // One warning is enough, however many channels have the port.
             const OtherChannel *worst = nullptr;
@@ -218,11 +219,13 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
                            "Import that one, or remove the dependency."_s.arg(id));
         }
     }
+
     const std::vector<ConnectorResource> uses = connectorResources(config, connectors);
     const auto has = [&uses](ExternalResource::Kind kind) {
         return std::ranges::any_of(
             uses, [kind](const ConnectorResource &each) { return each.use.kind == kind; });
     };
+
     const bool readsLocalFiles = has(ExternalResource::Kind::ReadsFolder);
     const bool removesFiles = has(ExternalResource::Kind::DeletesFiles)
         || has(ExternalResource::Kind::MovesFiles);
@@ -306,6 +309,7 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
                        "Change the outbound data type."_s.arg(transformer.inbound.name,
                                                               transformer.outbound.name));
     };
+
     for (const ConnectorConfig *connector : runningConnectors(config)) {
         const QString where = describeConnector(*connector);
         check(*connector, connector->transformer, {connector->metaDataId, ProblemPart::Transformer},
@@ -462,6 +466,7 @@ void checkSourceQueue(const ChannelConfig &config, const ConnectorRegistry &conn
                                                   ConnectorMode::Source);
     if (!source || !settings.respondAfterProcessing)
         return;
+
     const auto storage = StorageSettings::forMode(config.storageMode);
     QString risk;
     if (repliesAfterBatches(config, *source, settings, storage)) {
@@ -473,6 +478,7 @@ void checkSourceQueue(const ChannelConfig &config, const ConnectorRegistry &conn
     } else {
         return;
     }
+
     report.warning(
         ProblemKind::Response,
         {sourceMetaDataId, ProblemPart::Properties,
@@ -603,6 +609,7 @@ std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,
 {
     if (!channel.metadataDays && !channel.contentDays)
         return {};
+
     ProblemReport report;
     const auto warn = [&report](const QString &key, const QString &text) {
         report
@@ -611,11 +618,13 @@ std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,
                      {}, text)
             .cause = text;
     };
+
     if (!pruner.enabled) {
         warn(channel.metadataDays ? u"pruneMetaDataDays"_s : u"pruneContentDays"_s,
              u"Messages are not pruned automatically: "
              "the Data Pruner's schedule is off in Settings."_s);
     }
+
     if (channel.archive && !pruner.archives) {
         warn(u"archiveEnabled"_s,
              u"Pruned messages are not archived: archiving is off in Settings."_s);

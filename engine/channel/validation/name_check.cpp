@@ -135,10 +135,12 @@ std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLoc
         value.location.line = row;
         values.push_back(std::move(value));
     };
+
     const auto rows = [&settings](const char *list) {
         const PropertyTree *found = settings.child(list);
         return found ? found->children : std::vector<PropertyTree>();
     };
+
     if (kind == "RuleBuilderRule" || kind == "DestinationSetFilterStep") {
         const QByteArray condition = settings.value("condition").trimmed();
         int row = 0;
@@ -532,6 +534,7 @@ private:
             return true;
         if (!isUnknown(use, piece))
             return false;
+
         using Subject = ProblemSubject::Kind;
         switch (use.in) {
         case In::Functions: {
@@ -597,15 +600,18 @@ private:
             : m_templates.find(name, site.context);
         if (!definition)
             return false;
+
         const CodeTemplate &codeTemplate = *definition->codeTemplate;
         if (codeTemplate.contexts.contains(site.context)) {
             checkTemplateFunction(site, *definition, piece);
             return false;
         }
+
         const auto declared = m_declared.find(name);
         if ((declared != m_declared.end() && declared->second.contains(site.context))
             || mayBeImported(name))
             return false;
+
         using Subject = ProblemSubject::Kind;
         const QString reason = definition->disabledLibrary.isEmpty()
             ? u"%1 \"%2\". Add that context to it"_s.arg(
@@ -624,6 +630,7 @@ private:
         if (m_templateDepth == maxDepth
             || !m_checkedFunctions.emplace(&definition, site.context).second)
             return;
+
         ++m_templateDepth;
         for (const NameUse &use : definition.uses) {
             // Variables and destinations are left out: a shared function must cope with their

@@ -160,6 +160,7 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
             && problem.location.part == ProblemPart::Properties)
             reported.insert(problem.location.item);
     }
+
     for (const PropertySpec &spec : type.properties) {
         if (!isInUse(spec, type, config.properties))
             continue;

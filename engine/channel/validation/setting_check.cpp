@@ -75,6 +75,7 @@ std::map<QByteArray, SettingSchema> elementSchemas()
     const auto step = [] {
         return SettingSchema().texts({"name", "sequenceNumber"}).flags({"enabled"});
     };
+
     const auto rule = [&] { return step().choice("operator", {"AND", "OR", "NONE"}); };
     const QByteArrayList mapping{"mapping", "defaultValue", "replacements/*/left",
                                  "replacements/*/right"};
@@ -118,6 +119,7 @@ std::vector<SettingProblem> attachmentSettingProblems(const ChannelConfig &chann
         "properties/attachmentProperties/properties");
     if (!entries)
         return {};
+
     const auto keys = keysByType.find(channel.attachmentHandler.type);
     SettingSchema schema;
     PropertyTree settings;

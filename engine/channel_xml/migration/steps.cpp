@@ -66,6 +66,7 @@ QByteArray addStepSettings(PropertyTree &step, const PropertyTree &old, QStringL
         addMapping(step, data);
         return "messagebuilder.MessageBuilderStep";
     }
+
     if (type == "XSLT Step") {
         step.set("sourceXml", data.value("Source"));
         step.set("resultVariable", data.value("Result"));
@@ -74,6 +75,7 @@ QByteArray addStepSettings(PropertyTree &step, const PropertyTree &old, QStringL
         step.set("customFactory", data.value("Factory"));
         return "xsltstep.XsltStep";
     }
+
     if (type == "Rule Builder") {
         step.set("field", data.value("Field"));
         step.set("condition", conditions.value(data.number("Equals", -1), data.value("Equals")));
@@ -84,10 +86,12 @@ QByteArray addStepSettings(PropertyTree &step, const PropertyTree &old, QStringL
         step.set("scriptPath", data.value("Variable"));
         return isRule ? "scriptfilerule.ExternalScriptRule" : "scriptfilestep.ExternalScriptStep";
     }
+
     if (type != "JavaScript") {
         notes << u"\"%1\", of the type \"%2\", was replaced with the JavaScript it generated."_s
                      .arg(old.trimmed("name"), old.trimmed("type"));
     }
+
     step.set("script", data.value("Script", old.value("script")));
     return isRule ? "javascriptrule.JavaScriptRule" : "javascriptstep.JavaScriptStep";
 }

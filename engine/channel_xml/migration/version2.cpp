@@ -50,10 +50,12 @@ void copyDelimited(PropertyList &old, PropertyTree &tree)
         for (const QByteArray &item : items.isEmpty() ? QByteArrayList() : items.split(','))
             ensureElement(part, name).children.push_back(element(itemName, item.trimmed()));
     };
+
     const auto copyNonEmpty = [&old](PropertyTree &part, const char *name, const char *fallback) {
         const QByteArray value = old.value(name).replace('\n', "\\n").replace('\r', "\\r");
         part.set(name, value.isEmpty() ? QByteArray(fallback) : value);
     };
+
     for (const char *name : {"serializationProperties", "deserializationProperties"}) {
         PropertyTree &part = ensureElement(tree, name);
         copyNonEmpty(part, "columnDelimiter", ",");
@@ -63,6 +65,7 @@ void copyDelimited(PropertyList &old, PropertyTree &tree)
         copyList(part, "columnWidths", "int");
         old.copy(part, {{"escapeWithDoubleQuote", "true"}});
     }
+
     PropertyTree &parser = ensureElement(tree, "serializationProperties");
     copyList(parser, "columnNames", "string");
     old.copy(parser, {{"numberedRows", "false"}, {"ignoreCR", "true"}});
@@ -92,6 +95,7 @@ QByteArray copyDataType(const QByteArray &type, PropertyList &old, PropertyTree 
         old.copy(tree, {{"serializationProperties/stripNamespaces", "true"}});
         return type.toLower() + '.' + type;
     }
+
     if (type == "EDI" || type == "X12") {
         old.copy(ensureElement(tree, "serializationProperties"),
                  {{"segmentDelimiter", "~"},
@@ -100,6 +104,7 @@ QByteArray copyDataType(const QByteArray &type, PropertyList &old, PropertyTree 
                   {"inferX12Delimiters", type == "X12" ? "true" : "false"}});
         return "edi.EDI";
     }
+
     if (type == "NCPDP") {
         for (const char *name : {"serializationProperties", "deserializationProperties"}) {
             old.copy(ensureElement(tree, name),
@@ -110,6 +115,7 @@ QByteArray copyDataType(const QByteArray &type, PropertyList &old, PropertyTree 
         old.copy(tree, {{"deserializationProperties/useStrictValidation", "false"}});
         return "ncpdp.NCPDP";
     }
+
     if (type == "DICOM")
         return "dicom.DICOM";
     return type == "RAW" ? "raw.Raw" : "";
@@ -153,6 +159,7 @@ PropertyTree responseTransformerFor(const PropertyTree &connector, PropertyList 
         notes << u"\"%1\" now forwards responses in its response transformer."_s.arg(
             connector.trimmed("name"));
     }
+
     transformer.set("inboundProtocol", type);
     transformer.set("outboundProtocol", type);
     convertVersion2Transformer(transformer, notes);
@@ -177,6 +184,7 @@ void copyStorage(PropertyList &old, PropertyTree &channel)
             return connector.flag("properties/destinationConnectorProperties/queueEnabled", false);
         });
     const bool stores = old.flag("store_messages", "true");
+
     // A queue needs stored content, but only until the message is sent.
     const bool removesAll = old.flag("error_messages_only") || (!stores && queues);
     const bool removesFiltered = old.flag("dont_store_filtered");
@@ -230,6 +238,7 @@ void convertVersion2Connector(PropertyTree &connector, QStringList &notes)
 {
     if (!connector.find("transformer/inboundProtocol"))
         return;
+
     takeChild(connector, "version");
     renameLocalMap(connector, notes);
     const QString name = u"\"%1\""_s.arg(connector.trimmed("name"));
@@ -241,6 +250,7 @@ void convertVersion2Connector(PropertyTree &connector, QStringList &notes)
         *connector.child("properties") = std::move(properties);
         connector.set("transportName", type);
     }
+
     if (connector.name != "sourceConnector" && connector.value("mode").trimmed() != "SOURCE")
         connector.children.push_back(responseTransformerFor(connector, old, notes));
     connector.set("waitForPrevious", "true");
@@ -250,6 +260,7 @@ void convertVersion2Connector(PropertyTree &connector, QStringList &notes)
             name);
         return;
     }
+
     if (oldType == "LLP Listener" && connector.value("transformer/inboundDataType") == "HL7V2")
         copyAcknowledgments(old, *connector.find("transformer/inboundProperties"));
     if (type != oldType)
@@ -267,6 +278,7 @@ void convertVersion2Channel(PropertyTree &channel, QStringList &notes)
 {
     if (!channel.find("sourceConnector/transformer/inboundProtocol"))
         return;
+
     renameLocalMap(channel, notes);
     PropertyList old(ensureElement(channel, "properties"));
     PropertyTree &destinations = ensureElement(channel, "destinationConnectors");
@@ -285,6 +297,7 @@ void convertVersion2Channel(PropertyTree &channel, QStringList &notes)
         if (!responder.isEmpty() && destination.value("name") == responder)
             source.set(path, 'd' + id);
     }
+
     channel.set("nextMetaDataId", QByteArray::number(next));
     copyStorage(old, channel);
     if (channel.value("properties/messageStorageMode") == "PRODUCTION")
@@ -316,6 +329,7 @@ void convertVersion2Alert(PropertyTree &alert, QStringList &notes)
              {},
              {element("protocol", "Email"), element("recipient", address.text)}});
     }
+
     alert.set("properties", {});
     if (!old.trimmed("expression").isEmpty())
         notes

@@ -342,6 +342,7 @@ void emailSender(PropertyList &old, PropertyTree &tree)
               {"to", "", "toAddresses"},
               {"from", "", "fromAddress"}});
     tree.set("html", flagText(old.value("contentType", "text/plain").toLower() != "text/plain"));
+
     // Each field of the attachments has its own list.
     PropertyTree columns;
     old.copyCollection(columns, "name", "attachmentNames");

@@ -143,6 +143,7 @@ std::vector<as4::Payload> payloadsOf(const std::vector<Attachment> &parts,
             && std::ranges::count(payload.properties, u"CharacterSet"_s, &as4::Property::name) == 0)
             payload.properties.push_back({u"CharacterSet"_s, u"UTF-8"_s});
     }
+
     if (const QString name = properties.trimmed("payloadFileName");
         !name.isEmpty() && !payloads.empty())
         payloads.front().properties.push_back({u"FileName"_s, escapedFileName(name)});
@@ -184,9 +185,11 @@ Response As4Sender::send(const OutgoingMessage &message, std::stop_token)
     };
     if (!m_access.submit)
         return fail({ErrorCode::Invalid, u"there is no workspace"_s});
+
     const auto parts = message.splitAtAttachments(message.value("template"));
     if (!parts)
         return fail(parts.error());
+
     const PropertyTree &values = *message.properties;
     as4::Submission submission{.profile = values.trimmed(profileKey),
                                .messageId = as4MessageId(m_access.workspaceId, *message.message),
@@ -200,6 +203,7 @@ Response As4Sender::send(const OutgoingMessage &message, std::stop_token)
     const Result<as4::TransferId> transfer = m_access.submit(submission);
     if (!transfer)
         return fail(transfer.error());
+
     message.message->connectorMap.insert(u"as4Transfer"_s, *transfer);
     Response response;
     response.statusMessage = u"Submitted as AS4 message %1 (transfer %2)"_s.arg(

@@ -42,6 +42,7 @@ ConnectorType ChannelWriter::descriptor()
     type.summary = [](const PropertyTree &properties) {
         return properties.trimmed("channelId", u"none"_s);
     };
+
     type.summaryLabel = SpecText::tr("Channel");
     type.summaryKind = PropertyKind::Channel;
     type.payloadKey = "channelTemplate";

@@ -107,6 +107,7 @@ Result<ScriptDatabase *> DatabaseConnection::open(const PropertyTree &properties
 {
     if (stop.stop_requested())
         return Error{ErrorCode::Stopped, u"The channel was stopped"_s};
+
     m_stop = stop;
     ScriptDatabases::Address address{properties.trimmed("driver"),
                                      properties.trimmed("url"),
@@ -115,6 +116,7 @@ Result<ScriptDatabase *> DatabaseConnection::open(const PropertyTree &properties
                                      {}};
     if (address.url.isEmpty())
         return Error{ErrorCode::Invalid, u"The URL is empty"_s};
+
     if (address.url != m_address.url || address.user != m_address.user
         || address.password != m_address.password || !isAlive()) {
         close();
@@ -126,6 +128,7 @@ Result<ScriptDatabase *> DatabaseConnection::open(const PropertyTree &properties
             return database.error();
         m_database = std::move(*database);
     }
+
     m_untilCheck.setRemainingTime(idleTimeUntilCheck);
     m_untilStale.setRemainingTime(idleTimeUntilStale);
     return m_database.get();

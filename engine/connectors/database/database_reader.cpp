@@ -253,6 +253,7 @@ Result<void> DatabaseReader::dispatchEach(const RowSource::Rows &rows, const Dis
         if (firstFailure.ok())
             firstFailure = done;
     }
+
     return firstFailure.ok() && m_updateMode == UpdateMode::Once ? update({}, nullptr)
                                                                  : firstFailure;
 }
@@ -279,11 +280,13 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
         if (m_updateMode != UpdateMode::Never)
             all.push_back(std::move(*next));
     }
+
     if (elements.isEmpty()) { // As in OIE, SQL runs even then, but a script relies on `results`.
         const bool runs = m_updateMode == UpdateMode::Once
             && !properties().flag("useScript", false);
         return runs ? update({}, nullptr) : Result<void>();
     }
+
     elements.prepend("<results>\n").append("</results>\n");
     Result<ConnectorMessage> message = dispatchXml(std::move(elements), dispatch);
     if (!message) {
@@ -293,6 +296,7 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
     }
     if (m_updateMode == UpdateMode::Once)
         return update({.all = &all}, &*message);
+
     Result<void> firstFailure;
     for (const ValueObject &row : all) {
         const Result<void> updated = update({&row}, &*message);

@@ -189,6 +189,7 @@ void addDatabaseFeatures(ConnectorType &type)
             std::ranges::move(others(properties), std::back_inserter(problems));
         return problems;
     };
+
     type.addAction(
         {.id = "insert-url-template",
          .label = SpecText::tr("Insert URL Template"),
@@ -205,6 +206,7 @@ void addDatabaseFeatures(ConnectorType &type)
         type.addAction({"generate-insert", SpecText::tr("Generate INSERT"), help, "query"},
                        generatorOf(StatementKind::Insert, "query"));
     }
+
     addTlsSettings(type, {TlsRole::Client});
     offerTlsWhile(type, [](const PropertyTree &settings) {
         const QByteArray driver = settings.value("url").trimmed().toLower().split(':').value(1);
@@ -222,14 +224,17 @@ Result<void> checkDatabaseSettings(const ConnectorContext &context)
                      u"useScript: the TLS settings do not apply to a script's connection. Request "
                      "TLS in its URL instead."_s};
     }
+
     const QString text = fixedText(properties, "url");
     // Without a JAR file there is no other driver, so the URL is more likely misspelled.
     const bool hasJars = context.jvm() && !context.jvm()->files.isEmpty();
     if (usesScript || text.isEmpty() || (hasJars && JdbcUrl::needsJdbcDriver(text)))
         return {};
+
     const Result<JdbcUrl> url = JdbcUrl::parse(text, properties.trimmed("driver"));
     if (url)
         return {};
+
     QString message = u"url: %1"_s.arg(url.error().message);
     if (JdbcUrl::needsJdbcDriver(text) && !isMistypedUrl(text, properties.trimmed("driver"))) {
         message += message.endsWith(u'.') ? u" "_s : u". "_s;

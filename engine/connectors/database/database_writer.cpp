@@ -24,6 +24,7 @@ ConnectorType DatabaseWriter::descriptor()
          .scriptWhenKey = "useScript"},
         useScriptSpec(),
     };
+
     ConnectorType type;
     type.transportName = u"Database Writer"_s;
     type.mode = ConnectorMode::Destination;

@@ -37,6 +37,7 @@ Result<QByteArray> RowFormatter::format(const ValueObject &row, const QByteArray
         else
             children += '>' + text + "</" + name + ">\n";
     }
+
     if (children.isEmpty())
         return QByteArray(indent + "<result/>\n");
     return QByteArray(indent + "<result>\n" + children + indent + "</result>\n");

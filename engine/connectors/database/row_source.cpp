@@ -40,6 +40,7 @@ public:
         }
         if (result->columns.empty())
             return Error{ErrorCode::Invalid, u"The SQL statement returns no result set"_s};
+
         for (QString &column : result->columns)
             column = column.toLower();
         return Rows{[spool, columns = result->columns] { return takeRow(*spool, columns); }};

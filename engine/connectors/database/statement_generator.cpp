@@ -110,9 +110,11 @@ Result<ActionOutcome> generateStatement(StatementKind kind, const QByteArray &ke
                                                         SpecText::tr("Select a table."),
                                                         optionsNamed(tables.keys())}};
     }
+
     const QString name = request.answers[0].first();
     if (!tables.contains(name))
         return Error{ErrorCode::NotFound, u"There is no table \"%1\"."_s.arg(name)};
+
     const CatalogTable table = tables.value(name);
     if (request.answers.size() == 1) {
         const ActionOption all{u"*"_s, name, optionsNamed(table.columns)};
@@ -120,10 +122,12 @@ Result<ActionOutcome> generateStatement(StatementKind kind, const QByteArray &ke
                                                         SpecText::tr("Select the columns."),
                                                         {all}}};
     }
+
     for (const QString &column : request.answers[1]) {
         if (!table.columns.contains(column))
             return Error{ErrorCode::NotFound, u"The table has no column \"%1\"."_s.arg(column)};
     }
+
     const QString text = statementFor(kind, {table.path, request.answers[1]}, request.properties);
     return ActionOutcome{.changes = {SettingChange{key, text.toUtf8()}}};
 }

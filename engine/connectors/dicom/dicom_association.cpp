@@ -209,6 +209,7 @@ Result<void> DicomAssociation::addPart(QByteArray &body, quint8 contextId, Part 
     const qsizetype capacity = (qsizetype(pduBytes) - fragmentHeaderBytes) / 2 * 2;
     if (capacity <= 0)
         return peerSent(u"a maximum PDU length that is too small"_s);
+
     do {
         if (part == Part::Data && m_stop.isRaised())
             return errorOf(SocketOutcome::Stopped, {});

@@ -94,6 +94,7 @@ ValueMap sourceMapOf(const DicomAssociation &association)
         {u"remoteAddress"_s, remote.host},
         {u"remotePort"_s, qint32(remote.port)},
     };
+
     addAssociateValues(map, u"associateRQ"_s, request);
     addAssociateValues(map, u"associateAC"_s, association.acceptance());
     if (const auto &identity = request.identity) {
@@ -142,14 +143,17 @@ ConnectorType DicomListener::descriptor()
     type.summary = [](const PropertyTree &properties) {
         return hostAndPort(properties, dicomHostKey, dicomPortKey);
     };
+
     type.externalResources = [](const PropertyTree &properties) -> std::vector<ExternalResource> {
         return {{ExternalResource::Kind::Listens, dicomPortKey,
                  fixedText(properties, dicomHostKey, u"0.0.0.0"_s),
                  fixedPort(properties, dicomPortKey)}};
     };
+
     type.overriddenSettings = [](const PropertyTree &properties) {
         return ineffectiveDicomSettings(properties, ConnectorMode::Source);
     };
+
     type.createSource = create;
     addDicomTlsSettings(type, TlsRole::Server);
     return type;
@@ -233,6 +237,7 @@ Result<void> DicomListener::converse(TcpConnection &connection)
     Result<void> outcome = association.accept(m_title, [this](const PresentationContext &proposed) {
         return chooseStorageSyntax(properties(), proposed);
     });
+
     connection.keep(); // From here on, the idle timeout applies.
     const ValueMap sourceMap = sourceMapOf(association);
     while (outcome && !m_stop.isRaised()) {
@@ -261,13 +266,16 @@ Result<void> DicomListener::store(DicomAssociation &association, DimseMessage re
     if (const Result<void> reserved = memory.admit(request.data ? request.data->size() : 0);
         !reserved)
         return refuse(reserved.error(), DimseStatus::OutOfResources);
+
     Result<RawMessage> message = takeDicomFile(request, association.syntaxOf(request.contextId));
     if (!message)
         return refuse(message.error());
+
     message->sourceMap = sourceMap;
     Result<DispatchResult> result = context().dispatch(std::move(*message));
     if (!result)
         return refuse(result.error());
+
     result->permit.release(); // A slow peer must not hold up the others.
     if (const qint64 delay = properties().number("rspDelay", 0); delay > 0)
         m_stop.waitFor(std::chrono::milliseconds(delay));

@@ -117,16 +117,19 @@ Result<DicomAssociation::Reply> storeObject(DicomAssociation &association,
                      u"the server does not accept SOP class %1 in transfer syntax %2"_s.arg(
                          QString::fromLatin1(object.sopClass), QString::fromLatin1(object.syntax))};
     }
+
     const Result<QByteArray> data = syntax == object.syntax ? Result<QByteArray>(object.data)
                                                             : object.implicitData();
     if (!data)
         return data.error();
+
     const std::vector<DicomElement> command = {
         dicomValueElement(DimseTag::affectedClass, object.sopClass),
         dicomValueElement(DimseTag::affectedInstance, object.sopInstance),
         dicomNumberElement(DimseTag::priority,
                            priority == "high"_L1 ? 1 : (priority == "low"_L1 ? 2 : 0)),
     };
+
     progress = SendResult::MayHaveArrived;
     const Budget::Suspension suspension; // The response is small, and must not be lost.
     return association.call(DimseCommand::Store, {id, command, *data, object.streamed});
@@ -177,6 +180,7 @@ Result<ActionOutcome> echoDicomServer(const ActionRequest &request)
         if (reply.status != 0)
             return Error{ErrorCode::Io, u"C-ECHO got status "_s + dimseStatusText(reply.status)};
     }
+
     association.release();
     return ActionOutcome{
         .message = u"Connected to %1."_s.arg(dicomServerAddress(request.properties))};

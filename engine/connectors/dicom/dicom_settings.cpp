@@ -497,15 +497,18 @@ Result<SharedTls> loadDicomTls(const ConnectorContext &context, TlsRole role)
     if (isTlsEnabled(properties))
         return Error{ErrorCode::Invalid,
                      u"tls must be notls while the other TLS settings are enabled"_s};
+
     const Result<CertificateBundle> identity = readDicomStore(context, "keyStore", "keyStorePW");
     const Result<CertificateBundle> trust = readDicomStore(context, "trustStore", "trustStorePW");
     if (!identity || !trust)
         return identity ? trust.error() : identity.error();
+
     TlsConfig config;
     config.identity = *identity;
     config.trustedCertificates = trust->trusted;
     config.trustsSystemAuthorities = role == TlsRole::Client
         && properties.trimmed("trustStore").isEmpty();
+
     // Despite its name, this setting turns client authentication on.
     if (role == TlsRole::Server && properties.flag("noClientAuth", true))
         config.clientAuthentication = ClientAuthentication::Required;

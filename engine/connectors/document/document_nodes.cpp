@@ -77,6 +77,7 @@ private:
             takeElement();
             return {};
         }
+
         if (name == "style" || name == "link") {
             const QByteArray text = takeElement();
             ASSIGN_OR_RETURN(const QByteArray css,
@@ -86,12 +87,14 @@ private:
             append({Kind::End, "style"});
             return {};
         }
+
         if (name == "input" || name == "select" || name == "svg" || name == "object")
             return m_reader.errorHere(u"Unsupported element"_s, QString::fromUtf8(name));
         if (name == "img" && !attributes.value("src").startsWith("data:")) {
             ASSIGN_OR_RETURN(const QByteArray image, m_load(attributes.value("src")));
             attributes.insert("src", "data:;base64," + image.toBase64());
         }
+
         append({Kind::Start, name, attributes});
         return {};
     }

@@ -105,6 +105,7 @@ std::vector<PropertySpec> documentSpecs()
                             .validate = positiveLength,
                             .target = TemplateTarget::Line};
     };
+
     return {
         {.key = "host",
          .kind = PropertyKind::Folder,
@@ -211,6 +212,7 @@ ConnectorType DocumentWriter::descriptor()
         return outputOf(settings) == DocumentOutput::Attachment ? std::vector<SettingProblem>()
                                                                 : coarseNameWarnings(settings);
     };
+
     type.iconName = u"file"_s;
     type.summary = documentPath;
     type.summaryLabel = SpecText::tr("File");
@@ -223,6 +225,7 @@ ConnectorType DocumentWriter::descriptor()
                  .key = "host",
                  .target = fixedText(settings, "host")}};
     };
+
     type.createDestination =
         [](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
         const PropertyTree &settings = context.config().properties;
@@ -230,6 +233,7 @@ ConnectorType DocumentWriter::descriptor()
             return Error{ErrorCode::Invalid, u"encrypt is on, but RTF cannot be encrypted"_s};
         return std::unique_ptr<DestinationConnector>(std::make_unique<DocumentWriter>(context));
     };
+
     type.addAction({"test-write", SpecText::tr("Test Write"),
                     SpecText::tr("Checks that files can be created in the directory."), "host"},
                    testDocumentFolder);

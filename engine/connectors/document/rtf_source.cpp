@@ -203,6 +203,7 @@ private:
             else if (prelude.contains(printMedia))
                 css += rule.captured(3).remove(atRule);
         }
+
         css += source.mid(end);
         m_css += css;
         append(withPixelLengths(css).remove(u'<').toUtf8());

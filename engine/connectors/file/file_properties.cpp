@@ -182,13 +182,16 @@ void addFileConditions(ConnectorType &type)
     const auto uses = [](const PropertyTree &settings, QStringView scheme) {
         return settings.trimmed("scheme") == scheme;
     };
+
     const auto logsIn = [=](const PropertyTree &settings) {
         return !uses(settings, u"S3") || !settings.flag("anonymous", true);
     };
+
     offerTlsWhile(type, [=](const PropertyTree &settings) {
         return uses(settings, u"FTP") || uses(settings, u"S3")
             || (uses(settings, u"WEBDAV") && settings.flag("secure", true));
     });
+
     type.showWhile({implicitFtpsKey()},
                    [=](const PropertyTree &settings) { return uses(settings, u"FTP"); });
     type.showWhile({"password", "schemeProperties/useDefaultCredentialProviderChain",
@@ -197,11 +200,13 @@ void addFileConditions(ConnectorType &type)
     type.showWhile({"password"}, [=](const PropertyTree &settings) {
         return !uses(settings, u"SFTP") || settings.flag("schemeProperties/passwordAuth", true);
     });
+
     type.showWhile({"username"}, [=](const PropertyTree &settings) {
         const QString name = settings.trimmed("username");
         // Validation warns about any other unused name.
         return logsIn(settings) || (!name.isEmpty() && name != u"anonymous");
     });
+
     type.showWhile({"errorMoveToDirectory", "errorMoveToFileName"},
                    [](const PropertyTree &settings) {
                        return settings.trimmed("errorReadingAction") == u"MOVE"
@@ -210,9 +215,11 @@ void addFileConditions(ConnectorType &type)
     type.showWhile({"maxIdleTime"}, [](const PropertyTree &settings) {
         return settings.flag("keepConnectionOpen", true);
     });
+
     type.showWhile({"binary", "charsetEncoding"}, [](const PropertyTree &settings) {
         return !settings.flag(streamingKey, false);
     });
+
     type.showWhile({"charsetEncoding"},
                    [](const PropertyTree &settings) { return !settings.flag("binary", false); });
 }
@@ -334,6 +341,7 @@ Result<void> checkScheme(const PropertyTree &properties)
     RETURN_IF_ERROR(isRemote(properties) ? checkRemoteSettings(properties) : Result<void>());
     if (prefix == "smb://"_L1) // OIE accepts a URL as the move-to directory.
         return {};
+
     const auto moves = [&](const char *key) { return properties.value(key).trimmed() == "MOVE"; };
     QByteArrayList folderKeys = {"host"};
     if (moves("afterProcessingAction"))

@@ -87,6 +87,7 @@ Result<ReadyCheck> readReadyCheck(const PropertyTree &properties)
                          readNumber(properties, "fileSizeMaximum", 0, 0, maxValue));
         ready.maxSize = largest;
     }
+
     if (properties.flag("checkFileAge", true)) {
         ASSIGN_OR_RETURN(
             const qint64 age,
@@ -243,10 +244,12 @@ ConnectorType FileReader::descriptor()
         }
         return problems;
     };
+
     type.iconName = u"file"_s;
     type.summary = [](const PropertyTree &properties) {
         return pathSummary(properties, "fileFilter");
     };
+
     type.externalResources = externalResources;
     type.sourceMapKeys = QStringList{
         u"originalFilename"_s, u"fileDirectory"_s,  u"fileSize"_s,
@@ -298,6 +301,7 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .help = SpecText::tr("Files whose name begins with a dot are not read."),
          .rank = PropertyRank::Rare},
     };
+
     const std::vector<PropertySpec> own = {
         {.key = "afterProcessingAction",
          .kind = PropertyKind::Choice,
@@ -415,6 +419,7 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .group = PropertyGroup::Content},
         charsetSpec(),
     };
+
     return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), schemeSpecs(), where,
                       accountSpecs(), protocolSpecs(), own});
 }
@@ -425,6 +430,7 @@ std::vector<ExternalResource> FileReader::externalResources(const PropertyTree &
     const auto add = [&](ExternalResource::Kind kind, const char *key) {
         resources.push_back({.kind = kind, .key = key, .target = fixedText(properties, key)});
     };
+
     const auto addAction = [&](const char *key, const char *folderKey) {
         const auto action = readAction(properties, key);
         if (action && *action == FileAction::Delete)
@@ -433,6 +439,7 @@ std::vector<ExternalResource> FileReader::externalResources(const PropertyTree &
             add(ExternalResource::Kind::MovesFiles,
                 properties.trimmed(folderKey).isEmpty() ? "host" : folderKey);
     };
+
     if (isRemote(properties))
         resources.push_back(remoteResource(properties));
     else
@@ -560,6 +567,7 @@ Result<void> FileReader::reportUnreachable()
         if (!m_unreachable.contains(path))
             folders.insert(parentPath(path));
     }
+
     for (const QByteArray &folder : folders) {
         const Result<std::vector<FileEntry>> entries = m_files->list(folder);
         if (!entries && entries.error().code == ErrorCode::NotFound)
@@ -599,6 +607,7 @@ Result<void> FileReader::checkAfterProcessing(const FoundFile &file,
     if (m_remote || how.action == FileAction::None
         || (moves && target.isEmpty() && properties().trimmed("moveToFileName").isEmpty()))
         return {};
+
     const auto checkFolder = [](const QString &label, const QByteArray &path) -> Result<void> {
         const QString name = QFile::decodeName(path);
         const int error = folderWriteError(name);
@@ -609,14 +618,17 @@ Result<void> FileReader::checkAfterProcessing(const FoundFile &file,
                          label, name, errnoText(error))};
     };
     RETURN_IF_ERROR(checkFolder(u"Directory"_s, file.folder));
+
     // Rendering ${COUNT} an extra time would skip a number.
     if (!moves || target.isEmpty() || target.contains("COUNT"_L1))
         return {};
+
     const Result<QByteArray> folder = context().render(how.folder, TemplateTarget::Folder,
                                                        sourceMap);
     // Processing the message may yet set a variable that is missing now.
     if (!folder || folder->trimmed().isEmpty() || folder->contains('$'))
         return {};
+
     const Result<QByteArray> local = context().limits().pathMap().toLocal(withoutSlash(*folder));
     return local ? checkFolder(u"Move-to directory"_s, *local) : Result<void>();
 }
@@ -653,10 +665,12 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
         failed(file, allowed.error().message);
         return {}; // The error action would move or delete it.
     }
+
     const bool isBatch = context().splitting() != Splitting::Off;
     const bool hasInputId = isBatch || m_settings.streams;
     const QString inputId = hasInputId ? m_files->fingerprint(file.path(), file.state) : QString();
     const auto leftover = m_leftovers.extract(file.path());
+
     // A server that refused both the reading and the action may by now allow both.
     const bool wasRefused = leftover && m_remote
         && leftover.mapped().how == &m_settings.errorReading;
@@ -677,6 +691,7 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
             return {};
         applyAction(file, **how, sourceMap);
     }
+
     // This comes last, so that a crash before the move does not repeat the messages.
     if (hasInputId && !m_leftovers.contains(file.path()))
         context().forgetInput(inputId);
@@ -760,6 +775,7 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     const auto opened = m_files->open(file.path(), file.state);
     if (!opened)
         return unreadable(file, opened.error());
+
     WatchedSource bytes(**opened);
     Utf8Source text(bytes, m_charset);
     RawMessage envelope;
@@ -770,6 +786,7 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     options.inputId = inputId;
     options.charset = m_charset;
     options.fileBytes = file.state.size;
+
     // One bad message is no reason to delete a file that would otherwise be kept.
     if (m_settings.errorResponse && m_settings.errorResponse->action == FileAction::Move)
         options.onErrorResponse = [&hasErrorResponse] { hasErrorResponse = true; };
@@ -779,6 +796,7 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
         return unreadable(file, *bytes.error());
     if (!result)
         return refused(file, result.error());
+
     if (result->messageId == 0)
         Log::warning(fileLogger, u"A file contained no message"_s,
                      {{"channel", context().channelName()},
@@ -850,6 +868,7 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
 {
     if (how.action == FileAction::None)
         return;
+
     const QByteArray path = file.path();
     const Result<FileEntry> current = m_files->entryAt(path);
     const bool hasGrown = current && current->state.identity == file.state.identity
@@ -862,12 +881,14 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
             {{"channel", context().channelName()}, Log::confidential("file", fileNameText(path))});
         return;
     }
+
     if (current ? current->state != file.state : current.error().code == ErrorCode::NotFound) {
         Log::info(
             fileLogger, u"A file was changed after it was read, and is left for the next poll"_s,
             {{"channel", context().channelName()}, Log::confidential("file", fileNameText(path))});
         return;
     }
+
     Result<void> done;
     if (!current)
         done = current.error();
@@ -878,6 +899,7 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
         m_stuck.erase(path);
         return;
     }
+
     failed(file,
            u"it could not be moved or deleted; this will be retried: "_s + done.error().message);
     m_leftovers[path] = {file.state, &how, sourceMap};

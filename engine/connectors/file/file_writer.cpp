@@ -103,6 +103,7 @@ public:
             written += count;
             return count == bytes.size() ? Result<void>() : fileError("cannot write to", path);
         };
+
         qint64 flushed = 0;
         const auto stream = [&](QByteArrayView bytes) -> Result<void> {
             if (m_stop.stop_requested())
@@ -113,6 +114,7 @@ public:
             }
             return write(bytes);
         };
+
         for (const Attachment &part : m_parts) {
             RETURN_IF_ERROR(part.streamed ? part.streamed->copyTo(stream) : write(part.content));
         }
@@ -186,6 +188,7 @@ public:
             {m_file, m_path, record, PartialWriteRecord::Extent::EndOfFile, start}, written);
         if (outcome && durability == Durability::Relaxed)
             return outcome;
+
         if (outcome) {
             ++m_appended;
             lock.unlock();
@@ -194,6 +197,7 @@ public:
                 return outcome;
             lock.lock();
         }
+
         // The message will be retried, so remove it unless another writer has appended too.
         struct stat status = {};
         if (written > 0
@@ -258,10 +262,12 @@ ConnectorType FileWriter::descriptor()
             std::ranges::copy(coarseNameWarnings(properties), std::back_inserter(problems));
         return problems;
     };
+
     type.iconName = u"file"_s;
     type.summary = [](const PropertyTree &properties) {
         return pathSummary(properties, "outputPattern");
     };
+
     type.summaryLabel = SpecText::tr("File");
     type.payloadKey = "template";
     type.expectsPayload = true;
@@ -291,6 +297,7 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
          .validate = notEmpty,
          .target = TemplateTarget::FileName},
     };
+
     const std::vector<PropertySpec> connection = {
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
@@ -310,6 +317,7 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
          .validate = numberBetween(0, std::numeric_limits<qint32>::max()),
          .rank = PropertyRank::Rare},
     };
+
     const std::vector<PropertySpec> own = {
         {.key = "outputAppend",
          .kind = PropertyKind::Flag,
@@ -343,6 +351,7 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
          .use = PropertyUse::Template,
          .target = TemplateTarget::Content},
     };
+
     return joinSpecs({destinationConnectorSpecs(), schemeSpecs(), where, accountSpecs(), connection,
                       protocolSpecs(), own});
 }

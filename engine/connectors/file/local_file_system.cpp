@@ -55,6 +55,7 @@ Result<std::vector<FileEntry>> LocalFileSystem::list(const QByteArray &folder)
     const std::unique_ptr<DIR, int (*)(DIR *)> directory(opendir(folder.constData()), closedir);
     if (!directory)
         return fileError("cannot list", folder);
+
     std::vector<FileEntry> entries;
     errno = 0;
     while (const struct dirent *found = readdir(directory.get())) {
@@ -74,6 +75,7 @@ Result<std::vector<FileEntry>> LocalFileSystem::list(const QByteArray &folder)
                 {.name = name, .isFolder = found->d_type == DT_DIR, .hasState = false});
         errno = 0;
     }
+
     if (errno != 0)
         return fileError("cannot list", folder);
     return entries;

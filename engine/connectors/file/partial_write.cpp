@@ -73,23 +73,29 @@ Result<bool> removeFragment(QFile &record, const PartialWriteHeader &header, con
 {
     if (const QFileInfo info(path); !info.isFile() || info.size() <= header.offset)
         return false;
+
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly) || !file.seek(header.offset))
         return Error{ErrorCode::Io, file.errorString()};
+
     const qint64 own = verifiedBytes(record, file);
     if (own >= header.size)
         return false;
     if (!leaseFile(file, F_RDLCK))
         return Error{ErrorCode::Busy, u"another program is writing to the file"_s};
+
     file.close();
     if (!file.open(QIODevice::ReadWrite | QIODevice::ExistingOnly))
         return Error{ErrorCode::Io, file.errorString()};
+
     leaseFile(file, F_WRLCK); // A reader prevents this, but adds no bytes.
     if (file.size() != header.offset + own)
         return Error{ErrorCode::Busy, u"the file has been changed since"_s};
+
     const bool isWhole = header.extent == PartialWriteRecord::Extent::WholeFile;
     if (!isWhole && !file.resize(header.offset))
         return Error{ErrorCode::Io, file.errorString()};
+
     const Result<void> done = isWhole
         ? deleteFile(QFile::encodeName(QFileInfo(path).canonicalFilePath()))
         : syncDescriptor(file.handle(), path);
@@ -101,6 +107,7 @@ void undoRecordedWrite(QFile &record)
     PartialWriteHeader header;
     if (!readRecordPart(record, header) || header.pathSize <= 0 || header.pathSize > PATH_MAX)
         return;
+
     const QString path = QFile::decodeName(record.read(header.pathSize));
     const Result<bool> removed = removeFragment(record, header, path);
     const LogField channel{

@@ -67,6 +67,7 @@ Result<FileProtocol> readSftpOptions(const PropertyTree &configured, const Prope
         if (options.keyFile.isEmpty())
             return invalidRemoteSetting(u"schemeProperties/keyFile is empty"_s);
     }
+
     options.knownHostsFile = rendered.value("schemeProperties/knownHostsFile").trimmed();
     const QByteArray checking = hostKeyChecking(configured);
     if (checking == "ask" || checking.isEmpty())
@@ -177,6 +178,7 @@ Result<RemoteLocation> readAddress(const PropertyTree &configured, QByteArray ad
             return invalidRemoteSetting(u"host must have the form bucket/prefix"_s);
         return location;
     }
+
     if (scheme == "SMB")
         address.replace('\\', '/');
     const QByteArray authority = address.split('/').value(0);
@@ -184,6 +186,7 @@ Result<RemoteLocation> readAddress(const PropertyTree &configured, QByteArray ad
     if (!url.isValid() || url.host().isEmpty() || url.hasQuery() || url.hasFragment()
         || authority.contains('@') || authority.contains('%') || authority.endsWith(':'))
         return invalidRemoteSetting(u"host must have the form server[:port]/directory"_s);
+
     location.server.host = url.host(QUrl::FullyEncoded).toUtf8();
     location.server.port = quint16(url.port(defaultFilePort(configured)));
     const bool isHome = scheme == "SFTP" && address == authority;
@@ -245,6 +248,7 @@ std::vector<SettingProblem> remoteSettingWarnings(const PropertyTree &properties
     const auto warn = [&problems](const char *key, const QString &text) {
         problems.push_back({ProblemSeverity::Warning, key, text});
     };
+
     const QByteArray scheme = schemeOf(properties);
     if (scheme == "SFTP" && hostKeyChecking(properties) == "no")
         warn("schemeProperties/hostKeyChecking", u"the server's identity is not verified."_s);
@@ -255,6 +259,7 @@ std::vector<SettingProblem> remoteSettingWarnings(const PropertyTree &properties
                  u"the option \"%1\" has no effect."_s.arg(QString::fromUtf8(name)));
         }
     }
+
     const QString user = properties.trimmed("username");
     if (properties.flag("anonymous", true) && !user.isEmpty() && user != "anonymous"_L1) {
         if (scheme == "S3")
@@ -262,6 +267,7 @@ std::vector<SettingProblem> remoteSettingWarnings(const PropertyTree &properties
         else if (scheme == "FTP" || scheme == "WEBDAV")
             warn("anonymous", u"this has no effect while another username is set."_s);
     }
+
     if ((scheme == "S3" || scheme == "WEBDAV") && properties.flag("outputAppend", false)
         && !properties.flag("temporary", false))
         warn("outputAppend", u"this method cannot append, so an existing file is an error."_s);

@@ -297,6 +297,7 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
     const Result<qint64> existing = files.sizeOf(path);
     if (!existing && files.isOutage(existing.error()))
         return existing.error();
+
     const qint64 size = existing ? *existing : 0; // A drop folder may hide its files.
     const QByteArray target = claimTarget(files, path);
     const std::optional<WriteClaims::Claim> own = m_claims.find(target, message);
@@ -308,6 +309,7 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         if (entry && entry->state.size == size)
             progress = remoteProgress(files, path, entry->state, own, file.content);
     }
+
     if (!progress) {
         const bool hadOtherContent = progress.error().code == ErrorCode::NotFound
             && own->offset > 0;
@@ -320,10 +322,12 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         }
         return progress.error();
     }
+
     const auto reportFragment = [&](const QString &position) {
         warnOfInterruptedWrite(
             file, u"may have left a fragment before this message, %1."_s.arg(position), path);
     };
+
     if (*progress == WriteClaims::Progress::Partial) {
         FileUpload rest = file;
         rest.content = file.content.mid(size - own->offset);
@@ -339,6 +343,7 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         return append(files, path, std::move(file), message,
                       sendResult); // Without a claim, this writes all.
     }
+
     // A complete copy may be another writer's, so it does not count as this message.
     const auto unfinished = m_claims.remove(target);
     if (unfinished && size > unfinished->offset && size != unfinished->offset + unfinished->size)

@@ -247,12 +247,15 @@ void HttpListener::handle(HttpExchange &exchange)
         (void)exchange.respond({.statusCode = 404});
         return;
     }
+
     const auto parameters = readParameters(exchange);
     if (!parameters)
         return exchange.refuse(parameters.error());
+
     ValueMap sourceMap = sourceMapOf(request, *parameters);
     if (m_resources->serve(exchange, path->mid(m_contextPath.size()), sourceMap))
         return;
+
     // Clients drop the body when they follow this redirect, so other methods are accepted as is.
     if (*path == m_contextPath && (request.method == "GET" || request.method == "HEAD")) {
         HttpReply redirect{.statusCode = 302};

@@ -385,6 +385,7 @@ ConnectorType HttpSender::descriptor()
         return u"%1 %2"_s.arg(properties.trimmed("method", u"post"_s).toUpper(),
                               displayedUrl(properties));
     };
+
     type.payloadKey = "content";
     type.externalResources = externalResources;
     type.createDestination = create;
@@ -395,9 +396,11 @@ ConnectorType HttpSender::descriptor()
         answer.statusLine = isSent ? "HTTP/1.1 200 OK" : "HTTP/1.1 500 Internal Server Error";
         setResponseVariables(answer, message.message->connectorMap);
     };
+
     type.overriddenSettings = [](const PropertyTree &properties) {
         return blankSettingWarnings(properties, {"host"});
     };
+
     type.addAction(testConnectionAction("host"), testHttpConnection);
     addGiveUpSetting(type);
     addTlsSettings(type, {TlsRole::Client});

@@ -187,6 +187,7 @@ QByteArray responseXml(const HttpResponse &response, const Charset &charset, Htt
     HttpXmlWriter writer(options, [&charset](const QByteArray &body, const HttpHeaders &headers) {
         return Result<QByteArray>(HttpContentType::of(headers).charset(charset).toUtf8(body));
     });
+
     writer.open("HttpResponse");
     if (options.includesMetadata) {
         writer.leaf("Status", headerTextToUtf8(response.statusLine));
@@ -199,11 +200,13 @@ QByteArray responseXml(const HttpResponse &response, const Charset &charset, Htt
         }
         writer.close();
     }
+
     if (!writer.content("Body", response.headers, response.body)) {
         // The server has accepted the message, so failing would only send it again.
         options.parsesMultipart = false;
         return responseXml(response, charset, options);
     }
+
     writer.close();
     return writer.xml();
 }

@@ -45,6 +45,7 @@ OutcomeIssue readXmlIssue(QXmlStreamReader &xml)
         xml.skipCurrentElement();
         return value;
     };
+
     OutcomeIssue issue;
     while (xml.readNextStartElement()) {
         if (xml.name() == "severity"_L1) {

@@ -86,6 +86,7 @@ Result<StaticResources> StaticResources::load(const ConnectorContext &context,
         resource.contentType = TemplateText::literalIfInvalid(item.value("contentType").trimmed());
         all.m_resources.push_back(std::move(resource));
     }
+
     std::ranges::stable_sort(all.m_resources, std::greater(), &Resource::path);
     return all;
 }
@@ -113,6 +114,7 @@ bool StaticResources::serve(HttpExchange &exchange, const QByteArray &path,
 {
     if (m_resources.empty() || exchange.request().method != "GET")
         return false;
+
     const HttpHeaders parameters = nameValues(sourceMap.value(u"parameters"_s));
     const QByteArray wanted = normalizedContextPath(path);
     const QByteArray fileName = wanted.mid(wanted.lastIndexOf('/') + 1);

@@ -204,6 +204,7 @@ ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> 
         }
         return problems;
     };
+
     type.addAction({.id = "use-embedded-broker",
                     .label = SpecText::tr("Use the Embedded Broker"),
                     .help = SpecText::tr("Clears the provider settings and the login."),

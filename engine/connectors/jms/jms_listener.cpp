@@ -163,10 +163,12 @@ bool JmsListener::receiveOne(const std::stop_token &stop)
     };
     if (const Result<void> subscribed = m_client ? Result<void>() : subscribe(stop); !subscribed)
         return failed(subscribed.error());
+
     setFailing(false);
     const Result<amqp::Received> received = m_client->receive(m_receiver, stop);
     if (!received)
         return failed(received.error());
+
     context().connectionChanged(ConnectionState::Receiving, {});
     const bool isStored = storeWithRetries(received->encoded, stop);
     // Nothing is rejected, because a broker may discard such a message. A stop waits for this.
@@ -177,6 +179,7 @@ bool JmsListener::receiveOne(const std::stop_token &stop)
         return false;
     if (!settled)
         return failed(settled.error());
+
     m_hasAcknowledged = true;
     m_lastError.clear();
     context().connectionChanged(ConnectionState::Idle, {});

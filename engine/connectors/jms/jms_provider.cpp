@@ -90,10 +90,12 @@ Result<JmsProvider> JmsProvider::from(const PropertyTree &properties)
                && properties.trimmed("connectionFactoryClass") != qpidFactory) {
         return otherProvider(u"connectionFactoryClass"_s, u"is not %1."_s.arg(qpidFactory));
     }
+
     if (!isEmbedded(properties))
         RETURN_IF_ERROR(provider.readConnectionProperties(properties));
     if (hasCredentials(properties.trimmed("jndiProviderUrl")))
         return misplacedCredentials(u"jndiProviderUrl"_s);
+
     amqp::ClientOptions &options = provider.m_options;
     if (isTlsEnabled(properties) && options.url.isEmpty()) {
         return settingError(u"connectionFactoryClass"_s,
@@ -101,6 +103,7 @@ Result<JmsProvider> JmsProvider::from(const PropertyTree &properties)
     }
     if (isTlsEnabled(properties) && !options.url.startsWith("amqps:"_L1, Qt::CaseInsensitive))
         return settingError(provider.m_urlKey, u"needs an amqps:// URL, because TLS is enabled."_s);
+
     if (const QString user = properties.string("username"); !user.isEmpty())
         options.user = user;
     if (const QString id = properties.trimmed("clientId"); !id.isEmpty())

@@ -35,6 +35,7 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish)
          .use = PropertyUse::Template,
          .target = TemplateTarget::Content},
     };
+
     ConnectorType type;
     type.transportName = u"Document Publisher"_s;
     type.writesToWorkspace = [](const PropertyTree &) { return true; };
@@ -45,6 +46,7 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish)
     type.summary = [](const PropertyTree &properties) {
         return properties.trimmed("documentType");
     };
+
     type.summaryLabel = SpecText::tr("Document type");
     type.payloadKey = "template";
     type.createDestination = [publish](ConnectorContext &context) {
@@ -62,16 +64,19 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
     };
     if (!m_publish)
         return fail(MessageStatus::Error, SendResult::NotSent, u"there is no workspace"_s);
+
     const publisher::PublishRequest request{
         message.properties->trimmed("documentType"), message.value("template"),
         message.properties->trimmed("recipient"),
         u"%1 / %2"_s.arg(context().channelName(), context().config().name),
         MessageOrigin{context().channelId(), message.message->messageId,
                       message.message->metaDataId}};
+
     // A document that is meant for one client must not go to all subscribers.
     if (request.recipient.isEmpty() && !properties().trimmed("recipient").isEmpty())
         return fail(MessageStatus::Error, SendResult::NotSent,
                     u"the recipient is empty for this message"_s);
+
     const Result<publisher::Receipt> receipt = m_publish(request, stop);
     if (!receipt) {
         const ErrorCode code = receipt.error().code;
@@ -84,6 +89,7 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
                     isUnclear ? SendResult::MayHaveArrived : SendResult::Refused,
                     receipt.error().message);
     }
+
     ValueMap &map = message.message->connectorMap;
     map.insert(u"documentId"_s, receipt->id);
     if (receipt->route == publisher::Receipt::Route::OutboundStore)

@@ -123,6 +123,7 @@ std::vector<PropertySpec> mailOAuthSpecs()
          .help = SpecText::tr(
              "For Microsoft 365, enter https://outlook.office365.com/.default here.")},
     };
+
     for (PropertySpec &spec : specs) {
         spec.shownWhenKey = "authType";
         spec.shownWhenValues = {"OAUTH"};
@@ -343,6 +344,7 @@ Result<SmtpServer> smtpServerOf(const PropertyTree &rendered, const PropertyTree
     const auto isPlain = [&security] {
         return security.isEmpty() || security.toLower() == "none"_L1;
     };
+
     if (isPlain())
         security = rendered.trimmed("encryption");
     if (isPlain() && tls)
@@ -358,6 +360,7 @@ Result<SmtpServer> smtpServerOf(const PropertyTree &rendered, const PropertyTree
          .oAuth = oAuthClientOf(configured)});
     if (!server)
         return server;
+
     server->tls = tls;
     if (rendered.flag("overrideLocalBinding", false)) {
         ASSIGN_OR_RETURN(const qint64 port, readNumber(rendered, "localPort", 0, 0, 65535));
@@ -420,6 +423,7 @@ ConnectorType SmtpSender::descriptor()
         return {{ExternalResource::Kind::Connects, "smtpHost", fixedText(properties, "smtpHost"),
                  fixedPort(properties, "smtpPort")}};
     };
+
     type.createDestination =
         [](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
         const auto charset = Charset::named(context.config().properties.string("charsetEncoding"));
@@ -427,6 +431,7 @@ ConnectorType SmtpSender::descriptor()
             return charset.error();
         return std::unique_ptr<DestinationConnector>(std::make_unique<SmtpSender>(context));
     };
+
     type.overriddenSettings = mailSettingWarnings;
     addMailLoginConditions(type);
     type.addAction(testConnectionAction("smtpPort"), testSmtpConnection);
@@ -457,6 +462,7 @@ Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
     Result<SmtpServer> server = smtpServerOf(*message.properties, properties(), m_tls);
     if (!server)
         return failure(MessageStatus::Queued, SendResult::NotSent, server.error());
+
     server->tokens = &m_tokens;
     const Result<Mail> mail = mailOf(message);
     context().connectionChanged(ConnectionState::Sending, endpoint());
@@ -469,6 +475,7 @@ Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
         return failure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, failed.result,
                        id.error());
     }
+
     context().connectionChanged(ConnectionState::Idle, endpoint());
     Response response;
     response.message = *id;

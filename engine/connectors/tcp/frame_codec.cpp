@@ -189,6 +189,7 @@ std::optional<QByteArray> FrameReader::takeFrame()
         beginFrame();
     if (!m_inFrame || m_tooLong || m_awaitsHeader)
         return std::nullopt;
+
     qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, m_scanned);
     for (qsizetype at = findRestart(m_scanned, end); at >= 0; at = findRestart(0, end)) {
         const qsizetype dropped = at + m_format.start.size();
@@ -203,6 +204,7 @@ std::optional<QByteArray> FrameReader::takeFrame()
         if (dropped > 2 * m_buffer.size())
             m_buffer.squeeze();
     }
+
     if ((end < 0 ? m_buffer.size() - m_format.end.size() : end) > m_maxContentBytes) {
         m_tooLong = true;
         m_removed.append(m_buffer);
@@ -214,15 +216,18 @@ std::optional<QByteArray> FrameReader::takeFrame()
         m_awaitsHeader = awaitsHeaderAt(m_scanned);
         return std::nullopt;
     }
+
     m_inFrame = false;
     m_removed = {};
     const qsizetype next = end + m_format.end.size();
+
     // Many small frames arrived at once. Removing the front of a QByteArray is cheap.
     if (end < m_buffer.size() - next) {
         QByteArray content = m_buffer.first(end);
         m_buffer.remove(0, next);
         return content;
     }
+
     QByteArray content = std::exchange(m_buffer, m_buffer.sliced(next));
     content.truncate(end);
     return content;
@@ -239,6 +244,7 @@ FrameReader::Part FrameReader::takePart()
 {
     if (m_awaitsHeader)
         return {};
+
     const qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, 0);
     if (const qsizetype restart = findRestart(0, end); restart >= 0) {
         Part abandoned{.content = m_buffer.first(restart), .isAbandoned = true};
@@ -247,11 +253,13 @@ FrameReader::Part FrameReader::takePart()
         m_inFrame = false;
         return abandoned;
     }
+
     Part part{m_buffer.first(end >= 0 ? end : settledSize()), end >= 0};
     m_buffer.remove(0, part.content.size() + (end >= 0 ? m_format.end.size() : 0));
     m_scanned = 0;
     m_inFrame = end < 0;
     m_awaitsHeader = m_inFrame && awaitsHeaderAt(0);
+
     // No message can be this long, so there is no need to wait for what follows.
     part.isAbandoned = m_awaitsHeader
         && m_buffer.size() - m_format.start.size() > m_maxContentBytes;

@@ -22,11 +22,13 @@ std::optional<Error> FrameSource::fill()
     FrameReader::Part part = m_reader.takePart();
     if (part.isAbandoned)
         return Error{ErrorCode::Io, u"a new frame began in the middle of a frame"_s};
+
     m_part = std::move(part.content);
     m_at = 0;
     m_ended = part.isLast;
     if (!m_part.isEmpty() || m_ended)
         return std::nullopt;
+
     const SocketOutcome outcome = m_receive();
     if ((outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut)
         && m_reader.endsWithConnection()) {
@@ -34,6 +36,7 @@ std::optional<Error> FrameSource::fill()
         m_ended = true;
         return std::nullopt;
     }
+
     switch (outcome) {
     case SocketOutcome::Done: return std::nullopt;
     case SocketOutcome::TimedOut:

@@ -80,6 +80,7 @@ void TcpClients::forEach(const std::function<bool(PooledConnection &)> &use, std
         taken.swap(m_idle);
         m_inUse = taken.size();
     }
+
     // If `use` runs out of memory, the connection that may be inside a frame is not kept.
     std::list<Client> kept;
     const auto putBack = qScopeGuard([&] {
@@ -89,6 +90,7 @@ void TcpClients::forEach(const std::function<bool(PooledConnection &)> &use, std
         m_inUse = 0;
         m_returned.notify_all();
     });
+
     while (!taken.empty()) {
         Client client = std::move(taken.front());
         taken.pop_front();

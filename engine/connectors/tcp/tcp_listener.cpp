@@ -115,6 +115,7 @@ ConnectorType TcpListener::descriptor()
         return hostAndPort(properties, "listenerConnectorProperties/host",
                            "listenerConnectorProperties/port");
     };
+
     type.externalResources = externalResources;
     type.sourceMapKeys = QStringList{u"localAddress"_s, u"localPort"_s, u"remoteAddress"_s,
                                      u"remotePort"_s};
@@ -122,6 +123,7 @@ ConnectorType TcpListener::descriptor()
     type.addAction(testConnectionAction("remotePort"), [](const ActionRequest &request) {
         return testTcpConnection(request, "listenerConnectorProperties/host");
     });
+
     addTlsSettings(type, {TlsRole::Client, TlsRole::Server});
     type.showWhile({"listenerConnectorProperties/host", "listenerConnectorProperties/port"},
                    [](const PropertyTree &settings) {
@@ -233,6 +235,7 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .validate = numberBetween(1, 65535),
          .rank = PropertyRank::Rare},
     };
+
     return joinSpecs(
         {listenerConnectorSpecs("6661"),
          sourceConnectorSpecs({.responseVariable = "Auto-generate (After source transformer)",
@@ -376,11 +379,13 @@ Result<void> TcpListener::start()
     const Result<SharedTls> tls = loadTls(context(), isClient ? TlsRole::Client : TlsRole::Server);
     if (!tls)
         return tls.error();
+
     m_tls = *tls;
     if (m_settings.replyOn != TcpListenerSettings::ReplyOn::SameConnection) {
         ASSIGN_OR_RETURN(const SharedTls replyTls, loadTls(context(), TlsRole::Client));
         m_replyTls = replyTls;
     }
+
     if (isClient)
         m_client = std::thread([this] { keepConnected(); });
     else
@@ -594,6 +599,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
         charset = m_charset;
         connection.reserved = connection.memory.admit(content.size());
     }
+
     if (!connection.reserved)
         return Next::Close;
     message.content = std::move(content);
@@ -629,6 +635,7 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
         connection.expectReply();
         return outcome;
     });
+
     Utf8Source text(frame, m_charset);
     Next next = Next::Read;
     StreamOptions options;
@@ -642,6 +649,7 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
         if (connection.reserved)
             connection.reserved = connection.memory.hold(unprocessedBytes);
     };
+
     // A frame without end bytes may never end, so its messages cannot be held back.
     if (!connection.reader.endsWithConnection())
         options.earlyReply = {options.reply, maxBatchWait};

@@ -101,6 +101,7 @@ Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties
         if (!*each)
             return each->error();
     }
+
     TcpSenderSettings s;
     s.serverMode = properties.flag("serverMode", false);
     if (s.serverMode) {
@@ -111,6 +112,7 @@ Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties
             !port && !properties.value("localPort").contains('$'))
             return port.error();
     }
+
     s.frame = frame;
     s.bufferSize = *bufferSize;
     s.sendTimeout = Socket::Timeout(*sendTimeout);
@@ -146,16 +148,20 @@ ConnectorType TcpSender::descriptor()
         if (response.status == MessageStatus::Sent)
             response.statusMessage = u"Message successfully sent."_s;
     };
+
     type.addAction(testConnectionAction("remotePort"), [](const ActionRequest &request) {
         return testTcpConnection(request, "localAddress");
     });
+
     addTlsSettings(type, {TlsRole::Client, TlsRole::Server});
     type.showWhile({"localAddress", "localPort"}, [](const PropertyTree &settings) {
         return settings.flag("serverMode", false) || settings.flag("overrideLocalBinding", false);
     });
+
     const auto readsResponse = [](const PropertyTree &settings) {
         return !settings.flag("ignoreResponse", false);
     };
+
     type.showWhile({"destinationConnectorProperties/validateResponse"}, readsResponse);
     type.showWhile({"charsetEncoding"}, [=](const PropertyTree &settings) {
         return !settings.flag("dataTypeBinary", false) || readsResponse(settings);
@@ -498,12 +504,14 @@ Response TcpSender::exchange(PooledConnection &connection, const Request &reques
         return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
                        socket.errorText());
     }
+
     if (m_settings.ignoreResponse) {
         isReusable = true;
         Response response;
         response.statusMessage = u"Message successfully sent."_s;
         return response;
     }
+
     QByteArrayList &earlierIds = connection.requestIds;
     earlierIds.removeOne(request.controlId);
     const Response response = receiveReply(connection, *request.message, stop, isReusable);
@@ -525,6 +533,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
     std::optional<QByteArray> content;
     std::optional<QByteArray> repeated;
     SocketOutcome outcome = SocketOutcome::Done;
+
     // The response must begin within the timeout, even if the peer sends other bytes. After that,
     // the timeout applies only to inactivity.
     const Deadline deadline(m_settings.responseTimeout);
@@ -553,6 +562,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
             && deadline.hasPassed())
             outcome = SocketOutcome::TimedOut;
     }
+
     // Either the peer gives every message the same acknowledgment, and a retry would repeat this
     // message, or it has not acknowledged this one. Only the user can find out which.
     if (!content && repeated && outcome == SocketOutcome::TimedOut && !reader.isInFrame()) {
@@ -564,6 +574,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
         response.retry = SendRetry::Never;
         return response;
     }
+
     if (content) {
         isReusable = outcome != SocketOutcome::Closed;
         if (socket.wasCutOff())
@@ -579,10 +590,12 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
         response.statusMessage = u"Message successfully sent."_s;
         return response;
     }
+
     if (const ByteExcerpt ignored = reader.takeIgnored(); ignored.size > 0)
         context().reportBadFrame(peer + u": bytes outside a frame were ignored"_s, ignored);
     if (const ByteExcerpt frame = reader.unfinishedFrame(); frame.size > 0)
         context().reportBadFrame(peer + u": the frame of the response is incomplete"_s, frame);
+
     // A peer that has begun to answer has read the message, and a retry would repeat it.
     const bool isCutOff = reader.isInFrame()
         && (outcome == SocketOutcome::Closed || outcome == SocketOutcome::Failed);
@@ -593,6 +606,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
                 ? u"a frame of more than %1 bytes, the limit"_s.arg(m_settings.maxFrameBytes)
                 : u"the peer closed the connection in the middle of its response"_s));
     }
+
     switch (outcome) {
     case SocketOutcome::TimedOut: {
         const MessageStatus status = m_settings.queueOnResponseTimeout ? MessageStatus::Queued
@@ -611,6 +625,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
     case SocketOutcome::Done:
     case SocketOutcome::Failed: break;
     }
+
     return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
                    socket.errorText());
 }

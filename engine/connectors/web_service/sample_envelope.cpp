@@ -195,6 +195,7 @@ private:
         }
         if (isOptional && m_optional == OptionalParts::Omit)
             return;
+
         if (const QByteArray most = node.attribute("maxOccurs"); !most.isEmpty() && most != "1")
             out.lines.append(isOptional ? "<!-- Optional, may repeat -->" : "<!-- May repeat -->");
         else if (isOptional && node.name.local != "attribute")

@@ -103,6 +103,7 @@ Result<ActionOutcome> getOperations(const WsdlSession &session)
     const auto localName = [](const QByteArray &name) {
         return QString::fromUtf8(name).section(u'}', -1);
     };
+
     ActionQuestion question{.text = SpecText::tr("Choose an operation.")};
     std::map<QString, std::pair<WsdlPort, WsdlOperation>> offered;
     qsizetype count = 0;
@@ -119,9 +120,11 @@ Result<ActionOutcome> getOperations(const WsdlSession &session)
         if (!heading.children.empty())
             question.options.push_back(std::move(heading));
     }
+
     const ActionAnswers &answers = session.request.answers;
     if (answers.empty() && offered.size() > 1)
         return ActionOutcome{.question = question};
+
     const auto chosen = answers.empty() ? offered.begin() : offered.find(answers[0].first());
     if (chosen == offered.end())
         return Error{ErrorCode::NotFound, u"The WSDL has no such SOAP operation."_s};

@@ -133,6 +133,7 @@ std::vector<PropertySpec> mtomSpecs()
             .target = target,
             .columns = std::move(columns)};
     };
+
     return {
         {.key = "useMtom",
          .kind = PropertyKind::Flag,
@@ -225,6 +226,7 @@ Result<std::vector<MimePart>> mtomParts(const ConnectorContext &context,
         : listedAttachments(*message.properties);
     if (!entries)
         return entries.error();
+
     std::vector<MimePart> parts;
     for (const AttachmentEntry &entry : *entries) {
         const std::optional<QByteArray> bytes = bytesFromBase64(entry.content);
@@ -319,6 +321,7 @@ Response soapResponse(const QByteArray &url, const HttpResponse &answer,
             message.message->addWarning(u"The response has attachments that its envelope does not "
                                         "include. They are not kept."_s);
     }
+
     if (response.status != MessageStatus::Queued || !mayHaveAccepted(answer.statusCode))
         return response;
     // Servers describe every redirect in HTML, so there it says nothing.
@@ -352,10 +355,12 @@ ConnectorType WebServiceSender::descriptor()
                                 u"as in OIE, a SOAP response is checked only for a fault."_s});
         return problems;
     };
+
     type.createDestination = [](ConnectorContext &context) {
         return Result<std::unique_ptr<DestinationConnector>>(
             std::make_unique<WebServiceSender>(context));
     };
+
     addWebServiceActions(type);
     addGiveUpSetting(type);
     addTlsSettings(type, {TlsRole::Client});

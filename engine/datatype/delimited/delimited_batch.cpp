@@ -69,6 +69,7 @@ Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QStrin
         rule.titles = recordedHeader(properties);
     if (splitType == QLatin1String("Record"))
         return rule;
+
     if (splitType == QLatin1String("Delimiter")) {
         rule.kind = DelimitedBatchRule::Kind::Delimiter;
         rule.delimiter = unescapeDelimiter(
@@ -79,6 +80,7 @@ Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QStrin
             return batchPropertyError("batchMessageDelimiter", u"no delimiter was set"_s);
         return rule;
     }
+
     if (splitType == QLatin1String("Grouping_Column")) {
         rule.kind = DelimitedBatchRule::Kind::GroupingColumn;
         const QByteArray column = properties.value("batchProperties/batchGroupingColumn");
@@ -328,9 +330,11 @@ Result<BatchFormat> delimitedBatchFormat(const PropertyTree &properties)
         }
         return format;
     }
+
     auto rule = ruleFrom(properties, splitType, std::move(own.reading));
     if (!rule)
         return rule.error();
+
     BatchFormat format;
     format.createSplitter = [rule = std::make_shared<const DelimitedBatchRule>(std::move(*rule))](
                                 const SplitterInput &input) {

@@ -53,6 +53,7 @@ public:
         DelimitedFormat format;
         format.columnDelimiter = token("columnDelimiter", ",");
         format.recordDelimiter = token("recordDelimiter", "\\n");
+
         // The fallback names were used before version 3.3.
         format.quoteToken = token("quoteToken", "\"", "quoteChar");
         format.quoteEscapeToken = token("quoteEscapeToken", "\\", "quoteEscapeChar");

@@ -159,6 +159,7 @@ QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions 
         }
         xml.close(row);
     }
+
     xml.raw("</delimited>");
     return xml.take();
 }
@@ -176,6 +177,7 @@ Outline delimitedOutline(const QByteArray &message, const DelimitedReadOptions &
         }
         return at;
     };
+
     OutlineBuilder builder(message, maxNodes);
     DelimitedReader reader(text, options.format);
     for (qint64 record = 1; !reader.atEnd() && !builder.isFull(); ++record) {

@@ -275,6 +275,7 @@ std::optional<QByteArray> DicomCharset::encodeShifted(QByteArrayView utf8, Delim
         if (!isDone)
             return std::nullopt;
     }
+
     if (left)
         bytes += toAscii;
     return bytes;

@@ -119,12 +119,14 @@ private:
         into.length = length == undefinedLength ? -1 : qint64(length);
         if (from.ident() == EVR_SQ)
             return sequence(static_cast<DcmSequenceOfItems &>(from), into);
+
         into.vr = vrOf(tag.getEVR());
         if (length == undefinedLength) {
             auto *const pixels = dynamic_cast<DcmPixelData *>(&from);
             m_status = pixels ? EC_Normal : EC_CorruptedData;
             return pixels && fragments(*pixels, into);
         }
+
         into.value.resize(qsizetype(length));
         if (length > 0)
             m_status = from.getPartialValue(into.value.data(), 0, length, nullptr,
@@ -234,6 +236,7 @@ private:
             number32(0);
             return;
         }
+
         // PS3.5 6.2.2: a value that is too long for its VR is written as UN.
         if (traits.isLong || size > 0xfffe) {
             bytes.append(traits.isLong ? traits.letters : "UN", 2).append(2, '\0');
@@ -242,6 +245,7 @@ private:
             bytes.append(traits.letters, 2);
             number16(quint16(size));
         }
+
         bytes += element.value;
         if (element.value.size() % 2)
             bytes += traits.padding;
@@ -378,11 +382,13 @@ Result<QByteArray> writeDicom(const DicomFile &file)
                      "fragments, which its transfer syntax %1 doesn't have"_s.arg(
                          dicomTagText(DicomTag::transferSyntax))};
     }
+
     Encoder encoder;
     encoder.elements(file.data);
     if (!encoder.fits())
         return Error{ErrorCode::Invalid,
                      u"The DICOM file can't be written: a value is longer than 4 GB"_s};
+
     // Check the data like external input, since it may have come from untrusted XML.
     DicomSyntax plain{.encoding = DicomEncoding::ExplicitLittle};
     plain.isEncapsulated = syntax.isEncapsulated;
@@ -391,6 +397,7 @@ Result<QByteArray> writeDicom(const DicomFile &file)
                             syntax.isEncapsulated ? anyEncapsulated : EXS_LittleEndianExplicit);
     if (!set)
         return set.error();
+
     auto data = written(**set, dcmtkSyntax(syntax));
     if (!data || file.meta.empty())
         return data;

@@ -76,6 +76,7 @@ QByteArray grayPixels(const std::vector<DicomElement> &data, QByteArrayView samp
         return (isSigned && stored >> (bits - 1) ? stored - (1 << bits) : stored) * slope
             + intercept;
     };
+
     QByteArray gray(samples.size() / bytes, '\0');
     const double window = dicomNumber(data, PixelTag::windowWidth);
     double low = dicomNumber(data, PixelTag::windowCenter) - window / 2;
@@ -87,6 +88,7 @@ QByteArray grayPixels(const std::vector<DicomElement> &data, QByteArrayView samp
             high = std::max(high, valueAt(at));
         }
     }
+
     const bool isInverted = firstDicomValue(data, PixelTag::photometric) == "MONOCHROME1";
     for (qsizetype at = 0; at < gray.size(); ++at) {
         const double level = high > low ? std::clamp((valueAt(at) - low) / (high - low), 0.0, 1.0)
@@ -110,6 +112,7 @@ Result<DicomFrame> readDicomFrame(const QByteArray &file, int frame)
     const DicomElement *pixels = findDicomElement(data, DicomTag::pixelData);
     if (!pixels || frame < 0 || frame >= dicomFramesIn(data))
         return Error{ErrorCode::Invalid, u"The file has no such image"_s};
+
     if (pixels->isFragmented) {
         const QByteArray syntax = firstDicomValue(read.meta, DicomTag::transferSyntax);
         if (syntax == "1.2.840.10008.1.2.4.50")
@@ -118,6 +121,7 @@ Result<DicomFrame> readDicomFrame(const QByteArray &file, int frame)
             ErrorCode::Invalid,
             u"The image is compressed with transfer syntax %1"_s.arg(QString::fromLatin1(syntax))};
     }
+
     const QByteArray colors = firstDicomValue(data, PixelTag::photometric);
     const int bits = int(dicomNumber(data, DicomTag::bitsAllocated));
     const int samples = int(dicomNumber(data, PixelTag::samplesPerPixel, 1));
@@ -127,16 +131,19 @@ Result<DicomFrame> readDicomFrame(const QByteArray &file, int frame)
         return Error{
             ErrorCode::Invalid,
             u"The image has %1 pixels of %2 bits"_s.arg(QString::fromLatin1(colors)).arg(bits)};
+
     const int width = std::clamp(int(dicomNumber(data, PixelTag::columns)), 0, 0xffff);
     const int height = std::clamp(int(dicomNumber(data, PixelTag::rows)), 0, 0xffff);
     const qsizetype count = qsizetype(width) * height;
     const qsizetype size = count * samples * bits / 8;
     if (size == 0 || pixels->value.size() / size <= frame)
         return Error{ErrorCode::Invalid, u"The pixel data is incomplete"_s};
+
     const QByteArrayView stored = QByteArrayView(pixels->value).sliced(size * frame, size);
     if (isGray)
         return DicomFrame{DicomFrame::Format::Gray, width, height,
                           grayPixels(data, stored, bits / 8)};
+
     QByteArray rgb = stored.toByteArray();
     if (dicomNumber(data, PixelTag::planarConfiguration) == 1) {
         for (qsizetype at = 0; at < size; ++at)

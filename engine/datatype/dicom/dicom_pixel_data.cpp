@@ -63,6 +63,7 @@ Result<QByteArray> putPixelData(const QByteArray &header, std::vector<QByteArray
         if (!pieces.empty())
             pixels.value = std::move(pieces.front());
     }
+
     if (!pieces.empty()) {
         const auto place = std::find_if(
             file.data.begin(), file.data.end(),

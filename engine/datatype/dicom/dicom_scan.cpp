@@ -107,15 +107,18 @@ bool Scanner::head(qsizetype end, DicomEncoding encoding, Head &head)
     head.start = m_at;
     if (end - m_at < 8)
         return fail(0, m_at, u"has a truncated header"_s);
+
     const char *bytes = m_bytes.data() + m_at;
     const auto number16 = [encoding](const char *from) {
         return encoding == DicomEncoding::ExplicitBig ? qFromBigEndian<quint16>(from)
                                                       : qFromLittleEndian<quint16>(from);
     };
+
     const auto number32 = [encoding](const char *from) {
         return encoding == DicomEncoding::ExplicitBig ? qFromBigEndian<quint32>(from)
                                                       : qFromLittleEndian<quint32>(from);
     };
+
     head.tag = quint32(number16(bytes)) << 16 | number16(bytes + 2);
     head.valueStart = m_at + 8;
     if (encoding == DicomEncoding::ImplicitLittle || dicomGroup(head.tag) == 0xfffe) {
@@ -133,11 +136,13 @@ bool Scanner::head(qsizetype end, DicomEncoding encoding, Head &head)
             head.valueStart += 4;
         }
     }
+
     if (!head.isUndefined() && head.length > end - head.valueStart) {
         return fail(
             head.tag, m_at,
             u"declares %1 bytes, but only %2 remain"_s.arg(head.length).arg(end - head.valueStart));
     }
+
     m_at = head.valueStart;
     return count(head);
 }
@@ -205,6 +210,7 @@ bool Scanner::value(const Head &head, qsizetype end, DicomEncoding encoding, int
     if (head.vr == DicomVr::UN
         && head.isUndefined()) // PS3.5 6.2.2: a sequence whose VR was not known
         return sequence(head, end, DicomEncoding::ImplicitLittle, depth + 1);
+
     if (!head.vr) {
         const bool isPrivate = head.tag & 0x10000;
         const auto creator = isPrivate ? creators.find(head.tag >> 16 << 8 | (head.tag >> 8 & 0xff))
@@ -213,6 +219,7 @@ bool Scanner::value(const Head &head, qsizetype end, DicomEncoding encoding, int
             || m_isSequence(head.tag, creator == creators.end() ? QByteArray() : creator->second))
             return sequence(head, end, encoding, depth + 1);
     }
+
     if (head.isUndefined())
         return fail(head.tag, head.start, u"has no length"_s);
     m_at = head.valueStart + qsizetype(head.length);
@@ -225,6 +232,7 @@ bool Scanner::sequence(const Head &of, qsizetype end, DicomEncoding encoding, in
         return fail(
             of.tag, of.start,
             u"is nested too deep: more than %1 levels are not read"_s.arg(maxDicomSequenceDepth));
+
     const qsizetype ownEnd = of.isUndefined() ? end : of.valueStart + qsizetype(of.length);
     while (of.isUndefined() || m_at < ownEnd) {
         Head item;
@@ -291,6 +299,7 @@ Result<DicomStart> readDicomStart(QByteArrayView file)
         return file.size() - start.dataStart >= 2 && file[start.dataStart] == 2
             && file[start.dataStart + 1] == 0;
     };
+
     const DicomSequenceTest never = [](quint32, const QByteArray &) { return false; };
     Scanner scanner(file, 0, never);
     while (isMeta()) {
@@ -313,6 +322,7 @@ Result<DicomStart> readDicomStart(QByteArrayView file)
                               false});
         start.dataStart = head.valueStart + qsizetype(head.length);
     }
+
     start.syntax = dicomSyntaxOf(start.meta);
     if (start.meta.empty())
         start.syntax.encoding = guessedEncoding(file.sliced(start.dataStart));

@@ -52,6 +52,7 @@ Result<qint64> pixelGroupSize(const Blob &data, const DicomSyntax &syntax)
         else
             at += length;
     }
+
     if (isInFragments || at == 0 || at > data.size())
         return malformed;
     return at;

@@ -48,6 +48,7 @@ void appendFloat(ByteBuilder &out, Number number)
         return out.append("NaN");
     if (std::isinf(number))
         return out.append(number > 0 ? QByteArrayView("Infinity") : QByteArrayView("-Infinity"));
+
     const Number magnitude = std::fabs(number);
     const bool isPlain = magnitude == 0 || (magnitude >= Number(1e-3) && magnitude < Number(1e7));
     char digits[64];
@@ -62,6 +63,7 @@ void appendFloat(ByteBuilder &out, Number number)
         out.append(".0");
     if (isPlain)
         return;
+
     out.append('E');
     out.append(QByteArray::number(text.sliced(e + 1).toByteArray().toInt()));
 }
@@ -259,6 +261,7 @@ Result<QByteArray> dicomValueFrom(QByteArrayView text, DicomVr vr, DicomCharset 
                              shown(text))};
         return std::move(*value);
     }
+
     if (traits.kind == Kind::Unknown)
         return unknownFrom(text);
     QByteArray value;

@@ -184,6 +184,7 @@ private:
     {
         if (!head(into))
             return false;
+
         QByteArray text;
         for (;;) {
             switch (m_reader.next()) {
@@ -224,12 +225,14 @@ private:
             else if (key == "len")
                 isUndefined = value == "-1";
         }
+
         bool isHex = false;
         into.tag = digits.toUInt(&isHex, 16);
         if (!isHex || digits.size() != 8)
             return fail(u"<%1> names no tag"_s.arg(QString::fromUtf8(name)));
         if (dicomGroup(into.tag) < 2 || dicomGroup(into.tag) == 0xfffe)
             return fail(u"%1 is not allowed in a file"_s.arg(dicomTagText(into.tag)));
+
         const std::optional<DicomVr> vr = letters ? dicomVrNamed(*letters)
                                                   : dicomDictionaryVr(into.tag);
         if (!vr) {
@@ -238,6 +241,7 @@ private:
                                                                 QString::fromUtf8(*letters))
                         : u"%1 is in no dictionary and has no VR"_s.arg(dicomTagText(into.tag)));
         }
+
         into.vr = *vr;
         // This applies even if there are no fragments.
         into.isFragmented = isUndefined && into.tag == DicomTag::pixelData

@@ -43,6 +43,7 @@ bool compressJpeg(const DicomFrame &frame, jpeg_compress_struct &jpeg, unsigned 
     };
     if (setjmp(failure) != 0)
         return false;
+
     jpeg_create_compress(&jpeg);
     jpeg_mem_dest(&jpeg, &bytes, &size);
     jpeg.image_width = JDIMENSION(frame.width);
@@ -57,6 +58,7 @@ bool compressJpeg(const DicomFrame &frame, jpeg_compress_struct &jpeg, unsigned 
         auto row = reinterpret_cast<JSAMPROW>(const_cast<char *>(pixels));
         jpeg_write_scanlines(&jpeg, &row, 1);
     }
+
     jpeg_finish_compress(&jpeg);
     return true;
 }
@@ -132,6 +134,7 @@ QByteArray tiffFile(const DicomFrame &frame)
         quint16 type = 3; // SHORT; 4 is LONG.
         int count = 1;
     };
+
     constexpr int bitsOffset = 8 + 2 + 9 * 12 + 4; // After the header and the nine fields.
     const int samples = samplesOf(frame);
     const Field fields[] = {
@@ -145,6 +148,7 @@ QByteArray tiffFile(const DicomFrame &frame)
         {278, frame.height},
         {279, frame.pixels.size(), 4},
     };
+
     QByteArray header;
     QDataStream stream(&header, QIODevice::WriteOnly);
     stream.setByteOrder(QDataStream::LittleEndian);

@@ -122,6 +122,7 @@ EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
     constexpr qsizetype headerLength = 106;
     if (!message.startsWith("ISA"))
         return *this;
+
     EdiDelimiters found;
     qsizetype at = 0;
     for (qsizetype position = 0; position < headerLength;) {
@@ -137,6 +138,7 @@ EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
         at += character.size();
         position += utf16Length(character);
     }
+
     if (message.sliced(at).startsWith('\n'))
         found.segment += '\n';
     return found;

@@ -128,16 +128,19 @@ QByteArray xmlAcknowledgement(const Reply &reply)
         out.close(name);
         out.raw("\n");
     };
+
     const auto open = [&](const char *indent, QByteArrayView name) {
         out.raw(indent);
         out.open(name);
         out.raw("\n");
     };
+
     const auto close = [&](const char *indent, QByteArrayView name) {
         out.raw(indent);
         out.close(name);
         out.raw("\n");
     };
+
     const auto field = [&](QByteArrayView name, const Components &components) {
         if (std::all_of(components.begin(), components.end(),
                         [](const auto &component) { return component.second.isEmpty(); }))
@@ -147,6 +150,7 @@ QByteArray xmlAcknowledgement(const Reply &reply)
             line("            ", component, text);
         close("        ", name);
     };
+
     out.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<ACK xmlns=\"urn:hl7-org:v2xml\">\n");
     open("    ", "MSH");
     line("        ", "MSH.1", "|");
@@ -174,6 +178,7 @@ QByteArray xmlAcknowledgement(const Reply &reply)
         field("ERR.1", {{"ELD.1", reply.error}});
         close("    ", "ERR");
     }
+
     out.raw("</ACK>\n");
     return out.take();
 }
@@ -190,6 +195,7 @@ Result<QByteArray> makeAcknowledgement(const QByteArray &message, const Er7ReadO
             u"Error generating HL7v2 ACK. Unable to parse, message is null or too short: %1"_s.arg(
                 QString::fromUtf8(message))};
     }
+
     const Result<QString> time = formatJavaDate(content.dateFormat, now);
     if (!time)
         return Error{ErrorCode::Invalid,
@@ -199,6 +205,7 @@ Result<QByteArray> makeAcknowledgement(const QByteArray &message, const Er7ReadO
         return er7Acknowledgement(Reply(header, content, time->toUtf8()), header.delimiters,
                                   content.segmentDelimiter);
     }
+
     const QByteArray header = headerOfXml(message); // the reply's parts are views into it
     Er7ReadOptions own;
     own.segmentDelimiter = content.segmentDelimiter;

@@ -93,6 +93,7 @@ Er7Delimiters Er7Delimiters::assumingHeader(QByteArrayView message)
         at += characterAt(message, at).size();
     if (at >= message.size())
         return delimiters;
+
     delimiters.field = characterAt(message, at);
     QByteArrayView encoding = message.sliced(at + delimiters.field.size());
     // Some systems omit the escape character.
@@ -162,6 +163,7 @@ bool Er7View::isRegular() const
     if (m_text.size() < shortestMessage * 3 || m_text.size() > std::numeric_limits<qint32>::max()
         || m_text.contains('\0') || !m_text.isValidUtf8())
         return false;
+
     // All children of an element are created at once, before any memory limit can stop that.
     constexpr qsizetype maxChildren = 500'000;
     const auto hasTooManyPieces = [this](QByteArrayView segment) {
@@ -171,6 +173,7 @@ bool Er7View::isRegular() const
             pieces += delimiter.isEmpty() ? 0 : segment.count(delimiter);
         return pieces > maxChildren;
     };
+
     qsizetype count = 0;
     SegmentReader segments(m_text, m_segmentDelimiter);
     for (QByteArrayView segment; segments.next(segment);) {

@@ -93,10 +93,12 @@ bool Er7Writer::startElement(QByteArrayView name, const PartName &part)
             startSegment(name);
         return true;
     }
+
     if (part.number < 0)
         return false;
     if (isRoot) // A fragment gets no leading separators.
         return true;
+
     if (part.dots == 1) {
         startField(name, part.number);
     } else if (part.dots == 2) {
@@ -198,6 +200,7 @@ void Er7Writer::endElement(QByteArrayView name)
             adoptDelimiters(m_out.view().sliced(*m_encodingStart));
         m_encodingStart.reset();
     }
+
     if (dots > 0) {
         m_pending = dots;
         m_afterPart = true;
@@ -207,6 +210,7 @@ void Er7Writer::endElement(QByteArrayView name)
         separate(0, 0); // As in OIE, a part after the last segment keeps its separator.
         return;
     }
+
     if (--m_openSegments == 0)
         m_segmentDepth = 0;
     // As in OIE, an empty segment gets a field separator unless it follows a part.
@@ -340,6 +344,7 @@ public:
         }
         if (size_t(part.dots) + 1 >= m_numbers.size())
             return;
+
         int &previous = m_numbers[size_t(part.dots)];
         if (name == QByteArrayView(m_field)) {
             takeBack();
@@ -348,6 +353,7 @@ public:
             for (int skipped = previous + 1; skipped < part.number; ++skipped)
                 m_out.append(m_delimiters.delimiterOf(part.dots));
         }
+
         previous = part.number;
         m_numbers[size_t(part.dots) + 1] = 0;
         if (part.dots == 1)
@@ -437,6 +443,7 @@ std::optional<QByteArray> er7AsInOie(const QByteArray &xml, const QByteArray &se
     reader.dropWhiteSpaceAroundElements();
     if (reader.next() != Token::Start || reader.name() != root)
         return std::nullopt;
+
     Er7Writer delimiters(segmentDelimiter, 0);
     adoptDelimitersOf(xml, delimiters);
     OieEr7Writer writer(delimiters);

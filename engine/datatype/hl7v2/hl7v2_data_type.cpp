@@ -132,9 +132,11 @@ MessageMetaData Hl7v2DataType::metaData(const QByteArray &content) const
             withStandardSegmentEnds(content, m_properties.reading), *m_properties.strictReading);
         return checked ? *checked : meta;
     }
+
     const Hl7v2Header header = readHeader(content, m_properties.reading);
     if (!isHeaderSegment(header.id))
         return meta;
+
     const auto first = [&](int number) {
         QByteArrayView text = header.field(number);
         if (m_properties.reading.handleRepetitions)
@@ -144,6 +146,7 @@ MessageMetaData Hl7v2DataType::metaData(const QByteArray &content) const
             text = firstPiece(text, header.delimiters.subcomponent);
         return QString::fromUtf8(text);
     };
+
     if (header.has(4))
         meta.source = first(4);
     if (header.has(9)) {
@@ -151,6 +154,7 @@ MessageMetaData Hl7v2DataType::metaData(const QByteArray &content) const
         meta.type = event.isEmpty() ? first(9)
                                     : first(9) + QLatin1Char('-') + QString::fromUtf8(event);
     }
+
     if (header.has(12) && header.id == "MSH")
         meta.version = first(12);
     return meta;

@@ -78,6 +78,7 @@ QByteArray headerOfXml(QByteArrayView xml)
         default: inHeader = false;
         }
     }
+
     QByteArray header = "MSH|^~\\&";
     for (size_t number = 3; number < parts.size(); ++number)
         header += '|' + parts[number][0]

@@ -59,6 +59,7 @@ private:
     {
         if (!startsWithSegmentName(segment))
             return;
+
         const QByteArrayView id = segment.first(segmentNameSize);
         m_next = {};
         FieldPath &path = m_next.path;
@@ -73,6 +74,7 @@ private:
             path.field = 2;
             add(field);
         }
+
         while (fields.next(field)) {
             ++path.field;
             PieceReader repetitions(field, m_delimiters.repetition);
@@ -141,11 +143,13 @@ private:
         }
         if (rest.startsWith("<!") || rest.startsWith("<?"))
             return m_leaf ? pastNextBracket(start) : start + 2;
+
         XmlTokenizer tag(m_xml, start);
         const bool isMalformed = tag.next() == XmlTokenizer::Token::Error;
         const bool isEndTag = rest.startsWith("</");
         if (tag.name().isEmpty() && !isEndTag)
             return tag.end();
+
         const qsizetype end = isMalformed ? pastNextBracket(start) : tag.end();
         if (isEndTag) {
             endElement(start, end);
@@ -171,6 +175,7 @@ private:
         parts.next(id);
         if (id.size() != segmentNameSize || !startsWithSegmentName(id))
             return;
+
         std::array numbers{1, 1, 1};
         size_t depth = 0;
         for (QByteArrayView part; parts.next(part);) {
@@ -180,6 +185,7 @@ private:
                 return;
             numbers[depth++] = number;
         }
+
         if (m_segment != QLatin1String(id))
             m_segment = QString::fromLatin1(id);
         int &occurrence = m_occurrences[m_segment];
@@ -188,6 +194,7 @@ private:
             m_repetitions.clear();
             return;
         }
+
         occurrence = std::max(1, occurrence); // A fragment may lack the segment's element.
         int &repetition = m_repetitions[numbers[0]];
         if (depth == 1)

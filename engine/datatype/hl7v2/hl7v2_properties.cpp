@@ -147,6 +147,7 @@ std::vector<PropertySpec> acknowledgementSpecs()
                  SpecText::tr("MSH-15 of the message determines when an acknowledgment is sent: "
                               "AL always, NE never, ER on error or rejection, SU on success.")),
     };
+
     PropertySpec dateFormat = textSpec(
         "responseGenerationProperties/dateFormat", "yyyyMMddHHmmss.SSS",
         SpecText::tr("Date format"),
@@ -208,6 +209,7 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
             setting = tree.flag(validation, false) ? Hl7Validation::On : Hl7Validation::Off;
         return setting;
     };
+
     Hl7v2Properties p;
     p.strictReading = strict("serializationProperties/useStrictParser",
                              "serializationProperties/useStrictValidation");
@@ -223,6 +225,7 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
         p.acknowledgement = acknowledgementFrom(*generation);
     if (const PropertyTree *validation = tree.child("responseValidationProperties"))
         p.validation = validationFrom(*validation);
+
     // Editors and comparisons create a data type for each message, and this check is slow.
     if (p.acknowledgement.dateFormat == Hl7v2Properties().acknowledgement.dateFormat)
         return p;

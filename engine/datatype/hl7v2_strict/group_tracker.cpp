@@ -33,6 +33,7 @@ GroupTracker::Transition GroupTracker::place(QByteArrayView segment)
             break;
         }
     }
+
     Level &level = m_path.back();
     level.unexpected = segment.toByteArray();
     transition.hasPlace = false;

@@ -132,6 +132,7 @@ Result<void> StrictReader::findStructure()
     if (const qsizetype length = utf16Length(m_header.field(2));
         length < 4 || length > 5 || m_delimiters.subcomponent.isEmpty())
         return Error{ErrorCode::Invalid, u"MSH-2 must have four or five encoding characters"_s};
+
     const QByteArrayView version = m_header.component(12, 1);
     m_definitions = Hl7Definitions::of(version);
     if (!m_definitions) {
@@ -139,6 +140,7 @@ Result<void> StrictReader::findStructure()
             ErrorCode::Invalid,
             u"MSH-12: the HL7 version \"%1\" is unknown"_s.arg(QString::fromUtf8(version))};
     }
+
     const QByteArrayView type = m_header.component(9, 1);
     const QByteArrayView event = m_header.component(9, 2);
     if (const QByteArrayView name = m_header.component(9, 3); !name.isEmpty())
@@ -162,11 +164,13 @@ void StrictReader::readSegment(QByteArrayView segment, GroupTracker &groups)
                      u"Segment %1 does not start with a segment name"_s.arg(m_segmentNumber)};
         return;
     }
+
     const GroupTracker::Transition transition = groups.place(m_segment);
     if (m_validation == Hl7Validation::On && transition.violatedChoice) {
         fail(u"%1 may have only one of its alternatives"_s.arg(
             QString::fromUtf8(transition.violatedChoice->name)));
     }
+
     writeTransition(transition);
     while (segment.size() > m_segment.size() && segment.endsWith(m_delimiters.field))
         segment.chop(m_delimiters.field.size());
@@ -178,6 +182,7 @@ void StrictReader::readSegment(QByteArrayView segment, GroupTracker &groups)
         m_xml.raw('<' + tag + "/>");
         return;
     }
+
     open(tag);
     readFields(segment);
     close(m_segment);
@@ -195,6 +200,7 @@ void StrictReader::readFields(QByteArrayView segment)
             writeText(fieldName(), {{characters.toByteArray()}});
         }
     }
+
     while (fields.next(field)) {
         ++m_field;
         Budget::spend(1);
@@ -246,12 +252,14 @@ void StrictReader::writeValue(const QByteArray &name, QByteArrayView er7, const 
 {
     if (withoutEmptyEnd(er7).isEmpty())
         return;
+
     const QByteArrayView significant = withoutLast(withoutLast(er7, m_delimiters.component),
                                                    m_delimiters.subcomponent);
     if (type ? type->parts.empty() : firstHl7Value(significant, m_delimiters) == significant)
         return writePrimitive(name, withoutEmptyEnd(er7), type);
     if (type && trimmed(withoutEmptyEnd(er7)).isEmpty())
         return;
+
     open(name);
     const QByteArray prefix = (type ? type->name : QByteArray("UNKNOWN")) + '.';
     PieceReader parts(er7,

@@ -109,6 +109,7 @@ std::vector<FormatRule> formatRules()
         return FormatRule{type, description,
                           QRegularExpression(QRegularExpression::anchoredPattern(pattern))};
     };
+
     const QString seconds = uR"(([0-5]\d(\.\d{1,4})?)?)"_s;
     const QString time = uR"(([012]\d([0-5]\d%1)?)?)"_s.arg(seconds);
     const QString timeWithMinutes = uR"(([012]\d[0-5]\d%1)?)"_s.arg(seconds);
@@ -166,6 +167,7 @@ Hl7Text decodeHl7Text(QByteArrayView er7, const Er7Delimiters &delimiters)
         }
         er7 = er7.sliced(length);
     }
+
     text.back().text += er7;
     return text;
 }

@@ -115,6 +115,7 @@ std::vector<PlacedElement> inStandardOrder(const V2Element &group, const Hl7Stru
         isAmbiguous = isAmbiguous || (isDefined && !found);
         placed.push_back({&element, found, place});
     }
+
     if (!isAmbiguous)
         std::ranges::stable_sort(placed, {}, &PlacedElement::place);
     return placed;
@@ -152,6 +153,7 @@ Result<QByteArray> StrictWriter::write()
         const V2Element *field = header ? header->child(name) : nullptr;
         return field ? field->firstText() : QByteArray();
     };
+
     const QByteArray separator = headerField("MSH.1");
     const QByteArray encoding = headerField("MSH.2");
     m_headerStart = "MSH" + separator + encoding + separator;
@@ -161,6 +163,7 @@ Result<QByteArray> StrictWriter::write()
         return Error{ErrorCode::Invalid,
                      u"MSH.1 must have one character, and MSH.2 four or five"_s};
     }
+
     const QByteArray version = headerField("MSH.12");
     const Hl7Definitions *definitions = Hl7Definitions::of(version);
     if (!definitions) {
@@ -168,6 +171,7 @@ Result<QByteArray> StrictWriter::write()
             ErrorCode::Invalid,
             u"MSH.12: the HL7 version \"%1\" is unknown"_s.arg(QString::fromUtf8(version))};
     }
+
     writeGroup(m_root, definitions->structure(m_root.name));
     if (m_failure)
         return *m_failure;
@@ -240,6 +244,7 @@ QByteArray StrictWriter::encodeValue(const V2Element &element, int depth, Hl7Spa
 {
     if (element.children.empty())
         return encodePrimitive(element, depth, spacing);
+
     const Budget::Scope temporary;
     ByteBuilder out(0);
     int written = 1;

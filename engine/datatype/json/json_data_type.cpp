@@ -44,6 +44,7 @@ Outline JsonDataType::outline(const QByteArray &content, ContentDirection, size_
     JsonTokenizer tokens(content);
     if (tokens.next() != Kind::Open)
         return builder.take();
+
     builder.current().isArray = tokens.text() == "[";
     QByteArrayView key; // Null until the name of a member has been read.
     while (tokens.end() < content.size() && !builder.isFull()) {
@@ -66,6 +67,7 @@ Outline JsonDataType::outline(const QByteArray &content, ContentDirection, size_
             key = {};
         }
     }
+
     QJsonParseError error;
     if (!builder.isFull() && QJsonDocument::fromJson(content, &error).isNull())
         builder.reportError(error.offset, error.errorString());

@@ -133,6 +133,7 @@ Result<void> NcpdpReader::readHeader(QByteArrayView header)
     if (values.size() < fields.size())
         return invalid(
             u"its header ends before %1"_s.arg(QLatin1String(fields[values.size()].name)));
+
     const QByteArray kind = parsed.kind();
     const QByteArrayView version = values[isRequest ? 1 : 0];
     const QByteArrayView code = values[isRequest ? 2 : 1];
@@ -146,6 +147,7 @@ Result<void> NcpdpReader::readHeader(QByteArrayView header)
         m_xml.plainText(values[i]);
         m_xml.close(fields[i].name);
     }
+
     m_xml.close("TransactionHeader" + kind);
     return {};
 }
@@ -208,6 +210,7 @@ Result<void> NcpdpReader::readField(QByteArrayView field)
     const qsizetype idSize = sizeOfCharacters(field, 2);
     if (idSize < 0)
         return invalid(u"a field has no id of two characters"_s);
+
     const QByteArray name = ncpdpFieldName(field.first(idSize), m_version);
     const QByteArrayView value = field.sliced(idSize);
     Budget::checkDepth(m_openFields.size());
@@ -216,6 +219,7 @@ Result<void> NcpdpReader::readField(QByteArrayView field)
         closeOpenField();
         m_inCount = !m_openFields.empty();
     }
+
     if (name.endsWith("Counter")) {
         if (m_inCounter)
             closeOpenField();

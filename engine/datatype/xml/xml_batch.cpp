@@ -37,6 +37,7 @@ Result<XmlBatchRule> xmlBatchRuleFrom(const PropertyTree &properties, const QStr
             return xmlPropertyError("elementName", u"no element name was set"_s);
         return rule;
     }
+
     if (splitType == QLatin1String("Level")) {
         rule.kind = XmlBatchRule::Kind::Level;
         rule.level = int(properties.number("batchProperties/level", 1));
@@ -45,6 +46,7 @@ Result<XmlBatchRule> xmlBatchRuleFrom(const PropertyTree &properties, const QStr
                                     u"it must be from 0 to %1"_s.arg(XmlBatchReader::maxDepth - 1));
         return rule;
     }
+
     if (splitType == QLatin1String("XPath_Query")) {
         rule.kind = XmlBatchRule::Kind::Query;
         auto query = XPathQuery::parse(properties.string("batchProperties/query"));
@@ -142,6 +144,7 @@ private:
                 libxml::qualifiedName(attribute->ns, attribute->name),
                 libxml::view(attribute->children ? attribute->children->content : nullptr));
         }
+
         if (element->ns)
             declare(element->ns);
         if (element->children) {

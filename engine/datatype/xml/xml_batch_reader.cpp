@@ -143,9 +143,11 @@ Result<void> XmlBatchReader::processToken(Token token)
         return Error{ErrorCode::Invalid,
                      u"The XML of the batch has a DOCTYPE, which is not allowed"_s};
     }
+
     QByteArrayView raw = QByteArrayView(m_buffer).sliced(begin, m_tokenizer.end() - begin);
     if (!raw.isValidUtf8())
         return malformed(begin, "the text is not valid UTF-8");
+
     if (m_open.empty() && (token == Token::Text || token == Token::CData)) {
         if (!m_markupSeen && raw.startsWith(byteOrderMark))
             raw = raw.sliced(byteOrderMark.size());
@@ -153,6 +155,7 @@ Result<void> XmlBatchReader::processToken(Token token)
             return malformed(begin, "text outside of the root element");
         return {};
     }
+
     switch (token) {
     case Token::StartTag:
     case Token::EmptyTag: return openElement();
@@ -228,12 +231,14 @@ Result<void> XmlBatchReader::addAttribute(xmlNode *element,
         }
         return {};
     }
+
     ASSIGN_OR_RETURN(xmlNs *const found, namespaceOf(element, name));
     xmlNs *ns = name.prefix.empty() ? nullptr : found;
     if (ns
         && !m_prefixedAttributes.emplace(name.local, reinterpret_cast<const char *>(ns->href))
                 .second)
         return malformed(offset, "the attribute " + std::string(name.local) + " appears twice");
+
     xmlAttr *following = std::exchange(element->properties, nullptr);
     xmlAttr *added = q_check_ptr(xmlNewNsProp(element, ns, libxml::chars(local), value));
     added->next = following;

@@ -38,6 +38,7 @@ public:
             addSource(channel);
             addSilence(channel);
         }
+
         addQueues();
         addConnectorFailures();
         addUnstoredFailures();
@@ -46,6 +47,7 @@ public:
         addCertificates();
         if (!m_seen.damaged.isEmpty())
             addRemembered({.kind = IncidentKind::Damaged, .reason = m_seen.damaged.join(u", "_s)});
+
         // An incident that could not be looked for is not over.
         if (!m_seen.work.problem.isEmpty()) {
             for (const auto &[key, since] : m_earlier) {
@@ -54,6 +56,7 @@ public:
                     m_starts.emplace(key, since);
             }
         }
+
         std::ranges::stable_sort(m_items, {}, &AttentionItem::kind);
         return m_items;
     }
@@ -121,6 +124,7 @@ private:
         const ChannelSnapshot &now = channel.snapshot;
         AttentionItem item = *itemAt(IncidentKind::NotRunning, now.id);
         item.reason = now.problem;
+
         // Channels also look like this while the engine shuts down. So unless one has failed, its
         // time gets a key that AttentionMonitor does not store.
         const QString prefix = now.problem.isEmpty() && !isKnown(item) ? u"transient/"_s
@@ -163,6 +167,7 @@ private:
         if (channel.wanted == ChannelState::Undeployed
             || std::ranges::none_of(m_seen.alerts, hasLimit))
             return;
+
         item.since = now.lastMessageDate;
         if (const auto stored = m_seen.stored.lastMessages.find(now.id); item.since == 0
             && stored != m_seen.stored.lastMessages.end()
@@ -170,6 +175,7 @@ private:
             item.since = stored->second;
         if (item.since == 0)
             return addRemembered(item);
+
         m_items.push_back(item);
         // After a restart, the last message may not be stored any more.
         if (std::ranges::any_of(m_seen.alerts, [&](const Alert &alert) {
@@ -218,10 +224,12 @@ private:
             return u"%1/%2/%3/%4"_s.arg(attentionKindName(IncidentKind::Failures), figure,
                                         failures.channelId, QString::number(failures.metaDataId));
         };
+
         const auto earlier = [&](const QString &figure) -> qint64 {
             const auto found = m_earlier.find(key(figure));
             return found == m_earlier.end() ? 0 : found->second;
         };
+
         // The time of the recovery, and the newest ID and the number of the failures before it.
         Timestamp time = earlier(u"recovered"_s);
         MessageId newestId = earlier(u"newest"_s);
@@ -230,6 +238,7 @@ private:
             time = failures.recovered;
             newestId = failures.newestId;
         }
+
         if (time == 0)
             return failures;
         if (failures.newestId <= newestId) {
@@ -240,6 +249,7 @@ private:
             failures.errorsInARow = std::max<qint64>(1, failures.count - count);
             failures.firstInARow = remember(key(u"after %1"_s.arg(newestId)), failures.last);
         }
+
         m_starts[key(u"recovered"_s)] = time;
         m_starts[key(u"newest"_s)] = newestId;
         m_starts[key(u"count"_s)] = count;

@@ -259,6 +259,7 @@ std::vector<ConditionNotice> updateConditions(const std::vector<AttentionItem> &
         return condition != AlertCondition::Attention
             || !needingAttention({incident}, seen).empty();
     };
+
     std::vector<ConditionNotice> notices;
     for (ActiveCondition &each : std::exchange(active, {})) {
         const auto alert = std::ranges::find(seen.alerts, each.alertId, &Alert::id);
@@ -292,6 +293,7 @@ std::vector<ConditionNotice> updateConditions(const std::vector<AttentionItem> &
         else
             notices.push_back(noticeOfEnd(each));
     }
+
     for (const Alert &alert : seen.alerts) {
         if (!alert.conditions.hasLimit() || isQuietAt(alert.conditions.quietHours, seen.now))
             continue;

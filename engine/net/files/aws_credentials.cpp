@@ -63,6 +63,7 @@ public:
         if (const QByteArray keyId = qgetenv("AWS_ACCESS_KEY_ID"); !keyId.isEmpty())
             return AwsCredentials{keyId, qgetenv("AWS_SECRET_ACCESS_KEY"),
                                   qgetenv("AWS_SESSION_TOKEN")};
+
         if (const QByteArray token = fileFromEnvironment("AWS_WEB_IDENTITY_TOKEN_FILE");
             !token.isEmpty()) {
             return fromTokenService("AssumeRoleWithWebIdentity&RoleSessionName=millrace&RoleArn="
@@ -70,6 +71,7 @@ public:
                                         + "&WebIdentityToken=" + token.toPercentEncoding(),
                                     nullptr);
         }
+
         if (const AwsCredentials profile = profileCredentials(); !profile.keyId.isEmpty())
             return profile;
         if (const QByteArray path = qgetenv("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI");
@@ -77,11 +79,13 @@ public:
             return fromContainer("http://169.254.170.2" + path);
         if (const QByteArray url = qgetenv("AWS_CONTAINER_CREDENTIALS_FULL_URI"); !url.isEmpty())
             return fromContainer(url);
+
         if (qgetenv("AWS_EC2_METADATA_DISABLED").toLower() != "true") {
             Result<AwsCredentials> instance = fromInstance();
             if (instance || instance.error().code == ErrorCode::Stopped)
                 return instance;
         }
+
         return Error{ErrorCode::Io,
                      u"there are no AWS credentials in the environment, the profile or "
                      "the instance metadata"_s};

@@ -187,11 +187,13 @@ private:
         const bool hasFacts = lines || lines.error().code != ErrorCode::Invalid;
         if (!hasFacts)
             lines = listing(folder, "NLST");
+
         // Some servers lack NLST, and some refuse it for a folder without files.
         if (!lines && lines.error().code == ErrorCode::Invalid)
             return listedEntries(folder);
         if (!lines)
             return lines.error();
+
         std::vector<FileEntry> entries;
         for (const QByteArray &line : std::as_const(*lines)) {
             if (!hasFacts && !m_examinesFiles)
@@ -288,6 +290,7 @@ private:
         exchange.prepare = [command](CurlTransfer &transfer) {
             transfer.set(CURLOPT_CUSTOMREQUEST, command);
         };
+
         const Result<void> done = perform(exchange);
         if (exchange.received.size() > exchange.maxBytes
             || exchange.received.count('\n') > qsizetype(maxEntries))
@@ -296,10 +299,12 @@ private:
             return Error{ErrorCode::NotFound, u"it does not exist or is not accessible"_s};
         if (!done)
             return done.error();
+
         // libcurl takes 450 for an empty folder, and vsftpd reports a refusal with 226.
         if (exchange.status(command) == 450
             || exchange.answer(command).contains("failed to open directory"))
             return Error{ErrorCode::Invalid, u"the server refused to list it"_s};
+
         QByteArrayList lines = exchange.received.replace("\r\n", "\n").split('\n');
         lines.removeAll(QByteArray());
         return lines;
@@ -399,12 +404,14 @@ private:
         transfer.setText(CURLOPT_USERNAME, server().userName);
         transfer.setText(CURLOPT_PASSWORD, server().password);
         transfer.setTls(server().tls);
+
         // Many servers require the data connection to resume the control connection's session.
         transfer.set(CURLOPT_SSL_SESSIONID_CACHE, 1L);
         transfer.set(CURLOPT_USE_SSL, long(server().tls ? CURLUSESSL_ALL : CURLUSESSL_NONE));
         transfer.set(CURLOPT_FTPSSLAUTH, long(CURLFTPAUTH_TLS));
         transfer.set(CURLOPT_FTP_FILEMETHOD, long(CURLFTPMETHOD_NOCWD));
         transfer.set(CURLOPT_PATH_AS_IS, 1L);
+
         // As in OIE. Firewalls that must open the data port often know only PASV and PORT.
         transfer.set(CURLOPT_FTP_USE_EPSV, 0L);
         transfer.set(CURLOPT_FTP_USE_EPRT, 0L);

@@ -75,6 +75,7 @@ Result<std::vector<XmlRecord>> xmlRecords(const QByteArray &document, QStringVie
             text.clear();
         }
     }
+
     if (reader.hasError())
         return Error{ErrorCode::Io, u"the server's XML is not valid: "_s + reader.errorString()};
     return records;

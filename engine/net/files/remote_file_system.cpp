@@ -133,12 +133,14 @@ Result<QByteArray> RemoteFileSystem::readRange(const QByteArray &path, const Fil
     Result<QByteArray> bytes = download(path, range);
     if (!bytes)
         return bytes;
+
     const Result<FileEntry> after = entryAt(path);
     // Mailbox servers delete a file as soon as it has been downloaded.
     if (!after && (after.error().code != ErrorCode::NotFound || !range.reachesEnd))
         return after.error();
     if (after && after->state != state)
         return Error{ErrorCode::Busy, u"the file was changed while it was read"_s};
+
     if (state.size == 0 && bytes->size() <= range.length) {
         bytes->squeeze();
     } else if (bytes->size() != range.length) { // The server still answers, so this is no outage.

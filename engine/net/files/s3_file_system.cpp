@@ -223,6 +223,7 @@ private:
             return response;
         if (response->statusCode / 100 == 2)
             return isForeignPage(*response) ? Result<HttpResponse>(webPageError()) : response;
+
         const int status = response->statusCode;
         const Result<XmlRecord> details = xmlRecord(response->body, u"Error");
         const QByteArray code = details ? details->value("Code").left(64) : QByteArray();
@@ -231,10 +232,12 @@ private:
                                  .trimmed();
         if (status == 404 && code != "NoSuchBucket")
             return Error{ErrorCode::NotFound, text};
+
         // An answer to HEAD has no body.
         if (code == "AccessDenied" || code == "InvalidObjectState" || status == 412
             || (status == 403 && request.method == "HEAD"))
             return Error{ErrorCode::Invalid, text};
+
         m_credentials.reset(); // They may have been rotated.
         return Error{ErrorCode::Io, text};
     }

@@ -245,6 +245,7 @@ private:
                 ::shutdown(m_socket->descriptor(), SHUT_RDWR);
             return false;
         };
+
         beginRequest();
         watch();
         Result<T> result = m_thread.call(work, watch);
@@ -267,6 +268,7 @@ private:
                          u"cannot connect to %1: %2"_s.arg(QString::fromUtf8(server().authority()),
                                                            socket.error().message)};
         }
+
         m_socket.emplace(std::move(socket).value());
         m_ssh.emplace(server(), m_options);
         const Result<void> started = supervise<void>([this]() -> Result<void> {

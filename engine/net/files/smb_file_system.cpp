@@ -69,6 +69,7 @@ public:
     {
         if (!smbLibrary())
             return Error{ErrorCode::Io, u"SMB requires the package libsmbclient"_s};
+
         if (!m_context) {
             m_context = SMBC(new_context)();
             if (!m_context)
@@ -86,6 +87,7 @@ public:
             if (!SMBC(init_context)(m_context))
                 return Error{ErrorCode::Io, u"libsmbclient could not be initialized"_s};
         }
+
         if (!SMBC(setOptionProtocols)(m_context, m_options.minProtocol.constData(),
                                       m_options.maxProtocol.constData()))
             return Error{ErrorCode::Io, u"libsmbclient does not support these SMB versions"_s};

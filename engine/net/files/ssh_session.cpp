@@ -129,13 +129,16 @@ Result<void> SshSession::configure()
 {
     if (!m_session)
         return Error{ErrorCode::Io, u"an SSH session could not be created"_s};
+
     const auto set = [this](ssh_options_e option, const void *value) {
         return ssh_options_set(m_session, option, value) == 0;
     };
+
     const bool readsUserConfig = false;
     const int port = m_server.port;
     const long oneDay = 24L * 3600; // To libssh, 0 means ten seconds.
     const char *const noFile = "/dev/null";
+
     // libssh's defaults, followed by the SHA-1 variants that OIE and OpenSSH offer too. Unlike a
     // signature, an HMAC is not weakened by the collisions of SHA-1.
     const char *const macs = "hmac-sha2-256-etm@openssh.com,hmac-sha2-512-etm@openssh.com,"

@@ -77,9 +77,11 @@ private:
         const bool namesVersion = response.body.isEmpty() && hasHeader(response.headers, "ETag");
         if (confirmsChange(response) || namesVersion)
             return ValueMap();
+
         const Result<FileEntry> entry = entryAt(path);
         if (entry && entry->state.size == file.content.size())
             return ValueMap();
+
         // A gateway explains itself in a body, or keeps PROPFIND from reaching the server too.
         const int status = m_client.initialResponse().statusCode;
         const bool isIntercepted = !entry && ((status >= 200 && status < 400) || status == 401);
@@ -88,6 +90,7 @@ private:
         if (entry)
             return Error{ErrorCode::Corrupt,
                          u"the server accepted the file, but shows another size for it"_s};
+
         file.warn(
             u"The server accepted the file, but it cannot be found there. It may have been collected already."_s);
         return ValueMap();
@@ -190,6 +193,7 @@ private:
         Result<HttpResponse> response = m_client.send(request, {.token = stopToken()});
         if (!response)
             return response;
+
         const int status = response->statusCode;
         const bool reads = request.method == "GET" || request.method == "PROPFIND";
         // Servers do describe a created file in HTML, and may declare an empty body so.
@@ -198,12 +202,15 @@ private:
             return webPageError();
         if (status / 100 == 2 && (reads || status != 207)) // For a change, 207 lists failures.
             return response;
+
         const QString text = u"the server answered %1 with HTTP status %2"_s
                                  .arg(QString::fromLatin1(request.method))
                                  .arg(status);
+
         // A server that only takes uploads is not down.
         if (request.method == "PROPFIND" && (status == 400 || status == 501))
             return Error{ErrorCode::Invalid, text};
+
         switch (status) {
         case 401: return Error{ErrorCode::Io, u"the server denied the login"_s};
         case 404:
@@ -213,6 +220,7 @@ private:
         case 409:
         case 412: return Error{ErrorCode::Invalid, text};
         case 423: return Error{ErrorCode::Busy, text};
+
         // Apache and nginx answer 500 if the target's folder is missing.
         default: return Error{status == 500 && !reads ? ErrorCode::Busy : ErrorCode::Io, text};
         }

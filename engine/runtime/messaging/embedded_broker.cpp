@@ -232,6 +232,7 @@ Result<void> EmbeddedBroker::setSettings(const broker::Settings &changed)
         || after->certificate != before->certificate;
     if (m_state != broker::State::Online || !hasMoved)
         return {};
+
     m_server->goOffline(); // Clients must not stay connected under the old rules.
     return listen(*after);
 }
@@ -247,6 +248,7 @@ Result<void> EmbeddedBroker::setUser(const QString &name, const std::optional<QS
                      u"A user needs a name of up to 255 characters, and a password"_s};
     if (!password && !saved->users.contains(name))
         return Error{ErrorCode::NotFound, u"There is no user \"%1\""_s.arg(name)};
+
     std::optional<QString> hash;
     if (password)
         hash = brokerPasswordHash(*password, QUuid::createUuid().toString(QUuid::Id128));
@@ -258,10 +260,12 @@ Result<void> EmbeddedBroker::setUser(const QString &name, const std::optional<QS
     const bool onlyAdds = password && !saved->users.isEmpty() && !saved->users.contains(name);
     if (m_state != broker::State::Online || onlyAdds)
         return {};
+
     m_server->goOffline(); // Clients must not stay connected under the old rules.
     saved = settings();
     if (saved)
         return listen(*saved);
+
     m_server->goOnline();
     m_url.clear();
     return saved.error();

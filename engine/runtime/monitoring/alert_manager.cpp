@@ -120,6 +120,7 @@ ErrorEvent withJavaWording(ErrorEvent event)
         {QRegularExpression(u"TLS handshake|SSL certificate problem"_s),
          u"javax.net.ssl.SSLHandshakeException"_s},
     };
+
     for (const auto &[ours, javas] : wordings) {
         if (event.error.contains(ours))
             event.error += u'\n' + javas;
@@ -324,10 +325,12 @@ void AlertManager::dispatch(const FiredAlert &fired)
     const ErrorEvent &error = fired.error;
     const ScriptMaps maps = m_mapsOf(error.channelId);
     const ConnectorMessage scope = variables(fired, m_serverId);
+
     // These variables may quote the message, so the event log and recipients get their names.
     ConnectorMessage eventScope = scope;
     for (const QString &name : {u"error"_s, u"errorMessage"_s})
         eventScope.channelMap.insert(name, QString(u"${"_s + name + u'}'));
+
     // Any entry of a map may be a secret, so the log and the events keep the references to those.
     const ScriptMaps noMaps{};
     // A subject that was written for errors could not tell the end of a condition from its start.
@@ -339,6 +342,7 @@ void AlertManager::dispatch(const FiredAlert &fired)
                                                                   : group.subject;
         return QString::fromUtf8(renderTemplate(subject, values, from)).simplified();
     };
+
     const auto record = [&](const AlertAction &action, const QString &subject,
                             const Result<void> &sent) {
         m_events.publish(auditEvent(u"Alert Dispatched"_s, sent,
@@ -350,11 +354,13 @@ void AlertManager::dispatch(const FiredAlert &fired)
                                      {u"channelId"_s, error.channelId},
                                      {u"errorType"_s, firedType(fired)}}));
     };
+
     if (alert.notifiesDesktop) {
         const AlertActionGroup first = alert.actionGroups.empty() ? AlertActionGroup()
                                                                   : alert.actionGroups.front();
         record({AlertAttribute::desktopProtocol, {}}, subjectOf(first, eventScope, noMaps), {});
     }
+
     for (const AlertActionGroup &group : alert.actionGroups) {
         const QString subjectLine = subjectOf(group, scope, maps);
         const QString eventSubject = subjectOf(group, eventScope, noMaps);
@@ -388,6 +394,7 @@ Result<void> AlertManager::send(const FiredAlert &fired, const AlertAction &acti
                                                   : QString();
         return m_mailer.send(action.recipient, subject + more, text);
     }
+
     const ChannelId named = m_router.channelIdByName(action.recipient);
     RawMessage message;
     message.content = text;

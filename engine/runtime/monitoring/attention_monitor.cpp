@@ -30,6 +30,7 @@ QString AttentionMonitor::State::toJson() const
         if (!key.startsWith(u"transient/")) // See addChannelState() in attention_rules.cpp.
             times.insert(key, since);
     }
+
     QJsonArray active;
     for (const auto &[alertId, condition, item] : conditions) {
         active.append(QJsonObject{
@@ -43,6 +44,7 @@ QString AttentionMonitor::State::toJson() const
             {u"connectorName"_s, item.connectorName},
             {u"since"_s, item.since}});
     }
+
     const QJsonObject json{{u"starts"_s, times}, {u"conditions"_s, active}};
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
@@ -102,11 +104,13 @@ Attention AttentionMonitor::check()
     seen.damaged = m_damaged;
     seen.now = QDateTime::currentMSecsSinceEpoch();
     const std::vector<AttentionItem> incidents = findIncidents(seen, m_state.starts);
+
     // While channels are being deployed, the one that receives the alert may be missing.
     if (m_isStarted && !isEngineInTransition(incidents, seen.now)) {
         for (const ConditionNotice &notice : updateConditions(incidents, seen, m_state.conditions))
             m_alerts.fire(notice);
     }
+
     if (m_isStarted)
         m_history.note(incidents, seen.now);
     m_changed.notify_all();

@@ -33,6 +33,7 @@ void DiskMonitor::check()
     const std::optional<DiskSpace> space = m_reserve.measure();
     if (!space)
         return;
+
     if (!space->hasReserve)
         m_reserve.restore();
     const bool wasLow = !m_problem.isEmpty();
@@ -43,6 +44,7 @@ void DiskMonitor::check()
               "messages."_s.arg(m_folder);
         report(*space);
     }
+
     for (const ChannelId &id : m_repository.ids()) {
         const std::shared_ptr<Channel> channel = m_deployments.channel(id);
         if (!channel)

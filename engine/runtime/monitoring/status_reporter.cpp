@@ -35,11 +35,13 @@ std::vector<ChannelWork> awaitedWork(const ChannelSnapshot &snapshot, const Chan
                 || connector->state != ChannelState::Stopped;
         });
     }
+
     if (work.size() > 1) { // The source is then only waiting for its messages.
         std::erase_if(work, [](const ChannelWork &each) {
             return each.kind == ChannelWork::Kind::SourceConnector;
         });
     }
+
     if (!channel.compiled().storage.enabled) {
         for (ChannelWork &each : work)
             each.messageId = 0;

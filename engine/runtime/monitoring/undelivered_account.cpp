@@ -58,12 +58,14 @@ public:
             std::ranges::copy_if(known, std::back_inserter(work.items),
                                  [](const auto &item) { return item.waiting + item.failed > 0; });
         };
+
         const Result<void> connected = connect();
         (void)m_store.applyJournal(); // If this fails, the count is only a little behind.
         for (const ChannelSnapshot &channel : channels) {
             add(u"source "_s + channel.id, unprocessedMessages(channel, connected));
             add(u"destinations "_s + channel.id, destinationQueues(channel));
         }
+
         add(u"broker"_s, connected ? brokerDestinations() : connected.error());
         add(u"publisher"_s,
             connected ? publisher::DocumentStore::undelivered(*m_connection) : connected.error());
@@ -173,6 +175,7 @@ private:
             }
             queues.emplace_back(item, *head);
         }
+
         m_trouble.queues = std::move(queues);
         return {};
     }
@@ -182,6 +185,7 @@ private:
         UndeliveredItem queue{UndeliveredStore::SourceQueue,
                               connectorQueueName(channel, sourceMetaDataId),
                               channel.connectors.front().statistics.current.queued, 0, channel.id};
+
         // Only a running channel knows the size of its source queue.
         if (channel.state != ChannelState::Undeployed && channel.state != ChannelState::Stopped
             && channel.state != ChannelState::Starting)
@@ -197,6 +201,7 @@ private:
                 m_reader->queueExtent(channel.id, sourceMetaDataId, MessageStatus::Received));
             queue.waiting = std::min<qint64>(extent.count, unfinished);
         }
+
         return Items{queue,
                      {UndeliveredStore::Unfinished, channel.name, unfinished - queue.waiting, 0,
                       channel.id}};
@@ -278,6 +283,7 @@ QFuture<Result<UndeliveredWork>> UndeliveredAccount::read()
         if (!m_thread.joinable())
             m_thread = std::jthread([this](const std::stop_token &stop) { countOnRequest(stop); });
     }
+
     m_changed.notify_all();
     const SharedPromise<Result<UndeliveredWork>> promise;
     const std::future<void> waiter = m_waiters.run([this, request, deadline, promise] {
@@ -290,6 +296,7 @@ QFuture<Result<UndeliveredWork>> UndeliveredAccount::read()
             work.problem = u"The database has not answered in time."_s;
         promise(std::move(work));
     });
+
     if (!waiter.valid())
         promise(UndeliveredWork{.problem = u"No thread is available for counting."_s});
     return promise.future();

@@ -63,9 +63,11 @@ void VolumeRecorder::note(const std::vector<AttentionItem> &incidents, Timestamp
             each.hasOutage = each.hasOutage || isOutage;
         }
     }
+
     const std::lock_guard lock(m_mutex);
     if (std::exchange(m_currentBucket, bucket) != bucket)
         m_peaks.clear();
+
     // A backlog that stays as it is gets written once in each bucket, rather than every minute.
     for (const auto &[id, buckets] : figures) {
         for (const auto &[key, seen] : buckets) {
@@ -150,6 +152,7 @@ void VolumeRecorder::run(const std::stop_token &stop)
         }
         return {};
     };
+
     const auto update = [&](Timestamp now) -> Result<void> {
         if (stop.stop_requested() && m_unsaved.empty())
             return {};
@@ -158,6 +161,7 @@ void VolumeRecorder::run(const std::stop_token &stop)
         RETURN_IF_ERROR(save(history, now));
         return stop.stop_requested() ? Result<void>() : history.countMessages(now, stop);
     };
+
     Timestamp lastUpdate = 0;
     for (bool isLast = false, hasFailed = false; !isLast;) {
         std::unique_lock lock(m_mutex);

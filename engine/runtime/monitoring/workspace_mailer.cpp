@@ -83,6 +83,7 @@ Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, Templat
                              templates.expandCredential(settings.smtpOAuthClientSecret),
                              templates.expand(settings.smtpOAuthScope).trimmed()};
     }
+
     const bool usesPassword = settings.smtpAuth && !client;
     Result<SmtpServer> server = SmtpServer::from(
         {.host = templates.expand(settings.smtpHost),
@@ -99,10 +100,12 @@ Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, Templat
                      u"The email was not sent: "_s + templates.error()->message};
     if (!server)
         return Error{ErrorCode::Invalid, u"In the workspace settings, "_s + server.error().message};
+
     server->tokens = &m_tokens;
     const Cancellation cancellation{.poll = [&deadline] { return Clock::now() > deadline.load(); }};
     if (cancellation.isRequested())
         return Error{ErrorCode::Stopped, u"The engine shut down before the email was sent"_s};
+
     const Result<QByteArray> sent = sendMail(*server, mail, cancellation);
     return sent ? Result<void>() : Result<void>(sent.error());
 }

@@ -36,6 +36,7 @@ QString apiResultClass(const QString &owner, const QString &method)
         return u"java.sql.Connection"_s;
     if (owner.contains(u".log4j.") && method == u"getLogger")
         return u"org.apache.log4j.Logger"_s;
+
     const QString controllers = u"com.mirth.connect.server.controllers."_s;
     if (!owner.startsWith(controllers))
         return {};

@@ -26,6 +26,7 @@ public:
             if (child.enabled)
                 check(child, u"%1, '%2' in it"_s.arg(name, child.name));
         }
+
         if (m_problems.size() > before)
             return; // The Iterator would repeat its children's problems.
         const Result<QByteArray> script = m_list == ElementList::Steps
@@ -38,9 +39,11 @@ public:
                 name, script.error().message);
             return;
         }
+
         const std::optional<ScriptProblem> problem = checkScript(QString::fromUtf8(*script));
         if (!problem)
             return;
+
         if (hasOwnScript(element))
             add(element, ElementProblem::Kind::Syntax, problem->line,
                 u"%1, line %2"_s.arg(name).arg(problem->line), problem->text);
@@ -95,10 +98,12 @@ std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element)
     const bool isArgument = kind == "DestinationSetFilterStep" && condition.contains("EXIST");
     if ((kind != "RuleBuilderRule" && kind != "DestinationSetFilterStep") || isArgument)
         return {};
+
     const auto problem = [](const QString &loose) {
         return u"as in OIE, \"%1\" combines with the whole condition, which may then %2. "_s.arg(
             loose, loose == u"&&" ? u"ignore a value"_s : u"always be true"_s);
     };
+
     std::vector<DoubtfulField> fields;
     // Other conditions append a member, which binds tighter than a concatenation. In a field,
     // "&&" guards the test, as it is meant to.
@@ -108,6 +113,7 @@ std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element)
     const PropertyTree *values = element.properties.child("values");
     if (!compares || !values)
         return fields;
+
     for (const PropertyTree &value : values->children) {
         if (const auto loose = looseOperator(value.text, "&&")) {
             fields.push_back(

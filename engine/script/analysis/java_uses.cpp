@@ -248,6 +248,7 @@ private:
     {
         if (m_groups.size() == 1)
             return;
+
         const Group group = m_groups.back();
         m_groups.pop_back();
         if (group.call)
@@ -277,6 +278,7 @@ private:
             first -= 2;
         if (!isMember(first) && ScriptTokens::isKeyword(m_tokens[first].text))
             return;
+
         Call call{.scope = m_open.back(), .line = m_line};
         for (size_t i = first; i < group.start; i += 2)
             call.path << word(i);
@@ -428,6 +430,7 @@ private:
         if (!isOneOf(method - 2, {"DatabaseConnectionFactory", "DriverManager"})
             || !m_tokens.is(method + 1, "("))
             return;
+
         const size_t first = method + 2;
         JavaUse found{.usesDriverManager = m_tokens.is(method - 2, "DriverManager"),
                       .line = m_line};
@@ -440,10 +443,12 @@ private:
                 found.driver = m_tokens.text(first).value_or(QString());
             url = m_tokens.is(end, ",") ? std::optional(end + 1) : std::nullopt;
         }
+
         if (url) {
             found.url = m_tokens.text(*url).value_or(QString());
             found.isUrlComplete = isOneOf(*url + 1, {",", ")"});
         }
+
         if (m_tokens.is(method, "getConnection") || !found.driver.isEmpty() || !found.url.isEmpty())
             scope().uses.push_back(found);
     }
@@ -476,6 +481,7 @@ public:
                     known = value;
             }
         }
+
         const std::vector<Place> places = reachablePlaces();
         for (const Place &place : places) {
             for (const Path &package : scopeAt(place).packages) {
@@ -483,6 +489,7 @@ public:
                     m_packages.insert(*qualified);
             }
         }
+
         std::vector<JavaUse> uses;
         for (const Place &place : places) {
             for (const auto &[path, line] : scopeAt(place).paths) {
@@ -495,6 +502,7 @@ public:
                 uses.push_back(std::move(use));
             }
         }
+
         addCalls(places, uses);
         std::ranges::stable_sort(
             uses, {}, [](const JavaUse &use) { return std::pair(use.source, use.line); });
@@ -518,6 +526,7 @@ private:
         std::vector<Place> places;
         std::multimap<QString, Place> waiting; // By handle.
         std::set<const Scope *> added;
+
         // The descendants of a scope follow it directly, and end at the next child of the top.
         const auto add = [&](Place place) {
             const std::vector<Scope> &scopes = m_sources[place.source]->m_scopes;
@@ -527,6 +536,7 @@ private:
                 places.push_back(place);
             } while (++place.scope < scopes.size() && scopes[place.scope].parent != 0);
         };
+
         for (size_t source = 0; source < m_sources.size(); ++source) {
             for (Place place{source}; place.scope < m_sources[source]->m_scopes.size();
                  ++place.scope) {
@@ -537,6 +547,7 @@ private:
                     waiting.emplace(handle, place);
             }
         }
+
         for (size_t i = 0; i < places.size(); ++i) {
             for (const QString &word : scopeAt(places[i]).words) {
                 const auto [first, last] = waiting.equal_range(word);
@@ -615,6 +626,7 @@ private:
             reachable.insert(&scopeAt(place));
             m_functions.insert(scopeAt(place).functions.begin(), scopeAt(place).functions.end());
         }
+
         // A function may use a variable or class that appears further down.
         for (const bool isLastPass : {false, true}) {
             for (size_t source = 0; source < m_sources.size(); ++source) {

@@ -85,10 +85,12 @@ private:
             member(i);
             return;
         }
+
         if (m_tokens.is(i, "with") || m_tokens.is(i, "eval") || m_tokens.is(i, "Function"))
             m_names.mayPutAnything = m_names.mayDefineAnything = true;
         if (ScriptTokens::isKeyword(text))
             return;
+
         if (const MapName *map = mapNamed(mapObjects, text))
             mapObject(i + 1, map->reads);
         else if (const MapName *function = mapNamed(mapFunctions, text))
@@ -112,15 +114,18 @@ private:
                 m_names.mayPutAnything = true;
             return;
         }
+
         if (!m_tokens.is(next, ".") || m_tokens[next + 1].kind != e4x::TokenKind::Name) {
             m_names.mayPutAnything = true;
             return;
         }
+
         const QByteArrayView method = m_tokens[next + 1].text;
         if (!m_tokens.is(next + 2, "(")) { // channelMap.key = …
             m_names.put.insert(QString::fromUtf8(method));
             return;
         }
+
         const auto key = m_tokens.text(next + 3);
         const bool isWhole = key && (m_tokens.is(next + 4, ")") || m_tokens.is(next + 4, ","));
         if (isWhole && reads == In::ConfigurationMap && method == "containsKey")
@@ -299,9 +304,11 @@ void addDeclaredFunction(QByteArrayView script, const ScriptTokens &tokens, size
 {
     if (tokens[i + 1].kind != e4x::TokenKind::Name || !tokens.is(i + 2, "("))
         return;
+
     const auto textBetween = [&](qsizetype start, size_t token) {
         return QString::fromUtf8(script.sliced(start, tokens[token].start - start));
     };
+
     ScriptSymbols::Function function;
     function.name = QString::fromUtf8(tokens[i + 1].text);
     const QString gap = textBetween(tokens[i - 1].end, i).trimmed();

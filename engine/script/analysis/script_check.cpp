@@ -54,10 +54,12 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
     const std::unique_ptr<JSRuntime, FreeRuntime> runtime(heap.newRuntime());
     if (!runtime)
         return {};
+
     JS_SetMaxStackSize(runtime.get(), checkStackBytes);
     const std::unique_ptr<JSContext, FreeContext> context(JS_NewContext(runtime.get()));
     if (!context)
         return {};
+
     ScriptProgram program;
     program.addFunction({{SourceLocation(), script}});
     const QByteArray source = program.source();
@@ -67,6 +69,7 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
                                      JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
     if (!function.isException())
         return {};
+
     const js::Owned exception(context.get(), JS_GetException(context.get()));
     ScriptProblem problem;
     js::toQString(context.get(), exception, problem.text);
@@ -78,6 +81,7 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
     const auto [line, column] = positionIn(stackText);
     const SourceLocation location = program.locationOf(line);
     problem.line = std::max(1, location.line);
+
     // An error past the end, such as a missing brace, is reported on the last line without a
     // column.
     const bool isInside = location.line > 0 && program.locationOf(line - 1).line != location.line;

@@ -211,6 +211,7 @@ void ScriptTokens::link()
         if (token.isOneOf("( [ {"))
             open = i;
     }
+
     for (size_t i = 1; i < size(); ++i) {
         ScriptToken &token = m_tokens[i];
         const ScriptToken &parent = m_tokens[token.parent];

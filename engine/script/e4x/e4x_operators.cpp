@@ -80,6 +80,7 @@ bool equalsXml(JSContext *ctx, JSValueConst xml, JSValueConst other)
         }
         return true;
     }
+
     if (!isXml(other))
         return sameText(ctx, *node, other);
     const XmlNode *otherNode = singleNodeOf(other);
@@ -96,6 +97,7 @@ JSValue equals(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     if (argc < 2)
         return JS_FALSE;
+
     const JSValueConst a = argv[0];
     const JSValueConst b = argv[1];
     if (isNothing(a) && isXml(b)) // undefined == missing is true, missing == undefined is not
@@ -111,6 +113,7 @@ JSValue equals(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
         return JS_NewBool(ctx, namespaceOf(a)->uri == namespaceOf(b)->uri);
     if (JS_VALUE_GET_TAG(a) == JS_VALUE_GET_TAG(b) && !JS_IsObject(a))
         return JS_NewBool(ctx, JS_StrictEq(ctx, a, b));
+
     JavaKind kind;
     JSValueConst x, y;
     if (javaBox(a, kind, x) && javaBox(b, kind, y))
@@ -278,6 +281,7 @@ JSValue filter(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     if (argc < 2 || !isXml(argv[0]))
         return throwType(ctx, "a predicate needs XML");
+
     refreshValue(argv[0]);
     XmlListRef items = XmlList::create(E4xState::of(ctx).pool());
     if (XmlList *list = listOf(argv[0]))
@@ -297,6 +301,7 @@ JSValue filter(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
             result->append(items->at(i));
         JS_FreeValue(ctx, answer);
     }
+
     JS_FreeValue(ctx, scope);
     return wrapList(ctx, std::move(result));
 }
@@ -314,9 +319,11 @@ bool appendHole(JSContext *ctx, JSValueConst value, std::string_view kind, std::
         reportDifferences(ctx);
         return true;
     }
+
     const std::optional<std::string> text = toText(ctx, value);
     if (!text)
         return false;
+
     if (kind == "attribute") {
         out.push_back('"');
         escapeAttribute(*text, out);
@@ -336,10 +343,12 @@ std::optional<std::string> literalSource(JSContext *ctx, int argc, JSValueConst 
         throwType(ctx, "a literal needs texts, values and kinds");
         return std::nullopt;
     }
+
     const JSValue lengthValue = JS_GetPropertyStr(ctx, argv[0], "length");
     int32_t length = 0;
     if (JS_ToInt32(ctx, &length, lengthValue) < 0)
         return std::nullopt;
+
     std::string source;
     for (int32_t i = 0; i < length; ++i) {
         const JSValue piece = JS_GetPropertyUint32(ctx, argv[0], uint32_t(i));
@@ -419,16 +428,19 @@ JSValue evaluated(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     if (argc == 0 || !JS_IsString(argv[0]))
         return argc ? JS_DupValue(ctx, argv[0]) : JS_UNDEFINED;
+
     const std::optional<std::string> text = toText(ctx, argv[0]);
     if (!text)
         return JS_EXCEPTION;
     if (text->size() > longestEvaluated)
         return JS_DupValue(ctx, argv[0]);
+
     const RewrittenScript script = rewriteScript(QByteArray(text->data(), qsizetype(text->size())),
                                                  XmlValues::Possible);
     if (script.problem && script.usesE4x)
         return JS_ThrowSyntaxError(ctx, "line %d: %s", script.problem->line,
                                    script.problem->message.toUtf8().constData());
+
     E4xState &state = E4xState::of(ctx);
     if (script.source != QByteArrayView(text->data(), qsizetype(text->size()))
         && state.evaluatedBytes < keptEvaluated) {
@@ -446,11 +458,13 @@ JSValue functionText(JSContext *ctx, JSValueConst self, int, JSValueConst *)
     const JSValue shown = JS_Call(ctx, state.functionToString, self, 0, nullptr);
     if (state.functions.isEmpty() || JS_IsException(shown))
         return shown;
+
     const std::optional<std::string> text = toText(ctx, shown);
     if (!text) {
         JS_FreeValue(ctx, shown);
         return JS_EXCEPTION;
     }
+
     // For new Function(), only the body was rewritten.
     static constexpr std::string_view bodyStart = "\n) {\n", bodyEnd = "\n}";
     std::string_view changed = *text;
@@ -459,10 +473,12 @@ JSValue functionText(JSContext *ctx, JSValueConst self, int, JSValueConst *)
         changed.remove_prefix(std::min(changed.find(bodyStart), changed.size() - bodyStart.size())
                               + bodyStart.size());
     }
+
     const auto original = state.functions.constFind(
         QByteArray::fromRawData(changed.data(), qsizetype(changed.size())));
     if (original == state.functions.constEnd())
         return shown;
+
     JS_FreeValue(ctx, shown);
     const size_t start = size_t(changed.data() - text->data());
     return jsString(ctx,

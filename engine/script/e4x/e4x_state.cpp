@@ -106,6 +106,7 @@ XmlKey E4xState::keyFromText(std::string_view text)
         key.isAttribute = true;
         text.remove_prefix(1);
     }
+
     const size_t separator = text.rfind("::");
     if (separator != std::string_view::npos) {
         const std::string_view uri = text.substr(0, separator);
@@ -119,6 +120,7 @@ XmlKey E4xState::keyFromText(std::string_view text)
     } else if (text != "*") {
         key.uri = key.isAttribute ? m_pool->empty() : defaultNamespace;
     }
+
     if (text != "*")
         key.local = m_pool->intern(text);
     return key;
@@ -156,6 +158,7 @@ E4xProperty E4xState::read(JSContext *ctx, JSAtom atom)
         JS_FreeValue(ctx, value);
         return property;
     }
+
     size_t length = 0;
     const char *data = JS_ToCStringLen(ctx, &length, value);
     JS_FreeValue(ctx, value);
@@ -163,6 +166,7 @@ E4xProperty E4xState::read(JSContext *ctx, JSAtom atom)
         property.kind = E4xProperty::Kind::NoIndex;
         return property;
     }
+
     const std::string_view text(data, length);
     if (length > 1 && text[0] == '-'
         && text.find_first_not_of("0123456789", 1) == std::string_view::npos) {
@@ -173,6 +177,7 @@ E4xProperty E4xState::read(JSContext *ctx, JSAtom atom)
             && text.find("::") == std::string_view::npos;
         property.isMethod = xmlMethodNumber(text) >= 0;
     }
+
     JS_FreeCString(ctx, data);
     return property;
 }

@@ -70,6 +70,7 @@ QByteArray EditList::render(qsizetype start, qsizetype end, size_t first,
         if (m_edits[i].start >= start && m_edits[i].end <= end)
             edits.push_back(&m_edits[i]);
     }
+
     // A merge sort needs fewer comparisons, because the edits are almost in order.
     std::stable_sort(edits.begin(), edits.end(), [](const Edit *a, const Edit *b) {
         if (a->start != b->start)
@@ -78,6 +79,7 @@ QByteArray EditList::render(qsizetype start, qsizetype end, size_t first,
             return a->kind < b->kind;
         return a->kind == Kind::Open ? a->number > b->number : a->number < b->number;
     });
+
     QByteArray result;
     const auto append = [&](QByteArrayView text, qsizetype original, bool isCopied) {
         if (text.isEmpty())
@@ -88,6 +90,7 @@ QByteArray EditList::render(qsizetype start, qsizetype end, size_t first,
             pieces->push_back({result.size(), original, isCopied});
         result.append(text);
     };
+
     qsizetype done = start;
     for (size_t i = 0; i < edits.size(); ++i) {
         const Edit &edit = *edits[i];
@@ -98,6 +101,7 @@ QByteArray EditList::render(qsizetype start, qsizetype end, size_t first,
         append(edit.text, edit.start, false);
         done = edit.end;
     }
+
     append(m_source.sliced(done, end - done), done, true);
     return result;
 }

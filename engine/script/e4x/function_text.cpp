@@ -241,6 +241,7 @@ private:
             write("default xml namespace = ");
             ++m_index;
         }
+
         if (isKeyword)
             space();
         m_isAfterOperand = !m_out.endsWith(' ');

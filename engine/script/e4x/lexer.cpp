@@ -88,6 +88,7 @@ qsizetype Lexer::blankLength(qsizetype position, bool &isNewline)
     case '\r': isNewline = true; return 1;
     default: break;
     }
+
     if (uchar(c) < 0x80)
         return 0;
     const QByteArrayView rest = m_source.sliced(position);
@@ -160,6 +161,7 @@ Token Lexer::next(qsizetype position)
         token.kind = TokenKind::Punctuator;
         token.end = punctuatorEnd(token.start);
     }
+
     token.text = m_source.sliced(token.start, token.end - token.start);
     if (token.kind == TokenKind::Name || token.kind == TokenKind::Punctuator)
         token.initial = c;
@@ -198,6 +200,7 @@ qsizetype Lexer::numberEnd(qsizetype position) const
             ++position;
         return position;
     }
+
     bool hasPoint = false;
     while (position < m_source.size()) {
         const char c = at(position);

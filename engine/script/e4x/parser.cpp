@@ -118,10 +118,12 @@ void ScriptParser::probeStatement(const Token &first, Placement placement)
     if (placement == Placement::AfterLabel || isDeclaration || first.is("{") || first.is(";")
         || isUseStrict(first))
         return;
+
     const auto mayStartLoop = [&] {
         return first.is("while") || first.is("for") || first.is("do")
             || (first.kind == TokenKind::Name && m_lexer.next(first.end).is(":"));
     };
+
     QByteArray probe;
     if (m_probeOptions.statements) {
         const auto kind = first.is("debugger") ? ProbeSite::Kind::DebuggerStatement
@@ -135,6 +137,7 @@ void ScriptParser::probeStatement(const Token &first, Placement placement)
     } else {
         return;
     }
+
     // This form needs no closing brace, and a following `else` still finds its own `if`.
     m_edits.open(first.start,
                  placement == Placement::Body ? "if (" + probe + ") {} else " : probe + ';');
@@ -348,6 +351,7 @@ bool ScriptParser::keywordStatement()
     } else {
         return false;
     }
+
     observe(Construct::KeywordStatement, word.start);
     return true;
 }
@@ -422,6 +426,7 @@ void ScriptParser::withStatement()
         m_edits.open(object.start, "__rhino.changing(");
         m_edits.close(object.end, ")");
     }
+
     const bool outer = std::exchange(m_usesScope, false);
     const bool inPredicate = std::exchange(m_inPredicate, false);
     ++m_predicates;
@@ -527,6 +532,7 @@ void ScriptParser::forHead(const Token &each, LoopVariable variable)
             assignTo(target, names);
         }
     }
+
     if (at("in")) {
         const Token inToken = m_token;
         advance();
@@ -542,6 +548,7 @@ void ScriptParser::forHead(const Token &each, LoopVariable variable)
         }
         return;
     }
+
     if (isEach && !at(";"))
         throw ScriptSyntaxError{each.start, u"'for each' needs 'in'"_s};
     if (isEach) // Rhino ignores the keyword in a loop with three clauses.
@@ -554,6 +561,7 @@ void ScriptParser::forHead(const Token &each, LoopVariable variable)
         }
         return;
     }
+
     expect(";");
     if (!at(";"))
         expression();
@@ -582,6 +590,7 @@ void ScriptParser::catchClauses()
     advance();
     if (at("{")) // catch without a name
         return block();
+
     expect("(");
     const qsizetype nameStart = m_token.start;
     const bool isPattern = !atName();
@@ -594,6 +603,7 @@ void ScriptParser::catchClauses()
             m_edits.close(m_token.end, explain);
         return block();
     }
+
     m_edits.replace(m_token.start, m_token.end, ") {" + explain + " if (");
     QByteArray closing = "}";
     while (true) {
@@ -752,16 +762,19 @@ void ScriptParser::classMember()
 {
     if (take(";"))
         return;
+
     const auto isModifier = [this](const char *word) {
         if (!at(word))
             return false;
         const Token after = peek();
         return !after.is("(") && !after.is("=") && !after.is(";") && !after.is("}");
     };
+
     if (isModifier("static"))
         advance();
     if (at("{"))
         return block(); // static { … }
+
     if (isModifier("async"))
         advance();
     take("*");
@@ -771,6 +784,7 @@ void ScriptParser::classMember()
         unexpected();
     if (at("("))
         return method();
+
     if (take("="))
         assignment();
     semicolon();
@@ -893,6 +907,7 @@ ScriptParser::Expression ScriptParser::assignment(In in)
         result.end = m_lastEnd;
         return result;
     }
+
     const size_t firstEdit = m_edits.count();
     const size_t targets = m_scopes.mark();
     Expression left = conditional(in);
@@ -903,6 +918,7 @@ ScriptParser::Expression ScriptParser::assignment(In in)
     }
     if (!isAssignmentOperator(m_token))
         return left;
+
     const Token operatorToken = m_token;
     assignTo(left, targets);
     advance();
@@ -1046,6 +1062,7 @@ ScriptParser::Expression ScriptParser::unary()
         }
         return result;
     }
+
     result = postfix();
     if ((at("++") || at("--")) && !m_token.newlineBefore) {
         assignTo(result, targets);
@@ -1175,6 +1192,7 @@ ScriptParser::Expression ScriptParser::newExpression()
         result.end = m_lastEnd;
         return result;
     }
+
     Expression callee = at("new") ? newExpression() : primary();
     while (true) {
         const bool isE4x = at("..") || (at(".") && !peek().is("("));
@@ -1189,6 +1207,7 @@ ScriptParser::Expression ScriptParser::newExpression()
             break;
         }
     }
+
     if (at("("))
         call(callee);
     result.end = m_lastEnd;
@@ -1256,6 +1275,7 @@ std::optional<ScriptParser::Expression> ScriptParser::arguments(Arguments kind)
         if (!take(","))
             break;
     }
+
     expect(")");
     if (script.end > 0 && (kind == Arguments::FirstIsScript || kind == Arguments::LastIsScript)) {
         m_edits.open(script.start, "__e4x.script(");
@@ -1308,6 +1328,7 @@ ScriptParser::Expression ScriptParser::primary()
         break;
     case TokenKind::End: unexpected();
     }
+
     result.end = m_lastEnd;
     return result;
 }
@@ -1331,6 +1352,7 @@ ScriptParser::Expression ScriptParser::identifier()
             return result;
         }
     }
+
     const Token name = m_token;
     if (name.is("function") && !peek().is("::")) {
         functionDefinition(name.start);
@@ -1369,6 +1391,7 @@ ScriptParser::Expression ScriptParser::identifier()
             result.name = {};
         }
     }
+
     result.end = m_lastEnd;
     return result;
 }
@@ -1388,6 +1411,7 @@ ScriptParser::Expression ScriptParser::parenthesized()
             break;
         isList = true;
     }
+
     expect(")");
     result.end = m_lastEnd;
     if (!isList) {
@@ -1410,6 +1434,7 @@ void ScriptParser::arrayLiteral()
     expect("[");
     if (at("for") && peek().is("(")) // [for (x of list) x * x]
         return comprehension(open, {});
+
     bool isFirst = true;
     const size_t firstEdit = m_edits.count();
     QByteArray literalIndexes;
@@ -1429,6 +1454,7 @@ void ScriptParser::arrayLiteral()
         if (!take(","))
             break;
     }
+
     expect("]");
     m_lastArray = {open.start, m_lastEnd};
     m_literalIndexes = literalIndexes;
@@ -1459,11 +1485,13 @@ void ScriptParser::comprehension(const Token &open, const QByteArray &item)
         forHead(each, LoopVariable::Declared);
         expect(")");
     }
+
     if (item.isEmpty()) {
         const Expression last = assignment();
         m_edits.open(last.start, "__list.push(");
         m_edits.close(last.end, ")");
     }
+
     const qsizetype end = m_token.start;
     expect("]");
     m_scopes.close(m_lastEnd);
@@ -1489,11 +1517,13 @@ void ScriptParser::propertyDefinition()
         assignment();
         return;
     }
+
     const auto isModifier = [this](const char *word) {
         const Token after = peek();
         return at(word) && !after.is(":") && !after.is(",") && !after.is("}") && !after.is("(")
             && !after.is("=");
     };
+
     if (isModifier("async"))
         advance();
     take("*");
@@ -1844,6 +1874,7 @@ bool ScriptParser::e4xMember(Expression &left)
     } else {
         return false;
     }
+
     m_usesE4x = true;
     left.end = m_lastEnd;
     left.mayBeXml = true;

@@ -87,11 +87,13 @@ JSValue constructNamespace(JSContext *ctx, JSValueConst newTarget, int argc, JSV
         const std::optional<XmlNamespace> ns = toNamespace(ctx, argv[0]);
         return ns ? newNamespace(ctx, *ns) : JS_EXCEPTION;
     }
+
     const XmlName *qname = qnameOf(argv[1]);
     const std::optional<std::string> uri = qname && qname->uri ? std::string(qname->uri.text())
                                                                : toText(ctx, argv[1]);
     if (!uri)
         return JS_EXCEPTION;
+
     XmlNamespace ns{{}, pool.intern(*uri)};
     if (!JS_IsUndefined(argv[0])) {
         const std::optional<std::string> prefix = toText(ctx, argv[0]);

@@ -99,6 +99,7 @@ RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
         result.problem = SyntaxProblem{lineOf(source, error.position),
                                        columnOf(source, error.position), error.message};
     }
+
     result.usesE4x = parser->usesE4x();
     result.usesLegacyRegExp = parser->usesLegacyRegExp();
     return result;

@@ -95,6 +95,7 @@ public:
                 declaredFirst[statement.scope] += statement.names;
             }
         }
+
         for (const auto &[index, names] : declaredFirst) {
             const Scope &block = scope(index);
             QByteArray &start = changes.tokens[block.start];
@@ -147,6 +148,7 @@ private:
             statement.isUsedOutside |= scope(variable.scope).kind == Kind::Unbraced
                 || (home == 0 && m_shared.free.contains(name));
         }
+
         const Variable *&known = m_visible[home][variable.name];
         if (known && isLexical(*known)) {
             m_statements[known->keyword].mustStay = true;

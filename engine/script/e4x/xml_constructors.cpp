@@ -175,6 +175,7 @@ JSValue setSettings(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
     }
     if (!JS_IsObject(argv[0]))
         return JS_UNDEFINED;
+
     for (const SettingRow &row : settingRows) {
         const JSValue value = JS_GetPropertyStr(ctx, argv[0], row.name);
         if (JS_IsException(value))
@@ -204,6 +205,7 @@ void defineSettings(JSContext *ctx, JSValueConst function)
                                 JS_PROP_CONFIGURABLE | JS_PROP_ENUMERABLE);
         JS_FreeAtom(ctx, atom);
     }
+
     constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
     JS_DefinePropertyValueStr(ctx, function, "settings",
                               js::newFunction(ctx, getSettings, "settings", 0), flags);
@@ -222,14 +224,17 @@ JSValue parseXmlObject(JSContext *ctx, std::string_view text)
     start.remove_prefix(std::min(start.find_first_not_of(" \t\r\n"), start.size()));
     if (!start.starts_with('<'))
         return newText(ctx, std::string(text));
+
     if (start.size() != text.size()) {
         noteDifference(ctx,
                        "OIE takes XML that follows white space or a byte order mark for text. "
                        "Remove that first.");
     }
+
     const auto nodes = parse(ctx, text, XmlSource::Document);
     if (!nodes)
         return JS_EXCEPTION;
+
     XmlNode *root = nullptr;
     XmlNode *other = nullptr; // CDATA, a comment or an instruction on its own
     int others = 0;
@@ -245,6 +250,7 @@ JSValue parseXmlObject(JSContext *ctx, std::string_view text)
             ++others;
         }
     }
+
     if (!root && others > 1)
         return JS_ThrowSyntaxError(ctx, "XML: there is no root element");
     if (!root && !other)

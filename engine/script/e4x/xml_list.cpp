@@ -433,10 +433,12 @@ Result<XmlNode *> XmlList::makeItem()
             parent = *made;
         }
     }
+
     if (!parent->isElement())
         return invalid("Only elements can have children");
     if (parent->depth() + 2 > m_pool->limits().maxDepth)
         return invalid(tooDeep);
+
     XmlNode *before = placeFor(*parent, m_key.local);
     XmlNode *item = m_pool->newNode(XmlKind::Element, nameFor(m_key, *m_pool));
     parent->insert(item, before);
@@ -468,6 +470,7 @@ XmlNode *XmlList::parentForNewItem()
         }
         return parent;
     }
+
     if (const XmlRef *node = std::get_if<XmlRef>(&m_target))
         return node->get();
     const XmlListRef *list = std::get_if<XmlListRef>(&m_target);
@@ -477,6 +480,7 @@ XmlNode *XmlList::parentForNewItem()
         return (*list)->at(0);
     if ((*list)->size() > 1)
         return nullptr;
+
     const Result<XmlNode *> made = (*list)->makeItem();
     if (made)
         m_pool->noteDifference("OIE ignores an assignment by index if the parent is missing.");
@@ -494,12 +498,14 @@ void XmlList::noteDifferencesOfPutAt(qsizetype index, const XmlValue &value)
             m_pool->noteDifference("OIE cannot assign to an attribute by index. Remove the index.");
         return;
     }
+
     noteAttributeAsChild(*m_pool, value);
     if (alike && (item || m_key.local) && isSmallerPart(value, *alike)) {
         m_pool->noteDifference(
             "OIE puts this component in the place of the repetition, which moves the values "
             "after it. Call toString() on it.");
     }
+
     if (!text)
         return;
     if (item && item->isElement() && !text->empty() && !keepsEmptiedItems()) {
@@ -551,6 +557,7 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         }
         return {};
     }
+
     const bool wasEmpty = size() == 0;
     XmlNode *parent = parentForNewItem();
     XmlValue content = value;
@@ -566,9 +573,11 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
             content = XmlRef(newElement(*m_pool, m_key, *text));
         }
     }
+
     if (wasEmpty && m_key.isAttribute && parent) // Rhino ignores attribute('')[0] = value.
         return m_key.local && m_key.local.isEmpty() ? Result<void>()
                                                     : putXml(*parent, m_key, value);
+
     for (const XmlRef &node : nodesOf(*m_pool, content)) {
         XmlNode *inserted = node.get();
         if (parent) {

@@ -84,6 +84,7 @@ JSValue replace(XmlMethodCall &call)
     const std::optional<XmlValue> content = toXmlValue(call.ctx, call.arg(1));
     if (!content)
         return JS_EXCEPTION;
+
     const JSValueConst position = call.arg(0);
     if (JS_IsNumber(position)) {
         int32_t index = -1;
@@ -97,9 +98,11 @@ JSValue replace(XmlMethodCall &call)
             return done;
         });
     }
+
     const std::optional<XmlKey> key = toKey(call.ctx, position);
     if (!key)
         return JS_EXCEPTION;
+
     return changeNode(call, [&] {
         const XmlListRef found = XmlList::find(call.state.pool(), XmlRef(call.node), *key);
         const bool isText = std::holds_alternative<std::string>(*content)

@@ -34,12 +34,14 @@ size_t hashOf(std::string_view text)
         hash = (hash ^ bytes) * factor;
         hash ^= hash >> 29;
     };
+
     uint64_t bytes = 0;
     size_t at = 0;
     for (; text.size() - at > sizeof bytes; at += sizeof bytes) {
         std::memcpy(&bytes, text.data() + at, sizeof bytes);
         mix(bytes);
     }
+
     if (text.size() >= sizeof bytes) { // Hash the last eight bytes, which may overlap.
         std::memcpy(&bytes, text.data() + text.size() - sizeof bytes, sizeof bytes);
     } else {
@@ -47,6 +49,7 @@ size_t hashOf(std::string_view text)
         for (const char c : text)
             bytes = bytes << 8 | uint8_t(c);
     }
+
     mix(bytes);
     return hash ^ hash >> 32;
 }
@@ -590,6 +593,7 @@ XmlNode *XmlPool::copy(const XmlNode &node)
         result->defer(node.m_deferred.origin, node.deferredPart());
         return result;
     }
+
     XmlNode *previous = nullptr;
     for (const XmlNode *attribute = node.firstAttribute(); attribute;
          attribute = attribute->m_next) {
@@ -599,11 +603,13 @@ XmlNode *XmlPool::copy(const XmlNode &node)
         (previous ? previous->m_next : result->m_parts.firstAttribute) = twin;
         previous = twin;
     }
+
     for (const XmlNode *child = node.firstChild(); child && m_state == State::Ok;
          child = child->m_next) {
         result->insert(copy(*child), nullptr);
         result->lastChild()->m_isFollowedBySpace = child->m_isFollowedBySpace;
     }
+
     result->setOriginalValue(node.originalValue());
     return result;
 }

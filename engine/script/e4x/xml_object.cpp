@@ -78,6 +78,7 @@ JSValue getProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueCon
     }
     case Kind::Name: break;
     }
+
     const auto find = property.isMethod ? XmlList::findLazily : XmlList::find;
     return checkLimits(ctx, state.pool(),
                        wrapList(ctx, find(state.pool(), targetOf(object), property.key)));
@@ -94,9 +95,11 @@ int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst v
         throwType(ctx, "XML has no property of this name that can be assigned to");
         return -1;
     }
+
     const std::optional<XmlValue> content = toXmlValue(ctx, value);
     if (!content)
         return -1;
+
     const Result<void> done = [&] {
         const XmlChange change(targetOf(object), property.index);
         if (property.kind == Kind::Index)

@@ -250,6 +250,7 @@ bool TreeBuilder::declareNamespaces()
 {
     if (m_tokenizer.attributes().size() > maxAttributes)
         return fail("more than " + std::to_string(maxAttributes) + " attributes");
+
     for (const XmlTokenizer::Attribute &attribute : m_tokenizer.attributes()) {
         if (attribute.name.front() != 'x') // Avoids splitting most names twice.
             continue;
@@ -278,6 +279,7 @@ bool TreeBuilder::addAttributes(XmlNode &element)
     std::ranges::sort(m_attributes, std::greater<>(), [](const XmlTokenizer::Attribute &attribute) {
         return std::string_view(attribute.name.data(), size_t(attribute.name.size()));
     });
+
     for (const XmlTokenizer::Attribute &attribute : m_attributes) {
         const XmlQualifiedName raw(attribute.name);
         if (raw.isDeclaration())
@@ -302,15 +304,18 @@ bool TreeBuilder::openElement()
 {
     if (int(m_open.size()) >= m_pool.limits().maxDepth)
         return fail("nested deeper than " + std::to_string(m_pool.limits().maxDepth) + " elements");
+
     const bool hasAttributes = !m_tokenizer.attributes().empty();
     const size_t outerScopeSize = m_scope.size();
     XmlSymbolRef outerDefaultUri = hasAttributes ? m_defaultUri : XmlSymbolRef();
     const XmlQualifiedName raw(m_tokenizer.name());
     if (hasAttributes && !declareNamespaces())
         return false;
+
     XmlName name{m_pool.intern(raw.local), m_defaultUri, m_pool.empty()};
     if (raw.hasColon() && !resolvePrefix(raw, name))
         return false;
+
     XmlNode *element = m_pool.newNode(XmlKind::Element, std::move(name));
     add(element);
     for (size_t i = outerScopeSize; i < m_scope.size(); ++i)

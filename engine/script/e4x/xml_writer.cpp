@@ -189,6 +189,7 @@ void Writer::writeAttribute(const XmlNode &attribute)
             writeDeclaration(m_scope.back());
         }
     }
+
     if (m_undeclared && !uri.isEmpty() && m_undeclared->prefix == prefix)
         writeDeclaration(*std::exchange(m_undeclared, std::nullopt));
     m_out.push_back(' ');
@@ -391,18 +392,21 @@ bool addToLazyXml(const XmlNode &node, int depth, LazyXml &out)
     }
     if (!isOrdinaryName(name))
         return false;
+
     const XmlNode *child = node.firstChild();
     if (!child || (child->kind() == XmlKind::Text && !child->next())) {
         const QByteArrayView text = child ? child->text() : std::string_view();
         out.addLeaf(name, text);
         return !text.contains('\0') && text.isValidUtf8();
     }
+
     out.start(name);
     for (; child; child = child->next()) {
         const bool isEmptyText = child->kind() == XmlKind::Text && child->text().empty();
         if (!isEmptyText && !addToLazyXml(*child, depth + 1, out))
             return false;
     }
+
     out.end();
     return true;
 }

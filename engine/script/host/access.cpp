@@ -17,9 +17,11 @@ bool checkReadAccess(JSContext *context, AccessKind kind, const QString &what)
 {
     if (!checkNoUnsupportedCall(context) || !awaitEarlierWork(context))
         return false;
+
     Host &host = Host::of(context);
     if (host.environment().access.allows(kind))
         return true;
+
     const char *name = kind == AccessKind::Files ? "files"
         : kind == AccessKind::Network            ? "the network"
                                                  : "other programs";
@@ -32,6 +34,7 @@ bool checkReadAccess(JSContext *context, AccessKind kind, const QString &what)
                                                            : SideEffect::Processes,
                          target);
     }
+
     const QString text = isDenied ? u"Scripts of this workspace may not use %1 (%2)"_s
                                   : u"This preview may not use %1 (%2)"_s;
     throwJava(context, "java.lang.SecurityException", text.arg(QLatin1String(name), target));
@@ -121,6 +124,7 @@ std::optional<CallAnswer> answerCall(JSContext *context, SideEffect effect, cons
         }
         return std::nullopt;
     }
+
     if (records)
         trace.calls().record(admitted, *answer);
     const auto handling = records ? ListedCall::Handling::Recorded : ListedCall::Handling::Replayed;

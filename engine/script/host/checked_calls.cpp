@@ -128,6 +128,7 @@ JSValue callConverting(JSContext *context, JSValueConst method, JSValueConst sel
         : static_cast<JSValue *>(js_malloc(context, count * sizeof(JSValue)));
     if (!storage)
         return JS_EXCEPTION;
+
     const std::span values(storage, count);
     for (uint32_t i = 0; i < count; ++i)
         values[i] = argumentAt(i);
@@ -138,6 +139,7 @@ JSValue callConverting(JSContext *context, JSValueConst method, JSValueConst sel
         if (storage != few.data())
             js_free(context, storage);
     });
+
     call.arguments = values;
     for (uint32_t i = 0; i < count && JS_IsObject(plan); ++i) {
         const js::Owned convert(context, JS_GetPropertyUint32(context, plan, 2 * i + 1));
@@ -212,15 +214,19 @@ JSValue callChecked(JSContext *context, JSValueConst self, int argc, JSValueCons
         return callConverting(context, data[Checked::Method], self, plan, call, uint32_t(argc),
                               [&](uint32_t i) { return JS_DupValue(context, argv[i]); });
     };
+
     js::Owned result(context, perform());
     if (isFinal)
         return result.release();
+
     JSValueConst value = result;
     if (boxesText && JS_IsString(value))
         return js::guarded<boxedResult>(context, value);
+
     JavaKind kind;
     if (JSValueConst primitive; !JS_IsObject(value) || javaBox(value, kind, primitive))
         return result.release();
+
     const js::Owned hook(context, JS_GetPropertyUint32(context, data[Checked::ResultHook], 0));
     return JS_IsNull(hook) ? result.release() : JS_Call(context, hook, JS_UNDEFINED, 1, &value);
 }

@@ -209,16 +209,19 @@ std::optional<Statement> statement(JSContext *context, JSValueConst self, int ar
     result.database = databaseOf(context, self);
     if (!result.database || argc < 1 || !js::toQString(context, argv[0], result.text))
         return std::nullopt;
+
     if (argc > 2)
         result.timeout = timeoutOf(context, argv[2]);
     if (argc < 2 || JS_IsUndefined(argv[1]) || JS_IsNull(argv[1]))
         return result;
+
     const js::Owned length(context, JS_GetPropertyStr(context, argv[1], "length"));
     uint32_t count = 0;
     if (!JS_IsObject(argv[1]) || !JS_IsNumber(length) || JS_ToUint32(context, &count, length) < 0) {
         JS_ThrowTypeError(context, "the parameters of a statement must be a list");
         return std::nullopt;
     }
+
     const QString database = result.database->databaseName();
     // One at a time, because a byte[] inside a list would become a list of numbers.
     for (uint32_t i = 0; i < count; ++i) {
@@ -315,6 +318,7 @@ std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &
         return CallAnswer{u"The connection is closed"_s};
     if (call.kind == Kind::Query || !skipsWrites(context, effect))
         return answerCall(context, effect, call, [&] { return execute(context, s, wanted); });
+
     // Such a statement changes only the session, and the queries that follow depend on it.
     static const QRegularExpression setsSession(uR"(\A\s*(set|use)\s)"_s,
                                                 QRegularExpression::CaseInsensitiveOption);
@@ -323,9 +327,11 @@ std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &
             return std::nullopt;
         return CallAnswer();
     }
+
     listSkippedWrite(context, call);
     if (std::optional<CallAnswer> recorded = traceOf(Host::of(context))->calls().replay(call))
         return recorded;
+
     if (wanted == Wanted::Keys)
         reportAssumedAnswer(context, effect, call);
     return CallAnswer{.columns = {u"id"_s}, .rows = {{Value(1)}}, .count = 1};
@@ -474,6 +480,7 @@ JSValue jdbcSettings(JSContext *context, JSValueConst, int, JSValueConst *argv)
         : std::nullopt;
     if (!properties || !js::toQString(context, argv[0], url))
         return JS_EXCEPTION;
+
     const PathMap &paths = Host::of(context).environment().access.pathMap();
     QStringList flat;
     for (const auto &[name, value] : *properties) {
@@ -482,9 +489,11 @@ JSValue jdbcSettings(JSContext *context, JSValueConst, int, JSValueConst *argv)
             return sqlException(context, local.error());
         flat << name << *local;
     }
+
     const Result<QString> localUrl = withLocalJdbcPaths(url, paths);
     if (!localUrl)
         return sqlException(context, localUrl.error());
+
     return js::newArray(context,
                         {js::newString(context, *localUrl), textsToScript(context, flat),
                          textsToScript(context, jdbcSecrets(url, *properties))});
@@ -522,6 +531,7 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     ScriptDatabases *databases = databasesOf(context);
     if (!databases)
         return JS_EXCEPTION;
+
     ScriptDatabases::Address address;
     std::optional<TextPairs> properties = argc < 5 ? std::nullopt
                                                    : textPairsFromScript(context, argv[4]);
@@ -530,6 +540,7 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
         || !js::toQString(context, argv[2], address.user)
         || !js::toQString(context, argv[3], address.password))
         return JS_EXCEPTION;
+
     address.properties = std::move(*properties);
     address.maxResultBytes = Host::of(context).environment().memoryLimit;
     address.access = Host::of(context).environment().access;
@@ -551,9 +562,11 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
             return sqlException(context, opened.error());
         }
     }
+
     const JSValue object = JS_NewObjectClass(context, int(connectionClass()));
     if (JS_IsException(object))
         return object;
+
     std::vector<std::weak_ptr<void>> &made = Host::of(context).run()->connections;
     std::erase_if(made, [](const std::weak_ptr<void> &each) { return each.expired(); });
     made.push_back(connection->whileOpen());
@@ -581,6 +594,7 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native)
         const JSClassDef definition{"Connection", finalizeConnection, nullptr, nullptr, nullptr};
         JS_NewClass(JS_GetRuntime(context), id, &definition);
     }
+
     const JSValue prototype = JS_NewObject(context);
     addNatives(context, prototype,
                {{"query", runStatement<Wanted::Rows>, 2},

@@ -46,6 +46,7 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
     const std::optional<QStringList> fields = settings ? texts(context, argv[1]) : std::nullopt;
     if (!fields)
         return JS_EXCEPTION;
+
     if (skipsWrites(context, SideEffect::Network)) {
         QStringList recipients = fields->mid(1, 2);
         recipients.removeAll(QString());
@@ -54,6 +55,7 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
                           fields->mid(3, 2).join(u"\n\n"_s).toUtf8()});
         return JS_UNDEFINED;
     }
+
     if (!checkAccess(context, AccessKind::Network, settings->value(0)))
         return JS_EXCEPTION;
     std::optional<OAuthClient> client;
@@ -61,6 +63,7 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
         client = OAuthClient{settings->value(7).trimmed(), settings->value(8).trimmed(),
                              settings->value(9), settings->value(10).trimmed()};
     }
+
     Result<SmtpServer> server = SmtpServer::from({.host = settings->value(0),
                                                   .port = settings->value(1),
                                                   .timeout = settings->value(2),
@@ -71,12 +74,14 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
                                                   .oAuth = client});
     if (!server)
         return throwMailFailure(context, server.error().message);
+
     if (const ScriptContext *run = client ? runContext(context) : nullptr;
         run && run->services.mail)
         server->tokens = &run->services.mail->tokens();
     const std::optional<Charset> charset = Charset::find(fields->value(5));
     if (!charset)
         return throwMailFailure(context, u"unknown character set %1"_s.arg(fields->value(5)));
+
     const Mail mail{
         .from = fields->value(0),
         .to = fields->value(1),

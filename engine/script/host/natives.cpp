@@ -298,6 +298,7 @@ JSValue setDestinationSet(JSContext *context, JSValueConst, int argc, JSValueCon
         return JS_EXCEPTION;
     if (!c->mayEditDestinationSet || !c->maps.source)
         return JS_ThrowTypeError(context, "the destination set cannot be changed here");
+
     const js::Owned lengthValue(context, JS_GetPropertyStr(context, argv[0], "length"));
     int64_t length = 0;
     if (JS_ToInt64(context, &length, lengthValue) < 0)
@@ -305,6 +306,7 @@ JSValue setDestinationSet(JSContext *context, JSValueConst, int argc, JSValueCon
     if (length > int64_t(c->destinations.size())) // Also bounds sparse arrays.
         return JS_ThrowRangeError(
             context, "the destination set has more entries than the channel has destinations");
+
     ValueList kept;
     for (int64_t i = 0; i < length; ++i) {
         const js::Owned item(context, JS_GetPropertyUint32(context, argv[0], uint32_t(i)));
@@ -313,6 +315,7 @@ JSValue setDestinationSet(JSContext *context, JSValueConst, int argc, JSValueCon
             return JS_EXCEPTION;
         kept.emplace_back(qint32(id));
     }
+
     c->maps.source->insert(MapKey::destinationSet, Value(std::move(kept)));
     return JS_UNDEFINED;
 }
@@ -383,6 +386,7 @@ JSValue routeInPreview(JSContext *context, RouterCall call)
             ? JS_NULL
             : newResponseObject(context, RouterCall::responseIn(*answer));
     }
+
     call.message.sourceMap = unsharedData(call.message.sourceMap);
     const auto fetch = [call, records, listed = listSkippedWrite(context, call.outsideCall()),
                         isReported = false](JSContext *user,
@@ -397,6 +401,7 @@ JSValue routeInPreview(JSContext *context, RouterCall call)
             JS_FreeValue(user, JS_GetException(user));
         return answer ? std::optional(RouterCall::responseIn(*answer)) : std::nullopt;
     };
+
     return newDeferredResponse(context, {MessageStatus::Sent, {}, u"Skipped in a preview"_s, {}},
                                fetch);
 }

@@ -21,11 +21,13 @@ JSValue defineMembers(JSContext *context, JSValueConst, int, JSValueConst *argv)
                                JS_GPN_STRING_MASK | JS_GPN_SYMBOL_MASK)
         < 0)
         return JS_EXCEPTION;
+
     const auto freeNames = qScopeGuard([&] {
         for (uint32_t i = 0; i < count; ++i)
             JS_FreeAtom(context, names[i].atom);
         js_free(context, names);
     });
+
     for (uint32_t i = 0; i < count; ++i) {
         JSPropertyDescriptor property;
         const int found = JS_GetOwnProperty(context, &property, argv[1], names[i].atom);

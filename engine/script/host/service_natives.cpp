@@ -83,6 +83,7 @@ JSValue publishDocument(JSContext *context, JSValueConst, int, JSValueConst *arg
         || !js::toUtf8(context, argv[2], request.content) || !checkNoUnsupportedCall(context)
         || !prepareEffect(context))
         return JS_EXCEPTION;
+
     ScriptPublisher *service = c->services.publisher;
     if (!service)
         return notHere(context);
@@ -92,6 +93,7 @@ JSValue publishDocument(JSContext *context, JSValueConst, int, JSValueConst *arg
         return valid ? js::newString(context, u"00000000-0000-0000-0000-000000000000"_s)
                      : throwPublishError(context, valid.error());
     }
+
     request.publisher = c->channelName.isEmpty() ? u"Global script"_s
                                                  : c->channelName + u" / Script"_s;
     const Result<publisher::Receipt> receipt = withRealmUnlocked(
@@ -167,10 +169,12 @@ JSValue joinPixelData(JSContext *context, JSValueConst, int argc, JSValueConst *
     QByteArray header;
     if (!types || argc < 2 || !js::toUtf8(context, argv[0], header))
         return JS_EXCEPTION;
+
     const js::Owned lengthValue(context, JS_GetPropertyStr(context, argv[1], "length"));
     uint32_t length = 0;
     if (lengthValue.isException() || JS_ToUint32(context, &length, lengthValue) < 0)
         return JS_EXCEPTION;
+
     std::vector<QByteArray> pieces;
     for (uint32_t i = 0; i < length; ++i) {
         const js::Owned piece(context, JS_GetPropertyUint32(context, argv[1], i));
@@ -179,6 +183,7 @@ JSValue joinPixelData(JSContext *context, JSValueConst, int argc, JSValueConst *
             return JS_ThrowTypeError(context, "pixel data is a byte array");
         pieces.push_back(std::move(*bytes));
     }
+
     const auto whole = types->withPixelData(header, std::move(pieces));
     return whole
         ? js::newUtf8(context, *whole)
@@ -262,6 +267,7 @@ JSValue channelList(JSContext *context, JSValueConst, int, JSValueConst *)
     const ScriptChannels *all = channels(context);
     if (!all)
         return JS_EXCEPTION;
+
     js::Owned list(context, JS_NewArray(context));
     uint32_t index = 0;
     for (const ChannelSnapshot &channel : all->channels()) {
@@ -328,13 +334,16 @@ JSValue operateChannel(JSContext *context, JSValueConst, int, JSValueConst *argv
         || JS_ToInt32(context, &connector, argv[2]) < 0
         || !js::toQString(context, argv[3], warning))
         return JS_EXCEPTION;
+
     const auto found = std::find_if(operations.begin(), operations.end(),
                                     [&](const auto &row) { return name == row.first; });
     if (found == operations.end())
         return JS_ThrowTypeError(context, "unknown channel operation");
+
     js::Owned handle(context, JS_NewObjectClass(context, int(operationClass())));
     if (handle.isException())
         return JS_EXCEPTION;
+
     const bool isSkipped = skipWrite(
         context, SideEffect::Channels,
         {OutsideCall::Kind::Control, QString::fromUtf8(name) + u' ' + id});
@@ -376,10 +385,12 @@ JSValue resetStatistics(JSContext *context, JSValueConst, int, JSValueConst *arg
     if (!all || !js::toQString(context, argv[0], request.channelId)
         || JS_ToInt32(context, &connector, argv[1]) < 0 || !js::toQString(context, argv[2], names))
         return JS_EXCEPTION;
+
     if (!JS_IsNull(argv[1])) {
         request.connectors = std::vector<MetaDataId>{connector};
         request.channelTotals = false;
     }
+
     std::erase_if(request.statuses, [wanted = names.split(u',')](MessageStatus status) {
         return !wanted.contains(statusName(status));
     });
@@ -387,6 +398,7 @@ JSValue resetStatistics(JSContext *context, JSValueConst, int, JSValueConst *arg
         || skipWrite(context, SideEffect::Channels,
                      {OutsideCall::Kind::Control, u"resetStatistics "_s + request.channelId}))
         return JS_NULL;
+
     const Result<void> done = all->resetStatistics(request);
     return done ? JS_NULL : js::newString(context, done.error().message);
 }
@@ -401,12 +413,14 @@ JSValue replaceScriptValues(JSContext *context, JSValueConst, int, JSValueConst 
         return JS_EXCEPTION;
     if (!c->replacer)
         return notHere(context);
+
     const ConnectorMessage *message = nullptr;
     if (!JS_IsNull(argv[1])) {
         message = connectorMessageOf(context, argv[1]);
         if (!message)
             return JS_EXCEPTION;
     }
+
     Host &host = Host::of(context);
     ValueMap variables;
     for (uint32_t i = 0;; i += 2) {
@@ -422,6 +436,7 @@ JSValue replaceScriptValues(JSContext *context, JSValueConst, int, JSValueConst 
             return JS_EXCEPTION;
         variables.insert(name, *value);
     }
+
     storeLiveValues(host, LiveValues::Keep); // Make in-place changes visible.
     ScriptMaps maps = c->maps;
     if (!JS_ToBool(context, argv[2]))
@@ -508,12 +523,14 @@ JSValue lookupValue(JSContext *context, JSValueConst, int, JSValueConst *argv)
         return JS_EXCEPTION;
     if (!dated)
         return JS_UNDEFINED;
+
     const auto row = dated->table.values.find(key);
     const bool isMissing = row == dated->table.values.end();
     const bool isTooOld = !isMissing && seconds > 0
         && double(wallClockTime() - dated->changed.value(key)) > seconds * 1000;
     if (!isMissing && !isTooOld)
         return js::newString(context, *row);
+
     if (Host &host = Host::of(context); traceOf(host) && JS_ToBool(context, argv[3])) {
         const QString text = isMissing
             ? u"The lookup table \"%1\" has no key \"%2\""_s

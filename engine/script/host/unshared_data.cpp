@@ -24,11 +24,13 @@ Value unshared(const Value &value)
             members.emplace_back(name, unshared(member));
         return members;
     }
+
     const auto *object = value.get<std::shared_ptr<const ScriptObject>>();
     if (!object)
         return value;
     if (const LiveObject *live = LiveObject::in(value))
         return unshared(live->data());
+
     using Object = std::shared_ptr<const ScriptObject>;
     if (const auto *array = dynamic_cast<const ScriptArray *>(object->get()))
         return Object(

@@ -21,6 +21,7 @@ JSValue xslt(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (argc < 2 || !js::toUtf8(context, argv[0], request.source)
         || !js::toUtf8(context, argv[1], stylesheet))
         return JS_EXCEPTION;
+
     request.stylesheet = stylesheet;
     if (!Host::of(context).environment().access.allows(AccessKind::Files))
         request.files = XsltFiles::Refused;
@@ -28,6 +29,7 @@ JSValue xslt(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const Result<QByteArray> result = transformXml(request);
     if (result)
         return js::newUtf8(context, *result);
+
     // Validation has not seen a stylesheet that comes from a file or a variable.
     using Kind = StylesheetVerdict::Kind;
     const Kind verdict = examineStylesheet(stylesheet).kind;

@@ -91,6 +91,7 @@ private:
             attributeText(libxml::view(space->href));
             out += '"';
         }
+
         for (const xmlAttr *attribute = node->properties; attribute; attribute = attribute->next) {
             out += ' ';
             name(attribute->ns, attribute->name);
@@ -103,12 +104,14 @@ private:
             }
             out += '"';
         }
+
         if (!node->children) {
             const bool isXhtml = !m_layout.systemId.isEmpty()
                 && m_layout.publicId.startsWith("-//W3C//DTD XHTML");
             out += isXhtml ? " />" : "/>";
             return;
         }
+
         out += '>';
         children(node, depth);
         out += "</";

@@ -309,12 +309,14 @@ Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
                                                            errors);
     if (!parsed)
         return parsed.error();
+
     const Owned<xsltStylesheet> stylesheet = std::move(parsed).value();
     overrideOutput(request, *stylesheet);
     const Owned<xsltTransformContext> context(xsltNewTransformContext(stylesheet.get(), source));
     const Owned<xsltSecurityPrefs> security = preferences(request.files);
     if (!context || !security || xsltSetCtxtSecurityPrefs(security.get(), context.get()) != 0)
         return Error{ErrorCode::Io, u"There is no memory for a transformation"_s};
+
     context->opLimit = maxOperations;
     registerValueFunctions(*context->xpathCtxt);
     for (const auto &[name, value] : request.parameters) {
@@ -322,10 +324,12 @@ Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
             return Error{ErrorCode::Invalid, u"A stylesheet parameter contains a NUL character"_s};
         xsltQuoteOneUserParam(context.get(), BAD_CAST name.constData(), BAD_CAST value.constData());
     }
+
     const libxml::BudgetWatch watch([&context] {
         context->opLimit = context->opCount = 1;
         libxml::interrupt(*context->xpathCtxt);
     });
+
     const libxml::Ptr<xmlDoc> result(xsltApplyStylesheetUser(stylesheet.get(), source, nullptr,
                                                              nullptr, nullptr, context.get()));
     Budget::check();

@@ -324,6 +324,7 @@ void registerValueFunctions(xmlXPathContext &context)
         {"substring-before", withNumbersAsText<xmlXPathSubstringBeforeFunction>},
         {"translate", withNumbersAsText<xmlXPathTranslateFunction>},
     };
+
     for (const auto &[name, function] : functions) {
         xmlXPathRegisterFunc(&context, BAD_CAST name, nullptr); // A name cannot be redefined.
         xmlXPathRegisterFunc(&context, BAD_CAST name, function);

@@ -100,6 +100,7 @@ std::optional<QByteArray> runCipher(const CipherRequest &request, const char *&e
     const bool isGcm = request.mode == "GCM";
     if (!cipher || !state || request.key.size() != EVP_CIPHER_get_key_length(cipher.get()))
         return std::nullopt;
+
     error = "java.security.InvalidAlgorithmParameterException";
     if ((!isGcm && request.iv.size() != EVP_CIPHER_get_iv_length(cipher.get()))
         || EVP_CipherInit_ex2(state.get(), cipher.get(), nullptr, nullptr, request.encrypts,
@@ -124,6 +125,7 @@ std::optional<QByteArray> runCipher(const CipherRequest &request, const char *&e
         input.chop(tagBytes);
         EVP_CIPHER_CTX_ctrl(state.get(), EVP_CTRL_AEAD_SET_TAG, tagBytes, tag.data());
     }
+
     QByteArray output(input.size() + EVP_MAX_BLOCK_LENGTH, Qt::Uninitialized);
     int length = 0, rest = 0;
     auto *out = reinterpret_cast<unsigned char *>(output.data());
@@ -134,6 +136,7 @@ std::optional<QByteArray> runCipher(const CipherRequest &request, const char *&e
     if (EVP_CipherUpdate(state.get(), out, &length, data(input), int(input.size())) != 1
         || EVP_CipherFinal_ex(state.get(), out + length, &rest) != 1)
         return std::nullopt;
+
     output.truncate(length + rest);
     if (isGcm && request.encrypts) {
         QByteArray tag(tagBytes, Qt::Uninitialized);

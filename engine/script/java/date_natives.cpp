@@ -82,15 +82,18 @@ JSValue localeData(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     const JavaLocale *locale = id ? findJavaLocale(*id) : nullptr;
     if (!locale)
         return id ? JS_NULL : JS_EXCEPTION;
+
     const JSValue object = JS_NewObject(context);
     const auto add = [&](const char *name, JSValue value) {
         JS_DefinePropertyValueStr(context, object, name, value, JS_PROP_C_W_E);
     };
+
     const auto addList = [&](const char *name, const QStringList &list) {
         add(name, arrayOfItems(context, list, [&](const QString &text) {
                 return js::newString(context, text);
             }));
     };
+
     addList("months", locale->months);
     addList("shortMonths", locale->shortMonths);
     addList("standaloneMonths", locale->standaloneMonths);

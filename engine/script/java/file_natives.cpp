@@ -72,10 +72,12 @@ JSValue openFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto mode = arguments.utf8(1);
     if (!mode)
         return JS_EXCEPTION;
+
     const auto path = arguments.path(0,
                                      flagsFor(*mode) == O_RDONLY ? FileUse::Read : FileUse::Change);
     if (!path)
         return JS_EXCEPTION;
+
     // Open in non-blocking mode, so that a FIFO without a writer cannot block the thread.
     Descriptor file(
         ::open(path->constData(), flagsFor(*mode) | O_CLOEXEC | O_NONBLOCK | O_NOCTTY, 0666));
@@ -84,6 +86,7 @@ JSValue openFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return errnoResult(context, -1);
     if (::fstat(file.get(), &info) == 0 && S_ISDIR(info.st_mode))
         return JS_NewInt32(context, -EISDIR);
+
     const std::optional<int> handle = Host::of(context).resources().add(std::move(file));
     if (handle && flagsFor(*mode) != O_RDONLY)
         changedFilesOf(context).opened(*handle, *path);
@@ -189,12 +192,15 @@ JSValue fileInfo(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto given = arguments.cString(0);
     if (given && !Host::of(context).environment().access.pathMap().toLocal(*given))
         return JS_NULL;
+
     const auto path = given ? arguments.path(0, FileUse::Read) : std::nullopt;
     if (!path)
         return JS_EXCEPTION;
+
     struct stat info{};
     if (::stat(path->constData(), &info) != 0)
         return JS_NULL;
+
     const JSValue result = JS_NewArray(context);
     append(context, result, 0,
            JS_NewString(context,
@@ -311,6 +317,7 @@ JSValue copyFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto to = from ? arguments.path(1) : std::nullopt;
     if (!to)
         return JS_EXCEPTION;
+
     changedFilesOf(context).add(*to);
     const bool replaces = JS_ToBool(context, arguments.value(2)) == 1;
     // Opening a FIFO would otherwise block until its other end is opened.
@@ -323,12 +330,14 @@ JSValue copyFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return made != 0 && errno == EEXIST && replaces ? JS_NewInt32(context, 0)
                                                         : errnoResult(context, made);
     }
+
     Descriptor target(
         ::open(to->constData(),
                O_WRONLY | O_CREAT | O_CLOEXEC | O_NONBLOCK | (replaces ? O_TRUNC : O_EXCL),
                info.st_mode & 0777));
     if (!target.isOpen())
         return errnoResult(context, -1);
+
     QByteArray buffer(pieceBytes, Qt::Uninitialized);
     for (;;) {
         const ssize_t count = ::read(source.get(), buffer.data(), size_t(buffer.size()));

@@ -40,16 +40,19 @@ std::optional<HttpRequest> requestFrom(JSContext *context, JSValueConst object)
         failed = failed || value.isException()
             || (!JS_IsUndefined(value) && !JS_IsNull(value) && !js::toUtf8(context, value, target));
     };
+
     const auto flag = [&](const char *name) {
         const js::Owned value(context, JS_GetPropertyStr(context, object, name));
         return JS_ToBool(context, value) == 1;
     };
+
     const auto millis = [&](const char *name) {
         const js::Owned value(context, JS_GetPropertyStr(context, object, name));
         double number = 0;
         JS_ToFloat64(context, &number, value);
         return std::chrono::milliseconds(number > 0 ? qint64(std::min(number, 1e9)) : 0);
     };
+
     text("method", request.method);
     text("url", request.url);
     request.redirects = flag("followsRedirects") ? HttpRedirects::All : HttpRedirects::None;
@@ -68,6 +71,7 @@ std::optional<HttpRequest> requestFrom(JSContext *context, JSValueConst object)
         const qsizetype colon = line.indexOf(':');
         request.headers.emplace_back(line.left(colon), line.mid(colon + 1));
     }
+
     if (!hasHeader(request.headers, "User-Agent")) // Servers know these scripts by this name.
         request.headers.emplace_back("User-Agent", "Apache-HttpClient/4.5 (Java)");
     return failed ? std::nullopt : std::optional(request);
@@ -121,6 +125,7 @@ JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *ar
                                                      NativeArguments(context, argc, argv).value(0));
     if (!request)
         return JS_EXCEPTION;
+
     QString statusLine;
     const auto send = [&] { return sendRequest(context, std::move(*request), statusLine); };
     const std::optional<CallAnswer> answer = interceptsCalls(context, SideEffect::Network)
@@ -133,6 +138,7 @@ JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *ar
         return throwJava(context, type.isEmpty() ? "java.io.IOException" : type.constData(),
                          answer->error);
     }
+
     if (statusLine.isEmpty()) // It was replayed.
         statusLine = u"HTTP/1.1 "_s + answer->status;
     const QStringList head = QStringList(statusLine) + answer->lines;

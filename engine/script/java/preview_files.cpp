@@ -85,9 +85,11 @@ public:
             return openForReading(path);
         if (!skipsWrites(m_context, SideEffect::Files))
             return JS_UNDEFINED;
+
         const File *known = find(path);
         if (*mode == u"new" && known && known->state != File::State::Removed)
             return JS_NewInt32(m_context, -EEXIST);
+
         const bool appends = *mode == u"append";
         if (!appends || !known || known->state != File::State::Written)
             m_skipped.files[path] = {.origin = appends && !known ? path : QString()};
@@ -95,6 +97,7 @@ public:
             Descriptor(::open("/dev/null", O_WRONLY | O_CLOEXEC)));
         if (!handle)
             return JS_NewInt32(m_context, -EMFILE);
+
         m_skipped.streams[*handle] = {
             path, listSkippedWrite(m_context, {appends ? Kind::Append : Kind::Write, path})};
         return JS_NewInt32(m_context, *handle);
@@ -125,6 +128,7 @@ public:
         if (!file && !m_host.environment().access.pathMap().toLocal(path)
             && !traceOf(m_host)->calls().has({Kind::Exists, path}))
             return JS_NULL;
+
         std::optional<CallAnswer> answer = CallAnswer();
         if (const QString real = file ? file->origin : path; !real.isEmpty())
             answer = ask(Kind::Exists, real, realInfo);
@@ -132,6 +136,7 @@ public:
             return JS_EXCEPTION;
         if (file ? file->state == File::State::Removed : answer->status == u"none")
             return JS_NULL;
+
         const bool isFolder = answer->status == u"folder"
             || (file && file->state == File::State::Folder);
         return js::newArray(
@@ -147,6 +152,7 @@ public:
         const std::optional<CallAnswer> answer = ask(Kind::List, path, realNames);
         if (!answer)
             return JS_EXCEPTION;
+
         const File *folder = find(path);
         bool exists = answer->error.isEmpty() || (folder && folder->state == File::State::Folder);
         std::set<QString> names(answer->lines.begin(), answer->lines.end());
@@ -160,6 +166,7 @@ public:
                 exists = true;
             }
         }
+
         if (!exists)
             return JS_NULL;
         const JSValue list = JS_NewArray(m_context);
@@ -250,16 +257,19 @@ private:
         const File *known = find(path);
         if (known && known->state != File::State::Written)
             return JS_NewInt32(m_context, known->state == File::State::Folder ? -EISDIR : -ENOENT);
+
         const File file = known ? *known : File{.origin = path};
         const std::optional<CallAnswer> answer = file.origin.isEmpty()
             ? CallAnswer()
             : ask(Kind::Read, file.origin, realContent);
         if (!answer)
             return JS_EXCEPTION;
+
         const bool isCreatedByAppending = known && file.origin == path
             && answer->error == u"ENOENT";
         if (!answer->error.isEmpty() && !isCreatedByAppending)
             return JS_NewInt32(m_context, -errorNumberOf(*answer));
+
         const QByteArray content = answer->body + file.content;
         Descriptor memory(::memfd_create("preview", MFD_CLOEXEC));
         if (!memory.isOpen()

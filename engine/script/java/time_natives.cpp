@@ -189,6 +189,7 @@ struct TimeCall
         const auto zoneId = arguments.isAbsent(6) ? QString() : arguments.text(6);
         if (!locale || !zoneId)
             return JS_EXCEPTION;
+
         Temporal value{optional(3, Field::EpochDay),
                        optional(4, Field::NanoOfDay),
                        optional(5, Field::OffsetSeconds),
@@ -204,6 +205,7 @@ struct TimeCall
             if (JSValueConst given = number; JS_IsNumber(given))
                 value.rest.set(Field(i), TimeCall{context, {context, 1, &given}}.count(0));
         }
+
         const Result<QString> text = print(*compiled, value, *locale);
         if (text)
             return js::newString(context, *text);
@@ -212,6 +214,7 @@ struct TimeCall
             return described ? throwJava(context, dateTimeException, noZoneMessage + *described)
                              : JS_EXCEPTION;
         }
+
         return throwDateError(context, text.error(),
                               text.error().code == ErrorCode::NotFound
                                   ? "java.time.temporal.UnsupportedTemporalTypeException"
@@ -227,6 +230,7 @@ struct TimeCall
         const auto text = locale ? arguments.text(2) : std::nullopt;
         if (!text)
             return JS_EXCEPTION;
+
         const auto style = ResolverStyle(arguments.whole(3, 0, int(ResolverStyle::Lenient)));
         const Result<Temporal> value = parse(*compiled, *text, style, *locale);
         if (!value) {
@@ -237,6 +241,7 @@ struct TimeCall
                 ? js::newString(context, u": "_s + error.message)
                 : throwDateError(context, error);
         }
+
         js::Owned object(context, JS_NewObjectProto(context, arguments.value(4)));
         const bool isMade = !object.isException()
             && definePart(object, "day_", numberOrNull(value->day))

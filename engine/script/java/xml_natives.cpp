@@ -88,6 +88,7 @@ JSValue treeOf(JSContext *context, const xmlNode *node)
         && node->type != XML_CDATA_SECTION_NODE && node->type != XML_COMMENT_NODE
         && node->type != XML_PI_NODE)
         return JS_UNDEFINED;
+
     const JSValue array = JS_NewArray(context);
     put(context, array, 0,
         JS_NewInt32(context, node->type)); // libxml2 numbers them as the DOM does
@@ -237,10 +238,12 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto expression = number ? arguments.cString(2) : std::nullopt;
     if (!expression)
         return JS_EXCEPTION;
+
     const libxml::ErrorCapture errors;
     const libxml::Ptr<xmlDoc> document = libxml::parse(*text);
     if (!document)
         return throwParseError(context, errors);
+
     const std::vector<xmlNode *> elements = elementsOf(document.get());
     const libxml::Ptr<xmlXPathContext> evaluation(xmlXPathNewContext(document.get()));
     evaluation->opLimit = maxXPathSteps;
@@ -256,6 +259,7 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
             break;
         xmlXPathRegisterNs(evaluation.get(), libxml::chars(prefixText), libxml::chars(uriText));
     }
+
     const libxml::BudgetWatch watch(*evaluation);
     const libxml::Ptr<xmlXPathObject> result(
         xmlXPathEvalExpression(libxml::chars(*expression), evaluation.get()));
@@ -290,6 +294,7 @@ libxml::Ptr<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arg
                                                      : std::optional(QByteArray());
     if (!text || !path)
         return nullptr;
+
     const libxml::ErrorCapture errors;
     const libxml::Ptr<xmlDoc> document = libxml::parse(*text, libxml::CData::Keep, *path);
     if (!document) {
@@ -299,6 +304,7 @@ libxml::Ptr<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arg
     if (reads(xmlDocGetRootElement(document.get()))
         && !checkAccess(context, AccessKind::Files, u"a schema that includes others"_s))
         return nullptr;
+
     const libxml::FileFilter filter(Host::of(context).environment().access.fileFilter());
     const libxml::Ptr<xmlSchemaParserCtxt> parser(xmlSchemaNewDocParserCtxt(document.get()));
     libxml::Ptr<xmlSchema> schema(xmlSchemaParse(parser.get()));
@@ -357,6 +363,7 @@ JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     const auto text = schema ? xmlArgument(context, arguments, 2) : std::nullopt;
     if (!text)
         return JS_EXCEPTION;
+
     const libxml::ErrorCapture errors;
     const libxml::Ptr<xmlDoc> document = libxml::parse(*text);
     if (document) {
@@ -380,6 +387,7 @@ JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *ar
             return throwJava(context, "org.xml.sax.SAXException",
                              u"The document could not be validated (libxml2: %1)"_s.arg(result));
     }
+
     const JSValue array = JS_NewArray(context);
     uint32_t index = 0;
     for (const libxml::ErrorCapture::Entry &problem : errors.entries()) {
@@ -437,15 +445,18 @@ JSValue transform(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     const auto source = xmlArgument(context, arguments, 0);
     if (!source)
         return JS_EXCEPTION;
+
     request.source = *source;
     if (!arguments.isAbsent(1)) {
         request.stylesheet = xmlArgument(context, arguments, 1);
         if (!request.stylesheet)
             return JS_EXCEPTION;
     }
+
     if (!pairsFrom(context, arguments.value(2), request.parameters)
         || !pairsFrom(context, arguments.value(3), request.outputProperties))
         return JS_EXCEPTION;
+
     const libxml::FileFilter filter(Host::of(context).environment().access.fileFilter());
     const Result<QByteArray> result = transformXml(request);
     return result

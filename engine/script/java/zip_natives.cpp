@@ -26,6 +26,7 @@ JSValue inflateNative(JSContext *context, JSValueConst, int argc, JSValueConst *
     const auto format = start ? arguments.utf8(2) : std::nullopt;
     if (!format)
         return JS_EXCEPTION;
+
     Host &host = Host::of(context);
     const qsizetype from = std::clamp<qsizetype>(qsizetype(*start), 0, bytes->size());
     const auto maxSize = qsizetype(std::min<size_t>(host.environment().memoryLeft(), PTRDIFF_MAX));
@@ -42,6 +43,7 @@ JSValue inflateNative(JSContext *context, JSValueConst, int argc, JSValueConst *
     case InflateResult::Status::Stopped: return JS_ThrowInternalError(context, "interrupted");
     case InflateResult::Status::Complete: break;
     }
+
     return js::newArray(context,
                         {bytesToScript(host, result.data), JS_NewInt64(context, result.consumed)});
 }

@@ -54,6 +54,7 @@ public:
             else if (!m_loops.empty() && isStoredFunction(i))
                 storedFunction(i);
         }
+
         const Names &outermost = m_functions[0];
         m_environment.constants = outermost.constants;
         for (auto name = outermost.scopeEnds.begin(); name != outermost.scopeEnds.end(); ++name) {
@@ -166,6 +167,7 @@ private:
             if (isInHead && keyword.is("let"))
                 m_loopVariables[token.parent].push_back(name);
         }
+
         if (isInHead || m_loops.empty() || m_script[m_loops.back()].function != token.function)
             return;
         const size_t equals = m_script.skip(target);
@@ -252,6 +254,7 @@ void checkReturnsMessage(const ScriptTokens &script, Report &report)
         if (token.statementEnd == i + 1 || script[i + 1].isOneOf("; undefined"))
             report.add(i, text);
     }
+
     // Other statements that contain an exit may or may not have one on every path.
     for (size_t i = 1; i <= lastExit;) {
         const size_t next = std::max(script.skip(i), script[i].statementEnd);

@@ -169,6 +169,7 @@ void Host::makeBase()
                                JS_GPN_STRING_MASK | JS_GPN_SYMBOL_MASK)
         < 0)
         return;
+
     for (uint32_t i = 0; i < count; ++i) {
         JSPropertyDescriptor descriptor;
         if (JS_GetOwnProperty(m_context, &descriptor, m_global, names[i].atom) == 1) {
@@ -185,6 +186,7 @@ void Host::makeBase()
         }
         JS_FreeAtom(m_context, names[i].atom);
     }
+
     js_free(m_context, names);
     JS_SetPrototype(m_context, m_global, m_base);
 }
@@ -319,6 +321,7 @@ void Host::moveProperties(JSValueConst from, JSValueConst to)
                                JS_GPN_STRING_MASK | JS_GPN_SYMBOL_MASK)
         < 0)
         return;
+
     for (uint32_t i = 0; i < count; ++i) {
         const js::OwnedAtom name(m_context, names[i].atom);
         JSPropertyDescriptor property;
@@ -344,14 +347,17 @@ void Host::defineGlobals(const HostRun &run)
         if (mapExists(c.maps, MapKind(i)))
             setGlobal(mapNames[size_t(i)], JS_DupValue(m_context, m_maps[size_t(i)]));
     }
+
     if (!c.channelId.isEmpty()) {
         setGlobal("channelId", js::newString(m_context, c.channelId));
         setGlobal("channelName", js::newString(m_context, c.channelName));
     }
+
     if (c.connectorMessage && !c.message) {
         setGlobal("connectorMessage", newConnectorMessageObject(m_context, *c.connectorMessage));
         setGlobal("connector", js::newString(m_context, c.connectorMessage->connectorName));
     }
+
     if (c.message)
         setGlobal("message", newMessageObject(m_context, *c.message));
     if (c.postprocessorResponse)

@@ -169,6 +169,7 @@ public:
                 m_env->GetIntField(value, m_names.shape), m_env->GetIntField(value, m_names.type),
                 bool(m_env->GetBooleanField(value, m_names.isOwned))}));
         }
+
         if (is(m_names.box)) {
             const jobject primitive = m_env->GetObjectField(value, m_names.boxPrimitive);
             const JSValue content = toScript(primitive);
@@ -178,6 +179,7 @@ public:
                 : newJavaBox(m_context, JavaKind(m_env->GetIntField(value, m_names.boxKind)),
                              content);
         }
+
         if (is(m_names.scriptReference)) {
             const jlong address = m_env->GetLongField(value, m_names.address);
             return m_bridge.m_realm.exchange().unpack(
@@ -202,6 +204,7 @@ private:
             return newJavaText(m_env, m_context, value);
         if (const auto *handle = static_cast<const Handle *>(JS_GetOpaque(value, handleClass())))
             return m_env->NewLocalRef(handle->object->reference);
+
         JavaKind kind;
         if (JSValueConst primitive; javaBox(value, kind, primitive)) {
             const jobject content = convert(primitive);
@@ -211,6 +214,7 @@ private:
             m_env->DeleteLocalRef(content);
             return box;
         }
+
         if (JS_IsArray(m_context, value))
             return arrayToJava(value);
         const js::Owned held(m_context, JS_GetPropertyStr(m_context, value, "value"));
@@ -256,6 +260,7 @@ private:
         std::optional<PortableValue> packed = realm.exchange().pack(value);
         if (!packed)
             return nullptr;
+
         auto held = std::make_unique<HeldValue>(
             HeldValue{std::move(*packed), &realm, realm.host().runNumber()});
         const auto *object = std::get_if<PortableValue::Reference>(&held->value.content);
@@ -263,6 +268,7 @@ private:
         const jstring text = object ? nullptr : newJavaText(m_env, m_context, value);
         if (!object && !text)
             return nullptr;
+
         const jlong address = reinterpret_cast<jlong>(held.get());
         const jobject reference = m_env->NewObject(
             m_names.scriptReference, m_names.newScriptReference, address,
@@ -420,9 +426,11 @@ void JvmBridge::addFunctions(JSContext *context, JSValueConst native)
     const auto usesJvm = [](JSContext *ctx, JSValueConst, int, JSValueConst *) {
         return JS_NewBool(ctx, RunControl::current()->realm()->jvm().m_classPath.has_value());
     };
+
     const auto jvmPerform = [](JSContext *, JSValueConst, int, JSValueConst *argv) {
         return RunControl::current()->realm()->jvm().perform(argv[0]);
     };
+
     // Returns the Debian package that the named class is missing from, if any.
     const auto missingLibrary = [](JSContext *ctx, JSValueConst, int, JSValueConst *argv) {
         QString name;
@@ -432,6 +440,7 @@ void JvmBridge::addFunctions(JSContext *context, JSValueConst native)
         return library && !library->isInstalled() ? js::newString(ctx, library->debianPackage)
                                                   : JS_NULL;
     };
+
     const auto isStandardClass = [](JSContext *ctx, JSValueConst, int, JSValueConst *argv) {
         QString name;
         if (!js::toQString(ctx, argv[0], name))
@@ -440,6 +449,7 @@ void JvmBridge::addFunctions(JSContext *context, JSValueConst native)
         const bool isInJdk = name.startsWith("java"_L1) ? isInJava17(name) : isJdkClass(name);
         return JS_NewBool(ctx, isInJdk || libraryOf(name) != nullptr);
     };
+
     addNatives(context, native,
                {{"usesJvm", usesJvm, 0},
                 {"isStandardClass", isStandardClass, 1},
@@ -577,11 +587,13 @@ JSValue JvmBridge::proxyOf(const std::shared_ptr<const JvmObject> &object)
     const Result<JNIEnv *> env = Jvm::attach();
     if (!env)
         return throwUnavailable(context, env.error().message);
+
     if (!JS_IsRegisteredClass(JS_GetRuntime(context), handleClass())) {
         const JSClassDef definition{"JvmHandle", finalizeHandle, nullptr, nullptr, nullptr};
         if (JS_NewClass(JS_GetRuntime(context), handleClass(), &definition) < 0)
             return JS_ThrowOutOfMemory(context);
     }
+
     const auto [first, last] = m_handles.equal_range(object->hash);
     const auto known = std::find_if(first, last, [&](const auto &entry) {
         const auto *other = static_cast<const Handle *>(JS_GetOpaque(entry.second, handleClass()));
@@ -589,16 +601,19 @@ JSValue JvmBridge::proxyOf(const std::shared_ptr<const JvmObject> &object)
             object->reference, Callback::names(*env)->equals, jobject(other->object->reference));
         return jni::takeException(*env).isNull() && isEqual;
     });
+
     const bool isNew = known == last;
     const js::Owned handle(context,
                            isNew ? JS_NewObjectClass(context, int(handleClass()))
                                  : JS_DupValue(context, known->second));
     if (handle.isException())
         return JS_EXCEPTION;
+
     if (isNew) {
         m_handles.emplace(object->hash, handle.get());
         JS_SetOpaque(handle, new Handle{*this, object});
     }
+
     return callHelper(
         "proxyOf",
         {handle, JS_NewInt32(context, object->shape), JS_NewInt32(context, object->type)});

@@ -170,16 +170,19 @@ public:
             return JS_EXCEPTION;
         if (m_store.shared && holdsObject(key, value))
             return JS_UNDEFINED; // Measuring it again would make a growing object quadratic.
+
         // The new value is converted first: its toString may change the map.
         const std::optional<Value> converted = isLiveInMap(value) && m_store.writable
             ? Value()
             : mapValueFromScript(m_host, value);
         if (!converted)
             return JS_EXCEPTION;
+
         // As in OIE, the global maps do not return the previous value.
         js::Owned previous(m_context, m_store.shared ? JS_UNDEFINED : getQuietly(key));
         if (!store(key, *converted))
             return js::throwExhausted(m_context);
+
         dropLive(key);
         track(key, value, *converted);
         return previous.release();
@@ -498,11 +501,13 @@ JSValue callSyncMethod(JSContext *context, SyncMethod method, MapAccess &map, co
         unlock();
         return result;
     };
+
     const bool needsKey = method == SyncMethod::Lock || method == SyncMethod::Unlock
         || method == SyncMethod::Get;
     if (needsKey && !map.contains(key))
         return throwJava(context, "java.lang.NullPointerException",
                          u"No value has been put with putSync() for the key '%1'"_s.arg(key));
+
     switch (method) {
     case SyncMethod::Lock:
         storeLiveValues(Host::of(context), LiveValues::Keep);
@@ -668,6 +673,7 @@ JSValue anyMap(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     QString key;
     if (argc > 0 && !JS_IsNull(argv[0]) && !js::toQString(context, argv[0], key))
         return JS_EXCEPTION;
+
     if (argc > 0 && !JS_IsNull(argv[0])) {
         constexpr MapKind order[] = {
             MapKind::Response,      MapKind::Connector, MapKind::Channel,      MapKind::Source,
@@ -701,6 +707,7 @@ void installMapObjects(JSContext *context)
         m.set_property = js::guarded<setProperty>;
         return m;
     }();
+
     const JSClassDef definition{"Map", finalizeMap, nullptr, nullptr, &exotic};
     if (!JS_IsRegisteredClass(JS_GetRuntime(context), mapClass()))
         JS_NewClass(JS_GetRuntime(context), mapClass(), &definition);
@@ -812,6 +819,7 @@ void storeLiveValues(Host &host, LiveValues after)
         }
         map.update(entry, *value);
     }
+
     std::vector<LiveValue> &now = host.run()->live;
     if (after == LiveValues::Keep) {
         // Values put during the conversion take precedence.
@@ -828,6 +836,7 @@ void storeLiveValues(Host &host, LiveValues after)
         now.insert(now.end(), live.begin(), live.end());
         return;
     }
+
     for (std::vector<LiveValue> *list : {&live, &now}) {
         for (const LiveValue &entry : *list)
             JS_FreeValue(context, entry.value);

@@ -185,20 +185,24 @@ std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
         const std::optional<Value> xml = valueFromScript(host, value);
         return xml ? std::optional(sharedValue({*xml}, *xml)) : std::nullopt;
     }
+
     JSContext *context = host.context();
     ScriptRealm &realm = *RunControl::current()->realm();
     if (isMapObject(value)) { // It would show the map of whichever run uses it.
         const js::Owned copy(context, realm.exchange().callHelper("copyOfMap", {value}));
         return copy.isException() ? std::nullopt : mapValueFromScript(host, copy);
     }
+
     const js::Owned isPlain(context, realm.exchange().callHelper("isPlainValue", {value}));
     if (isPlain.isException())
         return std::nullopt;
     if (JS_ToBool(context, isPlain))
         return valueFromScript(host, value);
+
     std::optional<PortableValue> portable = realm.exchange().pack(value);
     if (!portable)
         return std::nullopt;
+
     const auto *object = std::get_if<PortableValue::Reference>(&portable->content);
     const bool isForeign = object && (*object)->realm.get() != &realm;
     const bool isProxy = isForeign && !(*object)->memory.data();
@@ -208,6 +212,7 @@ std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
             throwInterrupted(context);
         return std::nullopt;
     }
+
     const qint64 realmBytes = isForeign ? 0 : realm.takeRetainedBytes();
     std::shared_ptr<ScriptRealm> owner = object ? (*object)->realm : realm.shared_from_this();
     return sharedValue(std::move(*portable), std::move(*data), realmBytes, std::move(owner));

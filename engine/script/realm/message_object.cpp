@@ -185,18 +185,21 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     const View *v = view(context, self, classes().connectorMessage);
     if (!v)
         return JS_EXCEPTION;
+
     const ConnectorMessage &m = *v->connectorMessage;
     const auto stage = [&](const char *type, const std::optional<Content> &content) {
         return content
             ? contentObject(context, self, type, contentText(context, content), content->dataType)
             : JS_NULL;
     };
+
     const auto responseStage = [&](const char *type, const std::optional<Response> &response,
                                    const QString &dataType) {
         return response ? contentObject(context, self, type,
                                         newJavaString(context, responseXml(*response)), dataType)
                         : JS_NULL;
     };
+
     switch (Item(item)) {
     case Item::MessageId: return JS_NewInt64(context, m.messageId);
     case Item::MetaDataId: return JS_NewInt32(context, m.metaDataId);
@@ -359,6 +362,7 @@ JSValue getMessageItem(JSContext *context, JSValueConst self, int, JSValueConst 
     const View *v = view(context, self, classes().message);
     if (!v)
         return JS_EXCEPTION;
+
     const Message &m = *v->message;
     Host &host = Host::of(context);
     switch (MessageItem(item)) {

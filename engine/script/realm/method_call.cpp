@@ -30,6 +30,7 @@ Result<std::optional<Value>> callInRealm(ScriptRealm &realm, const PortableValue
     if (!visit)
         return Error{RunControl::shouldStop() ? ErrorCode::Stopped : ErrorCode::Invalid,
                      u"the object could not be used within the script limits"_s};
+
     JSContext *context = realm.context();
     const js::Owned list(context, JS_NewArray(context));
     uint32_t count = 0;
@@ -41,9 +42,11 @@ Result<std::optional<Value>> callInRealm(ScriptRealm &realm, const PortableValue
                return append(mapValueToScript(realm.host(), argument, {}));
            }))
         return takeCallError(context);
+
     const js::Owned result(context, realm.exchange().callHelper("callMethod", {list}));
     if (JS_IsUndefined(result))
         return std::optional<Value>();
+
     const std::optional<Value> value = result.isException()
         ? std::nullopt
         : mapValueFromScript(realm.host(), result);

@@ -167,6 +167,7 @@ std::optional<PortableValue> ObjectExchange::packDescribed(JSValueConst value)
         return std::nullopt;
     if (const auto *handle = static_cast<const Handle *>(JS_GetOpaque(description, handleClass())))
         return handle->object ? PortableValue{handle->object} : PortableValue{handle->state};
+
     if (JS_IsNull(description)) {
         const auto state = std::make_shared<SharedState>();
         const js::Owned handle(context, handleFor(nullptr, state));
@@ -175,6 +176,7 @@ std::optional<PortableValue> ObjectExchange::packDescribed(JSValueConst value)
             return std::nullopt;
         return PortableValue{state};
     }
+
     if (JS_IsNumber(description)) {
         std::weak_ptr<const ExportedObject> &known = m_exports[JS_VALUE_GET_PTR(value)];
         PortableValue::Reference object = known.lock();
@@ -189,6 +191,7 @@ std::optional<PortableValue> ObjectExchange::packDescribed(JSValueConst value)
         }
         return PortableValue{object};
     }
+
     std::optional<PortableValue::Recipe> recipe = packAll(description);
     return recipe ? std::optional(PortableValue{std::move(*recipe)}) : std::nullopt;
 }
@@ -217,6 +220,7 @@ JSValue ObjectExchange::unpack(const PortableValue &value)
         return applyHelper("rebuild", *recipe);
     if (const auto *copy = std::get_if<Value>(&value.content))
         return unpackCopy(*copy);
+
     if (const auto *state = std::get_if<PortableValue::State>(&value.content)) {
         const js::Owned handle(context, handleFor(nullptr, *state));
         const js::Owned kind(context, unpack((*state)->current()->fields.front()));
@@ -224,6 +228,7 @@ JSValue ObjectExchange::unpack(const PortableValue &value)
             ? JS_EXCEPTION
             : callHelper("followerOf", {handle, kind});
     }
+
     if (const auto *status = std::get_if<MessageStatus>(&value.content))
         return JS_DupValue(context, m_realm.host().status(*status));
     const auto *text = std::get_if<QByteArray>(&value.content);
@@ -273,13 +278,16 @@ JSValue ObjectExchange::handleFor(const PortableValue::Reference &object,
             JS_SetPropertyStr(context, prototype, name, js::newFunction(context, method, name, 1));
         JS_SetClassProto(context, handleClass(), prototype);
     }
+
     auto made = std::make_unique<Handle>(Handle{*this, object, state});
     const void *const key = made->key();
     if (const auto known = m_handles.find(key); known != m_handles.end())
         return JS_DupValue(context, known->second);
+
     js::Owned handle(context, JS_NewObjectClass(context, int(handleClass())));
     if (handle.isException())
         return JS_EXCEPTION;
+
     JS_SetOpaque(handle, made.release());
     m_handles.emplace(key, handle.get());
     return handle.release();

@@ -33,6 +33,7 @@ bool RealmLock::enter(const RunControl &run, Purpose purpose)
             && (purpose == Purpose::Access || !wouldCoverLockHolder(run)
                 || std::chrono::steady_clock::now() >= patientUntil);
     };
+
     std::unique_lock lock(m_mutex);
     ++m_waiting;
     while (!m_changed.wait_for(lock, RunControl::pollInterval, mayEnter)) {
@@ -45,6 +46,7 @@ bool RealmLock::enter(const RunControl &run, Purpose purpose)
             return false;
         }
     }
+
     --m_waiting;
     m_entries.push_back({&run});
     m_isHeld = true;

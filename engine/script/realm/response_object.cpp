@@ -250,6 +250,7 @@ void installResponseClass(JSContext *context)
     {
         const char *name, *getter, *setter;
     };
+
     constexpr std::array<Property, 4> properties{
         {{"status", "getStatus", "setStatus"},
          {"message", "getMessage", "setMessage"},
@@ -268,6 +269,7 @@ void installResponseClass(JSContext *context)
             context, prototype, atom, js::newGetter(context, js::guarded<getField>, p.name, field),
             js::newSetter(context, js::guarded<setField>, p.name, field), JS_PROP_CONFIGURABLE);
     }
+
     method(context, prototype, "toString",
            js::newFunction(context, responseToString, "toString", 0));
     JS_SetClassProto(context, responseClasses().response, prototype);

@@ -93,6 +93,7 @@ std::optional<FailedAccess> accessAt(const SourcePosition &position)
 {
     if (!position.map)
         return std::nullopt;
+
     e4x::Lexer lexer(position.map->source);
     try {
         const e4x::Token open = lexer.next(position.offset);
@@ -129,14 +130,17 @@ QString explainedMessage(JSContext *context, JSValueConst error, const ScriptPro
         u"^cannot (read|set) property (?:'(.*)' )?of (undefined|null|undefined or null)$"_s);
     if (const std::optional<FailedCall> call = failedCall(context, error, program))
         return call->message();
+
     QString message = property(context, error, "message");
     if (message == QLatin1String("value has no property")) // From a[key] += value.
         message = u"cannot read property of undefined or null"_s;
     if (const QRegularExpressionMatch match = variable.match(message); match.hasMatch())
         return u"\"%1\" is not defined."_s.arg(match.captured(1));
+
     const QRegularExpressionMatch match = access.match(message);
     if (!match.hasMatch())
         return message;
+
     const bool isRead = match.capturedView(1) == u"read";
     const QString frame = property(context, error, "stack").section(u'\n', 0, 0);
     // The position of an assignment is that of its value.
@@ -286,6 +290,7 @@ void describeError(JSContext *context, JSValueConst error, const ScriptProgram &
     SourcePosition position = positionInStack(stack, program);
     if (!position.map)
         return;
+
     QString suggestion;
     if (const std::optional<FailedCall> call = failedCall(context, error, program)) {
         position.offset = call->position;
@@ -294,6 +299,7 @@ void describeError(JSContext *context, JSValueConst error, const ScriptProgram &
     } else if (const auto match = undefinedName.match(failure.message); match.hasMatch()) {
         suggestion = suggestedVariable(context, match.captured(1), *position.map);
     }
+
     if (!suggestion.isEmpty())
         failure.message += (failure.message.endsWith(u'.') ? u" "_s : u". "_s)
             + u"Did you mean %1?"_s.arg(suggestion);
@@ -357,6 +363,7 @@ ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
         JS_FreeValue(context, JS_GetException(context));
         failure.message = u"The script threw something that cannot be printed"_s;
     }
+
     if (JS_IsError(context, exception)) {
         describeError(context, exception, program, failure);
         if (failure.message == QLatin1String("InternalError: out of memory"))

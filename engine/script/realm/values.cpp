@@ -131,6 +131,7 @@ JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
         return listToArray(host, *array->items().list());
     if (const auto *record = dynamic_cast<const ScriptRecord *>(&object))
         return plainObjectOf(host, record->members());
+
     if (const auto *map = dynamic_cast<const MultiMap *>(&object)) {
         const js::Owned entries(context, nestedToScript(host, map->entries()));
         if (entries.isException())
@@ -139,6 +140,7 @@ JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
         const bool isHeaders = map->kind() == MultiMap::Kind::Headers;
         return construct(context, isHeaders ? "MessageHeaders" : "MessageParameters", 1, arguments);
     }
+
     const JSValue xml = e4x::xmlFromScriptObject(context, object);
     if (!JS_IsUndefined(xml))
         return xml;
@@ -214,6 +216,7 @@ private:
             return Value(e4x::xmlToScriptObject(m_context, value));
         if (depth >= maxDepth || JS_IsFunction(m_context, value) || statusOf(value))
             return text(value);
+
         void *const object = JS_VALUE_GET_PTR(value);
         const js::Owned builtIn(m_context, builtInCopy(m_context, value));
         value = builtIn;
@@ -222,6 +225,7 @@ private:
             return std::nullopt;
         if (std::find(m_path.begin(), m_path.end(), object) != m_path.end())
             return Value(u"[object Object]"_s); // A cycle.
+
         m_path.push_back(object);
         std::optional<Value> result = isArray ? convertArray(value, depth)
                                               : convertSpecial(value, depth);
@@ -281,6 +285,7 @@ private:
             return items.isException() ? std::nullopt
                                        : convertArray(items, std::max(depth, 1)); // a list
         }
+
         if (kind == QLatin1String("JavaDate")) {
             JSValueConst arguments[] = {value};
             const js::Owned inner(
@@ -354,11 +359,13 @@ private:
         int64_t length = 0;
         if (lengthValue.isException() || JS_ToInt64(m_context, &length, lengthValue) < 0)
             return std::nullopt;
+
         // Holes count too: a[1e9] = 1 creates an array of that length.
         if (length > maxValues - m_values) {
             JS_ThrowRangeError(m_context, "the value is too large for a map");
             return std::nullopt;
         }
+
         ValueList list;
         for (int64_t i = 0; i < length; ++i) {
             const js::Owned item(m_context, JS_GetPropertyUint32(m_context, value, uint32_t(i)));
@@ -374,11 +381,13 @@ private:
                 return std::nullopt;
             list.push_back(std::move(*converted));
         }
+
         // A nested array becomes part of its parent's JSON. At the top level, arrays and Java lists
         // differ.
         const QString kind = depth > 0 ? QString() : kindOf(value);
         if (depth > 0 || kind == QLatin1String("JavaList"))
             return Value(std::move(list));
+
         return Value(std::shared_ptr<const ScriptObject>(
             std::make_shared<ScriptArray>(std::move(list), wholeNumbers())));
     }
@@ -417,11 +426,13 @@ private:
                                    JS_GPN_STRING_MASK | JS_GPN_ENUM_ONLY)
             < 0)
             return std::nullopt;
+
         const auto freeNames = qScopeGuard([&] {
             for (uint32_t i = 0; i < count; ++i)
                 JS_FreeAtom(m_context, names[i].atom);
             js_free(m_context, names);
         });
+
         ValueObject object;
         for (uint32_t i = 0; i < count; ++i) {
             const js::Owned item(m_context, JS_GetProperty(m_context, value, names[i].atom));
@@ -435,6 +446,7 @@ private:
             object.emplace_back(js::atomText(m_context, names[i].atom), std::move(*converted));
             Budget::charge(2 * object.back().first.size());
         }
+
         if (depth > 0)
             return Value(std::move(object)); // Part of its parent's JSON.
         return Value(std::shared_ptr<const ScriptObject>(

@@ -72,6 +72,7 @@ QString CallCredentials::maskHeader(const QString &line)
     const QString name = line.section(u':', 0, 0);
     if (!isCredentialName(name.toUtf8()))
         return line;
+
     const QByteArray value = line.section(u':', 1).trimmed().toUtf8();
     const QString mask = QLatin1String(credentialMask);
     if (name.trimmed().compare(u"Set-Cookie", Qt::CaseInsensitive) == 0) {
@@ -82,6 +83,7 @@ QString CallCredentials::maskHeader(const QString &line)
         if (match.hasMatch())
             return QString(line).replace(match.capturedStart(), match.capturedLength(), mask);
     }
+
     // The value may start with a scheme, as in "Bearer abc".
     const QByteArray token = value.mid(value.indexOf(' ') + 1).trimmed();
     addUsed(value);

@@ -270,11 +270,13 @@ CallRecording CallSession::recording() const
     CallRecording recording = m_recording;
     const ConfigurationReferences hiding = references();
     std::set<QString> keys;
+
     // A value may have turned out to be a credential only after it was recorded.
     const RecordedTextChange hide = [&](const QByteArray &text) {
         return hiding.hidden(m_credentials.withoutKnown(text),
                              ConfigurationReferences::Escaped::Wildcard, keys);
     };
+
     for (RecordedCall &recorded : recording.calls) {
         changeCallTexts(recorded.call, [&hide](const QByteArray &text) {
             return withBase64Rewritten(hide(text), hide, credentialMask);
@@ -283,6 +285,7 @@ CallRecording CallSession::recording() const
             return withBase64Rewritten(hide(text), hide);
         });
     }
+
     recording.removeRepetitions();
     recording.configuration = usedConfiguration(recording, hiding, keys);
     return recording;
@@ -299,6 +302,7 @@ QMap<QString, QString> CallSession::usedConfiguration(const CallRecording &recor
                                                    ConfigurationReferences::Escaped::Wildcard,
                                                    hiddenKeys));
     }
+
     constexpr qsizetype shortestValue = 4; // A shorter one is found by chance.
     QMap<QString, QString> used;
     const ValueMap &entries = m_options.configuration;

@@ -51,6 +51,7 @@ ScriptCoverage SiteTable::coverage(const std::set<int> &reached) const
                          statement.wasReached || reached.contains(number)};
         }
     }
+
     ScriptCoverage result;
     for (const auto &[source, statements] : byPosition) {
         std::vector<CoveredStatement> &list = result[source];

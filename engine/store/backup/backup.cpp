@@ -83,6 +83,7 @@ private:
             if (state && table != u"removed_channels" && table != u"indexed_channels")
                 state = copyTable(table);
         }
+
         for (const auto &[id, local] : channels) {
             if (state)
                 state = copyChannel(id, local);
@@ -91,12 +92,14 @@ private:
             if (state && version < 7)
                 state = Schema::resolveEarlierRepairs(m_target, local);
         }
+
         if (state && version < 10)
             state = Schema::convertEarlierPaths(m_target);
         if (state && version < 14) { // The release of that version needs its key in the copy.
             state = m_target.execute("CREATE UNIQUE INDEX batch_position_former ON batch_position "
                                      "(channel_id, input_id)");
         }
+
         if (state && version >= 14)
             state = Totals::mergeIntoCopy(m_source, m_target);
         if (state)
@@ -315,6 +318,7 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
                                                          FileAccess::OwnerOnly);
         return written ? messages : Result<qint64>(written.error());
     });
+
     if (report)
         QFile::remove(folder.filePath(u"millrace.lock"_s));
     return report;

@@ -123,6 +123,7 @@ private:
             if (missingBytes > 0)
                 m_report.addProblem(place() + u": a part of the content is missing"_s);
         };
+
         const Result<void> scanned = scan(
             u"SELECT i.sequence, i.size, c.id, c.content"
             " FROM (SELECT DISTINCT sequence, size FROM broker_interest) i"

@@ -191,6 +191,7 @@ Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenCh
             return std::optional(CommitTicket(std::move(entry)));
         }
     }
+
     if (series && series->route != BatchSeries::Route::Failed)
         series->route = BatchSeries::Route::Database;
     // The batch may say that a message was routed to a channel whose copy is not synced yet.
@@ -200,6 +201,7 @@ Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenCh
         RETURN_IF_ERROR(apply());
         lock.lock();
     }
+
     if (state.postponed)
         return state.postponedBy;
     if (series && series->route == BatchSeries::Route::Failed)
@@ -244,6 +246,7 @@ bool Journal::admits(Channel &channel, const WriteBatch &batch, Spooling spoolin
         channel.directMessages = m_busyAfterMessages;
         return false;
     }
+
     BatchSeries &series = *batch.series();
     if (series.route == BatchSeries::Route::Undecided) {
         const Clock::time_point now = Clock::now();
@@ -414,6 +417,7 @@ void Journal::syncWritten(Lock &lock) noexcept
         synced = m_file->sync();
         lock.lock();
     }
+
     m_isSyncing = false;
     if (synced) {
         m_syncedEnd = covered;
@@ -436,6 +440,7 @@ void Journal::syncWritten(Lock &lock) noexcept
                 finish(*entry, synced);
         }
     }
+
     advance(covered);
     if (m_server && synced)
         setApplied(covered);
@@ -617,6 +622,7 @@ Result<void> Journal::applyCommitted(Lock &lock, SqlConnection &connection)
 {
     if (m_committedEnd == m_appliedEnd)
         return {};
+
     if (m_server)
         RETURN_IF_ERROR(forgetStored(lock, connection));
     const qint64 position = m_mergedEnd = m_committedEnd;
@@ -639,6 +645,7 @@ Result<void> Journal::applyCommitted(Lock &lock, SqlConnection &connection)
             rejected = std::set<ChannelId>();
         lock.lock();
     }
+
     m_lastApplied = Clock::now();
     RETURN_IF_ERROR(rejected);
     m_merged.clear();
@@ -758,6 +765,7 @@ void Journal::maintain(Lock &lock)
                                 : age >= interval || m_end - m_appliedEnd > journalBytes / 2;
     if (!isDue)
         return;
+
     lock.unlock();
     const Result<void> applied = apply(); // It logs a failure.
     lock.lock();

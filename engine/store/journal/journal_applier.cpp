@@ -352,10 +352,12 @@ Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serve
                                                        : position.error();
     if (!records)
         return records.error();
+
     const Result<JournalTail> tail = hasFile ? readJournal(connection.name(), *position)
                                              : JournalTail{{}, *position};
     if (!tail)
         return tail.error();
+
     if (tail->isDamaged)
         RETURN_IF_ERROR(keepDamagedLog(connection.name(), journalPath(connection.name())));
     const bool isLost = connection.isSqlite() && isJournalLost(connection.name());
@@ -371,6 +373,7 @@ Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serve
                          u"%1: the latest messages can't be stored: %2"_s.arg(
                              connection.name(), applied.error().message)};
     }
+
     // Records may follow a torn one, and must never be taken for the successors of a new one.
     const Result<void> removed = hasFile || isLost ? removeJournalFiles(connection.name())
                                                    : Result<void>();

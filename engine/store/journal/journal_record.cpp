@@ -311,9 +311,11 @@ Result<JournalTail> readJournal(const QString &database, qint64 position)
     QFile file(journalPath(database));
     if (!file.open(QIODevice::ReadOnly) && !file.exists())
         return tail;
+
     const QByteArray ring = file.isOpen() ? file.read(journalBytes) : QByteArray();
     if (file.error() != QFileDevice::NoError)
         return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
+
     for (;;) {
         const qint64 offset = tail.end % journalBytes;
         QByteArrayView record = recordAt(

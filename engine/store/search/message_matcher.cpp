@@ -221,6 +221,7 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
         }
         matcher.m_contents.push_back(std::move(text));
     }
+
     for (const ColumnCondition &condition : query.columns) {
         if (matcher.isEvaluatedInSql(condition))
             continue;

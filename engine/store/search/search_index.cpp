@@ -125,11 +125,13 @@ Result<QByteArray> sqliteReplacement(SqlConnection &connection, LocalChannelId l
     QByteArray sql;
     if (old == terms)
         return sql;
+
     const QByteArray number = QByteArray::number(block);
     if (!old.empty()) {
         sql += "INSERT INTO d_mxf@ (d_mxf@, rowid, terms) VALUES ('delete', " + number + ", '"
             + ftsWords(old) + "'); DELETE FROM d_mx@ WHERE block = " + number + ';';
     }
+
     if (!terms.empty()) {
         QByteArray bytes(qsizetype(terms.size() * sizeof(SearchTerm)), Qt::Uninitialized);
         qToLittleEndian<SearchTerm>(terms.data(), qsizetype(terms.size()), bytes.data());
@@ -252,6 +254,7 @@ Result<bool> freeSlice(SqlConnection &connection, LocalChannelId local, int rows
     tables.finish();
     if (!exists)
         return false;
+
     int deleted = 0;
     // FTS5 keeps its structure in the rows up to 10.
     for (const char *sql : {"DELETE FROM d_mx@ WHERE block IN (SELECT block FROM d_mx@ LIMIT ",
@@ -264,6 +267,7 @@ Result<bool> freeSlice(SqlConnection &connection, LocalChannelId local, int rows
             return count.error();
         deleted += *count;
     }
+
     if (deleted > 0)
         return true;
     const Result<void> dropped = connection.execute(
@@ -314,6 +318,7 @@ Result<Update> readPending(const ChannelRows &channel)
         }
         update.marks.push_back(marks.value(0).toLongLong());
     }
+
     update.hasMore = update.hasMore || update.marks.size() == marksPerUpdate;
     return update;
 }

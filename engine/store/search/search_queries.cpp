@@ -83,16 +83,19 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
         clauses += u"+m.received_date >= ?"_s;
         values += *query.receivedFrom;
     }
+
     if (query.receivedBefore) {
         clauses += u"+m.received_date < ?"_s;
         values += *query.receivedBefore;
     }
+
     addRange(clauses, values, u"m.original_id"_s, query.originalId);
     addRange(clauses, values, u"m.import_id"_s, query.importId);
     if (query.routedFrom) {
         clauses += u"m.origin_message_id = ? AND m.origin_channel_id = ?"_s;
         values << query.routedFrom->messageId << query.routedFrom->channelId;
     }
+
     if (query.isProcessed)
         clauses += *query.isProcessed ? u"m.processed = TRUE"_s : u"m.processed = FALSE"_s;
     const auto add = [&](const char *table, const QString &where, bool exists) {
@@ -100,6 +103,7 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
             exists ? u"EXISTS"_s : u"NOT EXISTS"_s, QLatin1String(table), QString::number(local),
             where);
     };
+
     const QString atConnectors = connectorClause(u"x.id"_s, query.connectors);
     addRange(
         clauses, values,
@@ -112,6 +116,7 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
                 int(ContentType::EarlierAttempts)),
             *query.hasRepair);
     }
+
     if (!query.causes.isEmpty() && !query.coversEarlierErrors())
         add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, true);
     if (query.hasFailure) {
@@ -125,6 +130,7 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
                     local, isOpenEntry + connectorClause(u"t.metadata_id"_s, query.connectors));
         clauses += u"m.id %1 (%2)"_s.arg(*query.hasFailure ? u"IN"_s : u"NOT IN"_s, failed);
     }
+
     if (query.hasWaiting) {
         QString waiting = u"SELECT message_id FROM d_mm%1 WHERE status IN ('E', 'F', 'P', 'Q')"
                           " AND status IN ('P', 'Q')"_s.arg(local)
@@ -136,6 +142,7 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
             waiting += u" UNION SELECT id FROM d_m%1 WHERE processed = FALSE"_s.arg(local);
         clauses += u"m.id %1 (%2)"_s.arg(*query.hasWaiting ? u"IN"_s : u"NOT IN"_s, waiting);
     }
+
     // This only spares keepMatchingOutcomes() from reading the path of every delivered message.
     if (query.outcomes == std::vector{MessageOutcome::Filtered}) {
         add("d_mm",
@@ -143,6 +150,7 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
                 int(SendResult::Routed)),
             false);
     }
+
     if (query.hasAttachment)
         add("d_ma", {}, *query.hasAttachment);
     if (query.hasWarning)
@@ -194,12 +202,14 @@ QString comparisonClause(const ColumnCondition &condition, const QString &column
     if (condition.comparison == HasValue)
         return text ? u"%1 IS NOT NULL AND %1 <> ''"_s.arg(column)
                     : u"%1 IS NOT NULL"_s.arg(column);
+
     const bool anyCase = text && condition.letters == Qt::CaseInsensitive
         && text->toLower() != text->toUpper();
     if (condition.comparison == Wildcards) {
         values += likePattern(text->toLower());
         return u"lower(%1) LIKE ? ESCAPE '\\'"_s.arg(column);
     }
+
     values += anyCase && condition.comparison == Equal ? QVariant(text->toLower())
                                                        : sqlValue(condition.value);
     switch (condition.comparison) {
@@ -262,6 +272,7 @@ Result<QStringList> columnClauses(const ChannelRows &channel, const MessageQuery
     QStringList clauses;
     if (query.columns.empty())
         return clauses;
+
     ASSIGN_OR_RETURN(const std::vector<MetaDataColumn> columns,
                      Schema::metaDataColumns(channel.connection, channel.local));
     for (const ColumnCondition &condition : query.columns) {
@@ -312,16 +323,19 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
         sql += u" AND %1 < ?"_s.arg(id);
         values += *query.before;
     }
+
     if (query.since) {
         sql += u" AND %1 >= ?"_s.arg(id);
         values += *query.since;
     }
+
     if (!query.ids.empty()) {
         QStringList ids;
         for (const MessageId wanted : query.ids)
             ids += QString::number(wanted);
         sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
     }
+
     QStringList ofMessage = messageClauses(channel.local, query, values);
     ASSIGN_OR_RETURN(const QStringList ofColumns, columnClauses(channel, query, matcher, values));
     ofMessage += ofColumns;
@@ -334,6 +348,7 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
                   QString::number(channel.local), clauses)
             : u" AND "_s + clauses;
     }
+
     sql += u" ORDER BY %1 DESC LIMIT ?"_s.arg(id);
     values += limit;
     return channel.idList(sql, values);
@@ -405,6 +420,7 @@ Result<void> keepMatchingContents(const ChannelRows &channel, const MessageMatch
         if (scan)
             verdicts.emplace(current, scan->matches());
     };
+
     const auto take = [&](const RawRow &row) {
         if (const MessageId id = row.number(0); id != current) {
             endMessage();
@@ -413,6 +429,7 @@ Result<void> keepMatchingContents(const ChannelRows &channel, const MessageMatch
         }
         scan->take(current, row);
     };
+
     Result<void> scanned;
     {
         SqlTransaction snapshot(channel.connection);
@@ -423,6 +440,7 @@ Result<void> keepMatchingContents(const ChannelRows &channel, const MessageMatch
                 matcher.contentClause());
         scanned = channel.connection.scanRaw(sql.toUtf8(), rowsPerFetch, take);
     }
+
     endMessage();
     return filterIds(channel, ids, [&](MessageId id) -> Result<bool> {
         // A damaged page must affect only the messages that are on it.
@@ -621,10 +639,12 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
     const Result<MessageMatcher> matcher = matcherFor(channel, query);
     if (!matcher)
         return matcher.error();
+
     if (!query.outcomes.empty() && query.ids.empty()) {
         ASSIGN_OR_RETURN(found.possible,
                          outcomeCandidates(channel, query.outcomes, maxOutcomeCandidates));
     }
+
     constexpr MessageId unlimited = std::numeric_limits<MessageId>::max() / 2;
     IdRange rest{std::max<MessageId>(0, query.since.value_or(0)),
                  std::clamp<MessageId>(query.before.value_or(unlimited), 0, unlimited) - 1};
@@ -634,6 +654,7 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
                          channel.number(u"SELECT min(id) FROM d_m%1"_s.arg(channel.local)));
         rest.lowest = std::max(rest.lowest, lowest);
     }
+
     while (!found.isAtEnd()) {
         const std::vector<IdRange> ranges = SearchIndex::candidates(channel, query, rest);
         if (ranges.empty())
@@ -654,6 +675,7 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
         }
         rest.highest = ranges.back().lowest - 1;
     }
+
     if (found.stoppedAt <= rest.lowest)
         found.stoppedAt = 0;
     return {};
@@ -782,12 +804,14 @@ Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
     ASSIGN_OR_RETURN(const bool bounded, boundByDates(channel, query, page.lowestId));
     if (!bounded)
         return page;
+
     const size_t limit = size_t(std::max(1, query.limit));
     Matches found{limit + 1};
     if (query.maxMillis > 0 && query.isSearch() && query.ids.empty()) {
         found.deadline.setRemainingTime(query.maxMillis, Qt::PreciseTimer);
         query.before = std::min(query.before.value_or(page.newestId + 1), page.newestId + 1);
     }
+
     RETURN_IF_ERROR(search(channel, query, found));
     page.more = found.ids.size() > limit;
     if (page.more)
@@ -800,9 +824,11 @@ Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
                            "d_m%1 WHERE id < %2)"_s.arg(channel.local)
                                .arg(found.stoppedAt)));
     }
+
     Result<std::vector<MessageSummary>> rows = LoadQueries::summaries(channel, found.ids);
     if (!rows)
         return rows.error();
+
     page.messages = std::move(rows).value();
     return page;
 }

@@ -123,6 +123,7 @@ Result<std::vector<SearchTerm>> hashPieces(const QSet<quint64> &pieces,
                                reinterpret_cast<const uchar *>(key.constData()), nullptr)
         || (size > 0 && !EVP_EncryptUpdate(cipher.get(), bytes, &size, bytes, size)))
         return Error{ErrorCode::Io, u"OpenSSL can't hash the terms of the search index"_s};
+
     std::vector<SearchTerm> terms;
     terms.reserve(blocks.size());
     for (const auto &block : blocks)
@@ -187,6 +188,7 @@ Result<QueryTerms> QueryTerms::of(const MessageQuery &query,
             return required.size() < maxPiecesPerQuery;
         });
     };
+
     for (const ContentCondition &condition : query.contents) {
         if (condition.wanted != Wanted::Present || condition.kind != ContentCondition::Kind::Text)
             continue;
@@ -199,6 +201,7 @@ Result<QueryTerms> QueryTerms::of(const MessageQuery &query,
             sufficient.insert(escapesMarker);
         }
     }
+
     for (const ColumnCondition &condition : query.columns) {
         const auto column = std::ranges::find(columns, condition.column.toUpper(),
                                               &MetaDataColumn::name);
@@ -212,6 +215,7 @@ Result<QueryTerms> QueryTerms::of(const MessageQuery &query,
         else if (condition.comparison == ColumnCondition::Comparison::Wildcards && isText)
             requireText(condition.value.toText());
     }
+
     const auto all = hashPieces(required, workspaceKey);
     const auto any = all ? hashPieces(sufficient, workspaceKey) : all;
     return any ? Result<QueryTerms>({*all, *any}) : any.error();

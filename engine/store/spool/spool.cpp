@@ -579,12 +579,15 @@ Result<Blob> Spool::open(const QString &name) const
     QFile file;
     if (descriptor.get() < 0 || !file.open(descriptor.get(), QIODevice::ReadOnly))
         return spoolError(u"open"_s, path);
+
     const QByteArray stored = file.readAll();
     if (file.error() != QFileDevice::NoError) // Corrupt would make the owner give up the content.
         return Error{ErrorCode::Io, u"cannot read %1: %2"_s.arg(path, file.errorString())};
+
     const Result<QByteArray> list = d->key.decrypt(stored, name.toLatin1());
     if (!list)
         return damagedSpoolFile(path);
+
     QDataStream stream(*list);
     stream.setVersion(QDataStream::Qt_6_0);
     Blob content;

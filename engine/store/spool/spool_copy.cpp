@@ -63,9 +63,11 @@ Result<std::shared_ptr<void>> lockSpool(const QDir &workspace, const Cancellatio
     } else if (!QFileInfo::exists(path)) {
         return Error{ErrorCode::Io, u"cannot create %1"_s.arg(path)};
     }
+
     const int folder = ::open(native.constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (folder < 0)
         return spoolLockError(path);
+
     const std::shared_ptr<void> lock(nullptr, [folder](void *) { ::close(folder); });
     while (::flock(folder, LOCK_EX | LOCK_NB) != 0) {
         if (errno != EWOULDBLOCK)
@@ -84,6 +86,7 @@ Result<void> checkSpoolFolders(const QDir &folder)
             return {};
         return Error{ErrorCode::Io, u"cannot read the folder %1"_s.arg(path)};
     };
+
     const QString root = folder.filePath(QLatin1String(Spool::folderName));
     RETURN_IF_ERROR(checkReadable(root));
     for (QDirIterator entries(root, QDir::Dirs | QDir::System | QDir::NoDotAndDotDot,
@@ -155,6 +158,7 @@ Result<void> copySpool(const QDir &from, const QDir &to, const CancellationCheck
         RETURN_IF_ERROR(copyOpenFile(source, path, proceed));
         copies.insert(identity, path);
     }
+
     for (const auto &[folder, link] : linkByFolder)
         RETURN_IF_ERROR(syncFolderOf(link));
     return {};

@@ -246,6 +246,7 @@ void SpooledAttachments::removeUnreferenced(const std::set<Owner> &owners)
                 remove(owner, name);
         }
     }
+
     if (outage) {
         Log::warning("store", u"Unused attachments in the spool will be removed later"_s,
                      {{"reason", *outage}});

@@ -184,9 +184,11 @@ Result<void> GregorianCalendar::roll(int field, int amount)
         set(Year, clampedYear(year() + amount));
         return {};
     }
+
     const bool isDay = field == DayOfMonth || field == DayOfYear;
     if (!isDay && field != Month && field < AmPm)
         return notSupported(u"this field cannot be rolled"_s);
+
     ASSIGN_OR_RETURN(const int maximum, actualMaximum(Field(field)));
     const int minimum = isDay ? 1 : 0;
     const qint64 value = m_fields.values[size_t(field)];
@@ -194,6 +196,7 @@ Result<void> GregorianCalendar::roll(int field, int amount)
         + int(days::floorMod(value - minimum + amount, maximum - minimum + 1));
     if (field == Hour || field == HourOfDay)
         return rollHour(rolled - value);
+
     if (field == Month)
         moveTo(year(), rolled);
     else

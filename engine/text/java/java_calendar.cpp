@@ -51,6 +51,7 @@ private:
         const auto withWeekday = [&](Fields::Field field) {
             return m_stamps[field] && weekday ? std::max(m_stamps[field], weekday) : 0;
         };
+
         int inMonth = withWeekday(Fields::WeekOfMonth);
         int ordinal = withWeekday(Fields::DayOfWeekInMonth);
         int best = std::max({m_stamps[Fields::DayOfMonth], inMonth, ordinal,
@@ -60,6 +61,7 @@ private:
             ordinal = std::max(m_stamps[Fields::DayOfWeekInMonth], weekday);
             best = std::max({inMonth, ordinal, m_stamps[Fields::WeekOfYear]});
         }
+
         if (best == m_stamps[Fields::DayOfMonth])
             return Fields::DayOfMonth;
         const auto wins = [&](int stamp, Fields::Field field) {
@@ -67,6 +69,7 @@ private:
         };
         if (!wins(inMonth, Fields::WeekOfMonth) && !wins(ordinal, Fields::DayOfWeekInMonth))
             return best == m_stamps[Fields::DayOfYear] ? Fields::DayOfYear : Fields::WeekOfYear;
+
         const bool byWeek = inMonth == ordinal
             ? m_stamps[Fields::WeekOfMonth] >= m_stamps[Fields::DayOfWeekInMonth]
             : best == inMonth;

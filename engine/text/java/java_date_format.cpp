@@ -204,6 +204,7 @@ public:
                 return ScannedDate{std::nullopt, m_position, m_zoneId};
             }
         }
+
         Result<Timestamp> time = resolve();
         // In the first year of the window, the day decides the century.
         if (time && m_isCenturyOpen && *time < windowStart().toMSecsSinceEpoch()) {
@@ -212,6 +213,7 @@ public:
                 *m_weekYear += 100;
             time = resolve();
         }
+
         if (!time && time.error().code != ErrorCode::Invalid)
             return time.error();
         return ScannedDate{time ? std::optional(*time) : std::nullopt, m_position, m_zoneId};
@@ -261,6 +263,7 @@ private:
                && (m_text[m_position] == u' ' || m_text[m_position] == u'\t')) {
             ++m_position;
         }
+
         if (m_position == m_text.size()) {
             m_position = start;
             return false;
@@ -271,10 +274,12 @@ private:
             return readZone();
         if (!namesOf(m_locale, letter, count))
             return end <= m_text.size() && readNumber(letter, count, end);
+
         // Java does not skip the blanks before a name.
         const qsizetype afterBlanks = std::exchange(m_position, start);
         if (readName(letter))
             return true;
+
         m_position = afterBlanks;
         return false;
     }
@@ -317,10 +322,12 @@ private:
         const std::optional<int> number = takeNumber(end);
         if (!number)
             return false;
+
         int value = *number;
         const int clockLimit = letter == 'k' ? 24 : letter == 'h' ? 12 : letter == 'u' ? 7 : 0;
         if (clockLimit && isStrict() && (value < 1 || value > clockLimit))
             return false;
+
         if (letter == 'u')
             value = value >= 1 && value <= 7 ? value % 7 + 1 : value;
         else if (clockLimit && value == clockLimit)
@@ -333,6 +340,7 @@ private:
             value = first + int(days::floorMod(value - first, 100));
             m_isCenturyOpen = value == first;
         }
+
         if (letter == 'Y') {
             m_weekYear = value;
             m_fields.stamps[CalendarFields::Year] = CalendarFields::Unset;
@@ -389,6 +397,7 @@ private:
             return readOffset(gmt);
         if (readNameOf(m_settings.zone) || readNameOf(defaultTimeZone()))
             return true;
+
         std::optional<Error> missing;
         // Java goes on to search all zones. These are the ones it finds for the common names.
         for (const char *id :
@@ -402,6 +411,7 @@ private:
             else if (readNameOf(*zone))
                 return true;
         }
+
         m_missingZone = missing;
         return false;
     }
@@ -509,6 +519,7 @@ Result<std::vector<DatePatternToken>> tokenizeDatePattern(const QString &pattern
             tokens.push_back({Kind::Symbol, c});
         }
     }
+
     if (isQuoted) {
         return Error{ErrorCode::Invalid,
                      u"A quote is not closed in the date format \"%1\""_s.arg(pattern)};

@@ -42,6 +42,7 @@ QByteArray javaDecimalText(QByteArrayView unscaled, qint64 scale, DecimalNotatio
     }
     if (wholeDigits > 0)
         return text.insert(signs + wholeDigits, '.');
+
     Budget::charge(-wholeDigits);
     return text.insert(signs, 1 - wholeDigits, '0').insert(signs + 1, '.');
 }

@@ -63,6 +63,7 @@ void loadDateNames(JavaLocale &locale, const char *id, UErrorCode &status)
         }
         return list;
     };
+
     locale.months = names(UDAT_MONTHS, 0, 12);
     locale.shortMonths = names(UDAT_SHORT_MONTHS, 0, 12);
     locale.standaloneMonths = names(UDAT_STANDALONE_MONTHS, 0, 12);
@@ -71,6 +72,7 @@ void loadDateNames(JavaLocale &locale, const char *id, UErrorCode &status)
     locale.shortWeekdays = names(UDAT_SHORT_WEEKDAYS, UCAL_SUNDAY, 7);
     locale.amPm = names(UDAT_AM_PMS, 0, 2);
     locale.eras = names(UDAT_ERAS, 0, 2);
+
     // Java takes the week from the country alone, whereas ICU would guess a country.
     if (U_SUCCESS(status) && QByteArrayView(id).contains('_')) {
         const UCalendar *calendar = udat_getCalendar(format.getAlias());

@@ -166,6 +166,7 @@ Result<QStringList> JavaRegex::split(const QString &text, int limit) const
         if (parts.size() > maxSplitParts)
             return resultSizeError();
     }
+
     parts += text.mid(start);
     while (limit == 0 && !text.isEmpty() && !parts.isEmpty() && parts.constLast().isEmpty())
         parts.removeLast();

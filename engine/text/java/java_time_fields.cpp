@@ -162,6 +162,7 @@ qint64 fieldOf(Field field, qint64 part)
         const qint64 value = part / stepOf(field) % valueCount(field);
         return value < infoOf(field).minimum ? infoOf(field).maximum : value;
     }
+
     const Date date = dateOf(part);
     const auto daysIntoYear = [&] { return part - epochDay(date.year, 1, 1); };
     switch (field) {
@@ -190,6 +191,7 @@ Result<qint64> withField(Field field, qint64 part, qint64 value)
             return part - part % (step * count) + value * step;
         return part + (value % count - part / step % count) * step;
     }
+
     const auto [year, month, day] = dateOf(part);
     switch (field) {
     case Field::DayOfMonth: return checkedDate(year, month, value);
@@ -213,6 +215,7 @@ QString isoText(std::optional<qint64> day, std::optional<qint64> nano, Seconds s
         text += separator;
         appendPadded(text, number, width);
     };
+
     if (day) {
         const Date date = dateOf(*day);
         if (date.year > 9999)
@@ -221,6 +224,7 @@ QString isoText(std::optional<qint64> day, std::optional<qint64> nano, Seconds s
         append(u'-', date.month, 2);
         append(u'-', date.day, 2);
     }
+
     if (!nano)
         return text;
     if (day)

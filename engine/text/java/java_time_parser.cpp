@@ -29,6 +29,7 @@ public:
                              u"Zone offset not in valid range: -18:00 to +18:00"_s};
             }
         }
+
         // 24:00, or more in the lenient style, is on a later day.
         const qint64 laterDays = days::floorDiv(m_value.nano.value_or(0), dayNanos);
         if (m_value.nano)
@@ -74,9 +75,11 @@ private:
                                             : !hasYear || m_found.value(Field::Year) > 0;
             RETURN_IF_ERROR(merge(Field::Year, isCommonEra ? year : 1 - year));
         }
+
         const bool hasMonth = m_found.has(Field::MonthOfYear) && m_found.has(Field::DayOfMonth);
         if (!m_found.has(Field::Year) || (!hasMonth && !m_found.has(Field::DayOfYear)))
             return {};
+
         ASSIGN_OR_RETURN(const qint64 year, checked(Field::Year, m_found.take(Field::Year)));
         const qint64 month = hasMonth ? m_found.take(Field::MonthOfYear) : 1;
         qint64 day = m_found.take(hasMonth ? Field::DayOfMonth : Field::DayOfYear);
@@ -86,10 +89,12 @@ private:
             m_value.day = epochDay(year, month, day);
             return {};
         }
+
         if (hasMonth && m_style == ResolverStyle::Smart && day > 28 && day <= 31) {
             RETURN_IF_ERROR(checked(Field::MonthOfYear, month));
             day = std::min<qint64>(day, monthLength(year, month));
         }
+
         ASSIGN_OR_RETURN(m_value.day,
                          hasMonth ? checkedDate(year, month, day) : checkedYearDay(year, day));
         return {};
@@ -125,14 +130,17 @@ private:
             ASSIGN_OR_RETURN(const qint64 milli, takeChecked(Field::MilliOfDay));
             return setUncheckedTime(0, 0, milli / 1000, milli % 1000 * 1'000'000);
         }
+
         const bool hasMinute = m_found.has(Field::MinuteOfHour);
         const bool hasSecond = m_found.has(Field::SecondOfMinute);
         const bool hasNano = m_found.has(Field::NanoOfSecond);
+
         // AM or PM alone means the middle of that half of the day.
         if (m_found.has(Field::AmPmOfDay) && m_style != ResolverStyle::Strict
             && !(m_found.has(Field::HourOfDay) || hasMinute || hasSecond || hasNano)) {
             m_found.set(Field::HourOfDay, m_found.take(Field::AmPmOfDay) * 12 + 6);
         }
+
         if (!m_found.has(Field::HourOfDay) || (hasSecond && !hasMinute) || (hasNano && !hasSecond))
             return {};
         const qint64 hour = m_found.take(Field::HourOfDay);
@@ -142,6 +150,7 @@ private:
         const bool isEndOfDay = hour == 24 && minute == 0 && second == 0 && nano == 0;
         if (isLenient() || (m_style == ResolverStyle::Smart && isEndOfDay))
             return setUncheckedTime(hour, minute, second, nano);
+
         ASSIGN_OR_RETURN(m_value.nano, checkedTime(hour, minute, second, nano));
         return {};
     }
@@ -290,18 +299,21 @@ private:
         if ((isNegative && element.sign == Sign::Never)
             || (hasPlus && element.sign != Sign::IfWide))
             return false;
+
         const qsizetype from = m_at + (isNegative || hasPlus ? 1 : 0);
         const qsizetype available = digitsAt(from, element.mostDigits + element.reservedDigits);
         if (available < element.count) {
             m_at = from;
             return false;
         }
+
         const qsizetype digits = std::max(element.count, available - element.reservedDigits);
         const qint64 size = numberAt(from, digits);
         if (isNegative ? size == 0
                        : element.sign == Sign::IfWide && hasPlus != (digits > element.count)) {
             return false;
         }
+
         m_at = from;
         return store(*element.field, isNegative ? -size : size, from + digits);
     }
@@ -447,6 +459,7 @@ private:
                 id = zoneOfAbbreviation(id);
             ASSIGN_OR_RETURN(isKnown, isRegion(id.toUtf8()));
         }
+
         if (!isKnown && element.count > 0 && !id.isEmpty())
             return Error{ErrorCode::Exhausted, u"the name of the zone is not known"_s};
         if (isKnown) {

@@ -155,6 +155,7 @@ Result<Elements> elementsOf(const QString &pattern)
         sections.pop_back();
         sections.back().push_back(std::move(section));
     };
+
     for (const DatePatternToken &token : tokens) {
         const QChar symbol = token.kind == DatePatternToken::Kind::Symbol ? token.text[0] : QChar();
         if (token.kind == DatePatternToken::Kind::Field) {
@@ -178,6 +179,7 @@ Result<Elements> elementsOf(const QString &pattern)
             sections.back().push_back({.text = token.text});
         }
     }
+
     while (sections.size() > 1)
         closeSection();
     reserveDigits(sections[0]);

@@ -138,6 +138,7 @@ private:
             m_text.truncate(start + element.count);
             return {};
         }
+
         appendPadded(m_text, value, element.count);
         const qsizetype digits = m_text.size() - start - (value < 0 ? 1 : 0);
         if (digits > element.mostDigits || (value < 0 && element.sign == Element::Sign::Never)) {
@@ -148,6 +149,7 @@ private:
                 ErrorCode::Invalid,
                 u"Field %1 cannot be printed as the value %2 does not fit"_s.arg(name).arg(value)};
         }
+
         if (value >= 0 && element.sign == Element::Sign::IfWide && digits > element.count)
             m_text.insert(start, u'+');
         return {};
@@ -188,11 +190,13 @@ private:
             m_text += element.text;
             return {};
         }
+
         const auto appendPart = [&](qint64 part) {
             if (isGmt || element.count == 3 || element.count == 5)
                 m_text += u':';
             appendPadded(m_text, part, 2);
         };
+
         m_text += total < 0 ? u'-' : u'+';
         appendPadded(m_text, hours, isGmt && element.count == 1 ? 1 : 2);
         if (element.count > 1 || minutes + seconds > 0)
@@ -268,12 +272,14 @@ Result<QStringList> fieldNames(char letter, qsizetype count, QByteArrayView loca
         || (letter == 'G' && count == 4);
     if (locale.isEmpty() || (isOnlyEnglish && !locale.startsWith("en")))
         return Error{ErrorCode::Exhausted, u"the locale has no such names"_s};
+
     const auto sized = [&](const QStringList &full, const QStringList &abbreviated) {
         QStringList names = count >= 4 ? full : abbreviated;
         for (qsizetype i = 0; isNarrow && i < names.size(); ++i)
             names[i].truncate(1);
         return names;
     };
+
     switch (letter) {
     case 'G': return sized({u"Before Christ"_s, u"Anno Domini"_s}, data->eras);
     case 'a': return data->amPm;

@@ -95,27 +95,33 @@ QTimeZone lookUpZone(const QByteArray &id)
 {
     if (id == "UTC" || id == "Z" || id == "UT")
         return QTimeZone::utc();
+
     for (const NamedOffset &named : namedOffsets) {
         if (id == named.id)
             return fixedZone(QString::fromLatin1(id), named.hours * 3600);
     }
+
     static const QRegularExpression custom(uR"(\AGMT([+-])([01]?\d|2[0-3])(?::?([0-5]\d))?\z)"_s);
     if (const auto match = custom.match(QString::fromLatin1(id)); match.hasMatch()) {
         const int size = match.captured(2).toInt() * 3600 + match.captured(3).toInt() * 60;
         const int seconds = match.captured(1) == "-"_L1 ? -size : size;
         return fixedZone(gmtOffsetName(seconds), seconds);
     }
+
     if (id == QTimeZone::systemTimeZoneId()) {
         const QTimeZone system = QTimeZone::systemTimeZone();
         if (comesFromDatabase(system) || canonicalZoneId(id).isEmpty())
             return system;
     }
+
     // Check first, because the constructor would also accept a POSIX rule or "UTC+01:00".
     if (id.contains('/') && QTimeZone::isTimeZoneIdAvailable(id))
         return QTimeZone(id);
+
     const icu::UnicodeString canonical = canonicalZoneId(id);
     if (canonical.isEmpty())
         return {};
+
     // Aliases such as US/Eastern and PST may be missing from the system's database.
     QTimeZone zone = id.size() > 3 || id.endsWith("ET") ? databaseZone(id) : QTimeZone();
     if (!zone.isValid())
@@ -125,6 +131,7 @@ QTimeZone lookUpZone(const QByteArray &id)
         if (QTimeZone::isTimeZoneIdAvailable(other))
             zone = QTimeZone(other);
     }
+
     const bool needsNoData = canonical == u"Etc/UTC" || canonical == u"Etc/GMT";
     return !zone.isValid() && needsNoData ? QTimeZone::utc() : zone;
 }

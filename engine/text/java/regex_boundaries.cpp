@@ -71,6 +71,7 @@ bool isAtBoundary(QStringView text, int position, Boundary boundary)
     case Boundary::Word:
     case Boundary::UnicodeWord: break;
     }
+
     const int previous = position - (splitsPair(text, position - 1) ? 2 : 1);
     return (position > 0 && isInWord(text, previous, boundary))
         != (!rest.isEmpty() && isInWord(text, position, boundary));

@@ -261,6 +261,7 @@ private:
         const auto stayIf = [&](bool holds) {
             return holds != construct.isNegated ? position : noMatch;
         };
+
         switch (construct.kind) {
         case Kind::Character: return after(construct.set, position);
         case Kind::Run: return matchRun(index, position);
@@ -353,15 +354,18 @@ private:
                 return noMatch;
             capture(construct.group, start, position);
         }
+
         if (construct.greed == Greed::Lazy) {
             push({Action::LengthenRepeat, index, position, count});
             return position;
         }
+
         const bool isGreedy = construct.greed == Greed::Greedy;
         if (isGreedy) {
             push({Action::Resume, m_code[index].target, position});
             saveGroup(construct.group);
         }
+
         // One entry stands for all neighbors of equal length, so that `(?:.{4})*` needs no memory.
         for (int end, length = -1;
              count < construct.max && (end = iterate(index, position)) != noMatch; ++count) {

@@ -328,6 +328,7 @@ private:
         } else if (!skip('*')) {
             return operand;
         }
+
         quantifier.greed = skip('?') ? Greed::Lazy : skip('+') ? Greed::Possessive : Greed::Greedy;
         return repeated(std::move(operand), quantifier);
     }
@@ -357,12 +358,14 @@ private:
     {
         if (skip('>'))
             return Construct{Kind::Atomic};
+
         const bool hasAngle = skip('<');
         if (peek() == '=' || peek() == '!') {
             return Construct{.kind = hasAngle ? Kind::Lookbehind : Kind::Lookahead,
                              .isNegated = take() == '!',
                              .countsCodePoints = m_at < m_wideEnd};
         }
+
         if (hasAngle) {
             const QString name = groupName();
             if (m_tree.groupNumbers.contains(name))
@@ -370,9 +373,11 @@ private:
             m_tree.groupNumbers.insert(name, ++m_tree.groupCount);
             return Construct{.kind = Kind::Group, .group = m_tree.groupCount};
         }
+
         flags();
         if (skip(')'))
             return std::nullopt;
+
         if (!skip(':'))
             fail(u"This kind of group or flag is unknown"_s);
         return Construct{Kind::Group};
@@ -429,6 +434,7 @@ private:
     {
         if (peek() == '{') // A count without an operand, as the second in a{2}{3}, repeats nothing.
             return {};
+
         switch (const char32_t c = take()) {
         case '[': return character(bracketedClass());
         case '\\': return escape();
@@ -463,10 +469,12 @@ private:
     {
         if (const std::optional<CharacterClass> named = namedClass())
             return character(*named);
+
         const char32_t letter = raw();
         ++m_at;
         if (const int digit = digitValue(letter, 10); digit > 0)
             return reference(number(10, 0, INT_MAX, m_tree.groupCount, digit));
+
         switch (letter) {
         case 'A': return position(Boundary::TextStart);
         case 'G': return position(Boundary::PreviousMatchEnd);
@@ -537,6 +545,7 @@ private:
             return utf16Escape();
         if (letter == 'c' && peek() != patternEnd)
             return (take() & ~quotedBit) ^ 64;
+
         if (letter == 'x') {
             if (!skip('{'))
                 return char32_t(number(16, 2, 2));
@@ -544,6 +553,7 @@ private:
             expect('}');
             return char32_t(value);
         }
+
         if (letter == 'N' && skip('{')) {
             UErrorCode status = U_ZERO_ERROR;
             const UChar32 named = u_charFromName(
@@ -552,6 +562,7 @@ private:
                 refuse(u"This name of a character"_s);
             return char32_t(named);
         }
+
         if (letter == patternEnd || digitValue(letter, 36) >= 0)
             fail(u"This escape sequence is unknown"_s);
         return letter & ~quotedBit;
@@ -595,6 +606,7 @@ private:
             if (m_size > maxPatternSize)
                 refuse(u"A pattern of this size"_s);
         }
+
         --m_depth;
         return result.value_or(CharacterClass());
     }

@@ -85,6 +85,7 @@ QWidget *ComparePage::buildBar()
         load();
         Q_EMIT moved();
     };
+
     for (Side &side : m_sides) {
         const bool isFirst = &side == &m_sides.front();
         side.id = new QLineEdit;
@@ -107,6 +108,7 @@ QWidget *ComparePage::buildBar()
         connect(side.channel, &QComboBox::activated, this, chosen);
         connect(side.id, &QLineEdit::editingFinished, this, chosen);
     }
+
     layout->addStretch();
     return bar;
 }
@@ -272,6 +274,7 @@ void ComparePage::showStages()
 {
     if (!m_sides[0].loaded || !m_sides[1].loaded || (isMaskOn() && !m_sides[0].loaded->mask))
         return;
+
     const QSignalBlocker blocker(m_stageList);
     m_stageList->clear();
     QTreeWidgetItem *group = nullptr;
@@ -303,6 +306,7 @@ void ComparePage::showStage()
         content.filteredBy.clear(); // The reason names the rules, but this page has no links.
         side.pane->setContent(content, side.loaded->mask);
     }
+
     m_differences->clear();
     const auto stage = std::ranges::find(m_stages, m_stage, &StageComparison::stage);
     const size_t count = stage == m_stages.end() ? 0 : stage->differences.size();
@@ -314,6 +318,7 @@ void ComparePage::showStage()
         for (const int column : {0, 2, 3})
             row->setFont(column, editorFont());
     }
+
     if (count == 0 || count > maxListedDifferences) {
         const bool hasBoth = stage != m_stages.end() && stage->hasContent[0]
             && stage->hasContent[1];
@@ -337,6 +342,7 @@ void ComparePage::markDifferences()
     const ContentText *second = m_sides[1].pane->text();
     if (first->content().text.isEmpty() || second->content().text.isEmpty())
         return;
+
     runInlineOrAsync(
         this, first->content().text.size() + second->content().text.size(),
         [texts = std::array{first->content(), second->content()},

@@ -138,6 +138,7 @@ void EarlierJobs::showJobs(const std::vector<ReprocessJob> &jobs)
         for (size_t index = 0; index < m_jobs.size(); ++index)
             m_rows.push_back(addRow(grid, index));
     }
+
     for (size_t index = 0; index < m_jobs.size(); ++index) {
         const ReprocessJob &job = m_jobs[index];
         const Row &row = m_rows[index];
@@ -167,6 +168,7 @@ EarlierJobs::Row EarlierJobs::addRow(QGridLayout *grid, size_t index)
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
     }
+
     row.progress->setObjectName(u"progressOfJob%1"_s.arg(job.id));
     row.resume->setObjectName(u"resumeJob%1"_s.arg(job.id));
     row.cancel->setObjectName(u"cancelJob%1"_s.arg(job.id));
@@ -177,10 +179,12 @@ EarlierJobs::Row EarlierJobs::addRow(QGridLayout *grid, size_t index)
         // It fails only if the job has just ended, which the row then shows.
         whenReady(this, m_service.cancelReprocessing(id), [this](const Result<void> &) { load(); });
     });
+
     connect(row.show, &QAbstractButton::clicked, this, [this, index, link = row.show] {
         chooseFilter(link, m_jobs[index].messages, m_scope,
                      [this](const QString &filter) { Q_EMIT filterRequested(filter); });
     });
+
     grid->addWidget(time, int(index), Time);
     grid->addWidget(title, int(index), Title);
     grid->addWidget(row.progress, int(index), Progress);

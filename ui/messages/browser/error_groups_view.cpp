@@ -78,6 +78,7 @@ void ErrorGroupsView::setGroups(std::vector<ErrorGroup> groups,
                 setCurrentItem(item);
         }
     }
+
     showErrorTexts();
     setColumnHidden(Channel, channelNames.isEmpty());
     for (int column = 0; column < Error; ++column) {

@@ -236,6 +236,7 @@ QWidget *FieldsView::makeHeading()
         m_hasChosenSplit = true;
         Q_EMIT requestChanged();
     });
+
     connect(m_search, &QLineEdit::textChanged, this, &FieldsView::applySearch);
     return heading;
 }
@@ -269,6 +270,7 @@ FieldStatisticsRequest FieldsView::request(const std::vector<MessageQuery> &quer
     FieldStatisticsRequest request{queries};
     if (comparison() == Comparison::None)
         return request;
+
     const Timestamp split = m_split->dateTime().toMSecsSinceEpoch();
     for (MessageQuery &compared : request.queries) {
         MessageQuery &baseline = request.baseline.emplace_back(compared);
@@ -311,6 +313,7 @@ QString FieldsView::summaryText() const
         else if (m_statistics.changes.empty())
             sentences << tr("They differ no more than by chance.");
     }
+
     if (m_statistics.unreadable > 0)
         sentences << tr("Not stored, or not HL7 v2, XML or JSON: %1.")
                          .arg(grouped(m_statistics.unreadable));
@@ -330,6 +333,7 @@ void FieldsView::showChanges()
     const auto countText = [](qint64 count, qint64 messages) {
         return tr("%1 of %2").arg(grouped(count), grouped(messages));
     };
+
     QList<QTreeWidgetItem *> items;
     for (const FieldChange &change : m_statistics.changes) {
         const bool isType = change.part == FieldChange::Part::MessageType;
@@ -345,6 +349,7 @@ void FieldsView::showChanges()
         items.last()->setToolTip(0, tr("Show these messages"));
         items.last()->setToolTip(1, items.last()->text(1));
     }
+
     m_changes->addTopLevelItems(items);
     fitStatisticsColumns(m_changes);
     applySearch();
@@ -425,6 +430,7 @@ void FieldsView::showFields()
     const MessageTypeStatistics *type = currentType();
     if (!type)
         return;
+
     QList<QTreeWidgetItem *> items;
     for (const FieldStatistic &field : type->fields) {
         if (items.size() == maxRows)
@@ -450,6 +456,7 @@ void FieldsView::showFields()
         item->setToolTip(0, item->text(0));
         item->setToolTip(2, tr("%1 of %2").arg(grouped(field.filled), grouped(type->messages)));
     }
+
     m_fields->addTopLevelItems(items);
     fitStatisticsColumns(m_fields);
     applySearch();

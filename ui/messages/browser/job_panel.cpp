@@ -220,6 +220,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     case Job::Import: addImport(); break;
     case Job::Resolve: addResolve(); break;
     }
+
     m_rows->addWidget(m_meaning, m_rows->rowCount(), 1);
     if (m_undelivered)
         addRow({}, m_undelivered);
@@ -231,6 +232,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     describe();
     show();
     Q_EMIT opened();
+
     // The start button gets the focus only if the job is not destructive.
     if (m_path)
         m_path->setFocus(Qt::OtherFocusReason);
@@ -350,6 +352,7 @@ void JobPanel::addDestinations()
     // The destinations of one channel say nothing about those of another.
     if (m_channel.destinations.size() < 2 || m_scope.hasSeveralChannels)
         return;
+
     // Many destinations scroll, so that the panel neither crowds out the table nor widens the page.
     auto *boxes = new QWidget;
     auto *layout = new QGridLayout(boxes);
@@ -370,6 +373,7 @@ void JobPanel::addDestinations()
         layout->addWidget(box, at / destinationColumns, at % destinationColumns);
         m_destinations.emplace_back(destination.metaDataId, box);
     }
+
     auto *scroll = new QScrollArea;
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
@@ -455,6 +459,7 @@ void JobPanel::addExport()
             m_content->addItem(stageTitle(m_channel, {connector, type}),
                                QVariant::fromValue(QPair<int, int>(connector, int(type))));
     }
+
     m_fileName = new QLineEdit(u"${messageId}.txt"_s);
     m_fileName->setObjectName(u"jobFileName"_s);
     m_fileName->setAccessibleName(tr("File name pattern"));
@@ -476,6 +481,7 @@ void JobPanel::addExport()
     m_archive = new QComboBox;
     m_archive->setObjectName(u"jobArchive"_s);
     m_archive->setAccessibleName(tr("Archive"));
+
     // In the order of ExportRequest::Archive. The data is the suffix of the file name.
     m_archive->addItem(tr("None"), u".messages"_s);
     for (const QString &format : {u"zip"_s, u"tar.gz"_s, u"tar.bz2"_s})
@@ -807,6 +813,7 @@ QString JobPanel::describeDelete()
             ? tr("All stored messages of the channel are permanently deleted. The channel is "
                  "stopped and restarted.")
             : tr("All stored messages of the channel are permanently deleted.");
+
     QString text;
     switch (deletionExtent(deleteRequest())) {
     case DeletionExtent::Messages:
@@ -822,6 +829,7 @@ QString JobPanel::describeDelete()
                   "entirely if their source matches.");
         break;
     }
+
     return text + u' '
         + (m_isRunning
                ? tr("Statistics are kept, and so are messages that the source has not finished.")
@@ -849,6 +857,7 @@ void JobPanel::countUndelivered()
         m_undelivered->setText(
             tr("This deletes undelivered messages: %1.").arg(parts.join(u", "_s)));
     };
+
     m_undelivered->setColorToken(Token::Text2);
     m_undelivered->setText(tr("Counting undelivered messages…"));
     m_counting = std::make_unique<QObject>();
@@ -891,10 +900,12 @@ QString JobPanel::describeExport()
     m_password->setEnabled(isZip);
     if (!isZip)
         m_password->clear();
+
     // In another channel, a destination's number belongs to another destination.
     const auto isElsewhere = [this](const MessageSelection &each) {
         return each.query.channelId != m_channel.id;
     };
+
     if (m_how->checkedId() == SingleContent
         && m_content->currentData().value<QPair<int, int>>().first != sourceMetaDataId
         && std::ranges::any_of(selections(), isElsewhere)) {
@@ -902,6 +913,7 @@ QString JobPanel::describeExport()
         return tr("This destination belongs to “%1”. Select only messages of that channel.")
             .arg(m_channel.name);
     }
+
     if (path.isEmpty())
         return isFolder ? tr("Choose a folder to export to.") : tr("Choose a file to export to.");
     if (!host.isEmpty() && QDir::isRelativePath(path)) {
@@ -920,6 +932,7 @@ QString JobPanel::describeExport()
         return tr("The file already exists and will be replaced.");
     if (archive() == ExportRequest::Archive::None)
         return tr("Writes complete messages, including attachments, to one file in ID order.");
+
     return m_password->text().isEmpty()
         ? tr("Writes one file per message into the archive, which is not encrypted.")
         : tr("Writes one file per message into the archive and encrypts it with AES-256. File "
@@ -952,6 +965,7 @@ void JobPanel::start()
 {
     if (!m_start->isEnabled())
         return;
+
     const QString path = m_path ? m_path->text().trimmed() : QString();
     const QString password = m_password ? m_password->text() : QString();
     switch (m_job) {

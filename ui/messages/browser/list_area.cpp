@@ -36,6 +36,7 @@ ListArea::ListArea(MessageListModel &model, QWidget *parent)
         m_legend->hide();
         Q_EMIT heightChanged();
     });
+
     connect(m_table, &QTreeView::expanded, this, &ListArea::heightChanged);
     connect(m_table, &QTreeView::collapsed, this, &ListArea::heightChanged);
     connect(m_stack, &QStackedWidget::currentChanged, this, &ListArea::heightChanged);

@@ -195,6 +195,7 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
         if (effect == Effect::ChangesMessages)
             Q_EMIT done();
     };
+
     const auto cancelled = [this, effect, canceled = std::move(canceled)] {
         m_bar->show(MessageBar::Kind::Info, tr("Canceled."),
                     tr("Completed changes are not undone."));
@@ -214,6 +215,7 @@ void MessageActions::runAll(const QString &running, const QList<QFuture<Result<T
         for (QFuture<Result<T>> job : jobs)
             job.cancel();
     };
+
     m_bar->show(MessageBar::Kind::Info, running, tr("The job continues if you close this page."),
                 {{tr("Cancel"), cancel}});
     const auto remaining = std::make_shared<qsizetype>(jobs.size());
@@ -228,6 +230,7 @@ void MessageActions::runAll(const QString &running, const QList<QFuture<Result<T
         ended(results);
         Q_EMIT done();
     };
+
     for (const QFuture<Result<T>> &job : jobs)
         whenReady(this, job, [takeOne](const Result<T> &) { takeOne(); }, takeOne);
 }
@@ -432,6 +435,7 @@ void MessageActions::showReprocessed(std::optional<Command> command, const JobOu
         showOutcome(text, outcome);
         return;
     }
+
     std::vector<MessageBar::Link> links;
     if (outcome.done > 0)
         links.push_back({tr("Show the results"), [this, id] { showResultsOf(id); }});

@@ -105,6 +105,7 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
             [this](const MessageQuery &query) { return m_messageService.findMessages(query); },
             m_channel.metaDataColumns, this);
     }
+
     m_list = new ListArea(*m_model);
     m_table = m_list->table();
     m_errorGroups = m_list->errorGroups();
@@ -147,11 +148,13 @@ void MessageBrowser::followChanges()
         if (m_refreshWaits)
             refresh();
     });
+
     connect(&m_messageService, &MessageService::messagesChanged, this,
             [this](const QStringList &channels) {
                 for (const ChannelId &id : channels)
                     noteChanged(id);
             });
+
     // No signal says when a path goes on in another channel, in AS4 or in the publisher.
     auto *followPaths = new QTimer(this);
     connect(followPaths, &QTimer::timeout, this, [this] {
@@ -169,6 +172,7 @@ void MessageBrowser::followChanges()
         if (!m_changed.isEmpty())
             refresh();
     });
+
     followPaths->start(std::chrono::seconds(2));
     connect(&m_channelService, &ChannelService::channelsChanged, this,
             [this](const std::vector<ChannelSnapshot> &changed) {
@@ -422,9 +426,11 @@ void MessageBrowser::connectSearchBar()
         m_model->cancel();
         m_reports->cancel();
     });
+
     connect(m_searchBar, &SearchBar::liveChanged, this, [this](bool isLive) {
         m_model->setLive(isLive ? MessageListModel::Live::On : MessageListModel::Live::Off);
     });
+
     // An open form would still apply to the messages of the earlier search.
     const auto searchAgain = [this] {
         const bool isTyping = m_filterLine->hasFocus();
@@ -433,16 +439,19 @@ void MessageBrowser::connectSearchBar()
             m_filterLine->setFocus(Qt::OtherFocusReason);
         runFilter();
     };
+
     connect(m_filterLine, &FilterLine::run, this, searchAgain);
     m_filterLine->setColumnValues([this](const QString &column) {
         return isMaskOn() ? QStringList() : m_model->valuesOf(column);
     });
+
     auto *focusFilter = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_L), this);
     focusFilter->setContext(Qt::WidgetWithChildrenShortcut);
     connect(focusFilter, &QShortcut::activated, this, [this] {
         m_filterLine->setFocus(Qt::ShortcutFocusReason);
         m_filterLine->selectAll();
     });
+
     auto *reload = new QShortcut(QKeySequence(Qt::Key_F5), this);
     reload->setContext(Qt::WidgetWithChildrenShortcut);
     connect(reload, &QShortcut::activated, this, searchAgain);
@@ -762,6 +771,7 @@ void MessageBrowser::compare()
                                    m_model->channelAt(rows.front()), m_model->idAt(rows.front()));
         return;
     }
+
     const Message &message = *m_panes->message();
     const int below = rowOf(shownMessage()).row() + 1;
     if (message.originalId && !message.importId)
@@ -850,6 +860,7 @@ void MessageBrowser::showEmpty()
             tr("No messages yet. They appear here as soon as the channel receives one."),
             Links::None);
     }
+
     if (m_loader->isPendingOrFailed())
         return;
     m_loader->clear(m_ranLine.isEmpty() && view() != View::Errors ? tr("Nothing to show yet.")
@@ -879,6 +890,7 @@ JobScope MessageBrowser::jobScope()
     scope.matching = m_queries;
     scope.hasSeveralChannels = m_hasSeveralChannels;
     scope.sameCause = sameCauseQuery();
+
     // A row of Errors stands for the messages that it counts, which are those of one channel.
     if (const ConnectorSummary *noted = m_model->notedConnector(m_table->currentIndex());
         noted && scope.sameCause && view() == View::List) {
@@ -887,6 +899,7 @@ JobScope MessageBrowser::jobScope()
             return std::ranges::count(m_queries, query.channelId, &MessageQuery::channelId) == 0;
         });
     }
+
     scope.filter = isMaskOn() ? masked(m_ranLine) : m_ranLine;
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
@@ -894,6 +907,7 @@ JobScope MessageBrowser::jobScope()
     scope.searchAllChannels = [this](const QString &filter) {
         Q_EMIT widerSearchRequested(filter);
     };
+
     scope.channel = [&service = m_channelService](const ChannelId &id) {
         JobChannel channel;
         channel.config.id = id;
@@ -918,6 +932,7 @@ void MessageBrowser::connectTable()
         m_failedBar->show(MessageBar::Kind::Error, tr("Messages could not be read."), message,
                           {{tr("Try again"), [this] { runFilter(); }}});
     });
+
     connect(m_model, &MessageListModel::waitingCountChanged, this, [this] {
         const int count = m_model->waitingCount();
         if (count == 0)
@@ -928,6 +943,7 @@ void MessageBrowser::connectTable()
                                       : tr("%1 new messages").arg(grouped(count)),
                            {}, {{tr("Show"), [this] { m_model->showWaiting(); }}});
     });
+
     connect(m_list, &ListArea::heightChanged, this, &MessageBrowser::updateSplit);
     connect(m_list, &ListArea::clearFilterRequested, this, [this] { m_filterLine->clear(); });
     connect(m_list, &ListArea::widerSearchRequested, this,
@@ -939,6 +955,7 @@ void MessageBrowser::connectTable()
                 if (view() == View::List && first <= row && row <= last)
                     dropShown();
             });
+
     // The displayed message may have changed, for example from queued to sent.
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             [this](const QModelIndex &first, const QModelIndex &last) {
@@ -957,6 +974,7 @@ void MessageBrowser::connectTable()
             enterChannel(m_table->currentChannel());
         loadMessage(id);
     });
+
     connect(m_table, &MessageTableView::connectorChosen, this,
             [this](MessageId, MetaDataId connector) { m_panes->setDestination(connector); });
     connect(m_table, &MessageTableView::filterRequested, m_filterLine, &FilterLine::addTerms);
@@ -976,6 +994,7 @@ void MessageBrowser::loadChannel()
             return;
         }
     }
+
     m_searched = std::move(searched);
     m_filterLine->setChannel(m_hasSeveralChannels ? combinedChannel(m_searched)
                                                   : m_searched.front());
@@ -997,6 +1016,7 @@ void MessageBrowser::runFilter()
     const MessageFilter filter = m_filterLine->filter();
     if (!filter.isValid())
         return;
+
     const auto queries = m_hasSeveralChannels ? channelQueries(m_filterLine->text(), m_searched)
                                               : Result(std::vector{filter.query(m_channelId)});
     m_queries = queries ? *queries : std::vector<MessageQuery>();
@@ -1068,11 +1088,13 @@ void MessageBrowser::rowsArrived()
     updateState();
     if (view() != View::List)
         return;
+
     if (!m_model->isLoading() && std::exchange(m_repairsMatches, false)
         && m_model->rowCount() > 0) {
         m_selectFirst = false; // Without a selection, the job applies to all matches.
         m_actions->action(MessageActions::Command::Repair)->trigger();
     }
+
     if (rowOf(m_toFollow).isValid())
         m_toSelect = std::exchange(m_toFollow, 0);
     if (m_toSelect) {

@@ -274,19 +274,23 @@ QVariant MessageListModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+
     const Column kind = kindOf(index.column());
     if (role == Qt::TextAlignmentRole) {
         const bool number = kind == Column::Time || kind == Column::Size;
         return int((number ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     }
+
     const int rowNumber = messageRowOf(index);
     if (rowNumber < 0)
         return {};
+
     const Row &row = m_rows[size_t(rowNumber)];
     if (role == MessageIdRole)
         return qlonglong(row.id);
     if (role == ChannelIdRole)
         return channelAt(rowNumber);
+
     const MessageSummary *message = summary(index);
     const ConnectorSummary *child = connector(index);
     if (role == MetaDataIdRole)
@@ -296,6 +300,7 @@ QVariant MessageListModel::data(const QModelIndex &index, int role) const
             return grouped(m_rows[size_t(index.row())].id);
         return {};
     }
+
     switch (role) {
     case Qt::DisplayRole:
         return child ? connectorText(*message, *child, index.column())
@@ -394,6 +399,7 @@ QStringList MessageListModel::outcomeParts(int row) const
     const MessageSummary &message = *m_rows[size_t(row)].summary;
     const bool isShown = m_texts == Texts::Shown;
     QStringList parts;
+
     // What has happened later on the path matters more than the errors that it has caused here.
     const MessageOutcome outcome = message.outcome();
     if (outcome == MessageOutcome::Unconfirmed)
@@ -405,17 +411,20 @@ QStringList MessageListModel::outcomeParts(int row) const
         if (outcome >= MessageOutcome::Waiting)
             return parts;
     }
+
     const ConnectorSummary *failed = notedConnector(index(row, 0));
     const QString &error = failed && !failed->error.isEmpty() ? failed->error : message.note;
     if (error.isEmpty())
         return parts << (isShown ? messageNote(message)
                                  : withoutWarnings(messageNote(message), message));
+
     const bool hasMask = std::pair(channelAt(row), message.messageId) == m_maskedMessage;
     const QString reason = isShown ? errorReason(error)
         : hasMask                  ? errorReason(m_mask.hidden(error))
                                    : maskedError(error);
     if (!failed || failed->metaDataId == sourceMetaDataId)
         return parts << reason;
+
     const bool hasFailedToSend = failed->status != MessageStatus::Sent;
     const QString form = hasFailedToSend && failed->sendResult == SendResult::Refused
         ? tr("%1 refused: %2")
@@ -496,6 +505,7 @@ QVariant MessageListModel::headerData(int section, Qt::Orientation orientation, 
         return tr("Size of the raw message in bytes");
     if (role != Qt::DisplayRole)
         return {};
+
     switch (kindOf(section)) {
     case Column::Id: return tr("ID");
     case Column::Received: return tr("Received");

@@ -266,6 +266,7 @@ void MessageTableModel::loadAround(int row) const
     m_aroundWanted = row;
     if (m_aroundLoading)
         return;
+
     m_aroundLoading = true;
     MessageQuery query = m_query;
     const int first = std::max(0, row - pageSize / 2);
@@ -278,6 +279,7 @@ void MessageTableModel::loadAround(int row) const
         for (int i = first; i <= last; ++i)
             query.ids.push_back(m_rows[size_t(i)].id);
     }
+
     ask(query, [this, row, low, high](const Result<MessagePage> &page) {
         auto *self = const_cast<MessageTableModel *>(this);
         m_aroundLoading = false;
@@ -370,6 +372,7 @@ void MessageTableModel::takeHead(const Result<MessagePage> &page)
         Q_EMIT loadFailed(page.error().message);
         return;
     }
+
     m_newestSeen = page->newestId;
     m_head.insert(m_head.end(), page->messages.begin(), page->messages.end());
     const MessageId oldest = m_head.empty() ? 0 : m_head.back().messageId;
@@ -383,6 +386,7 @@ void MessageTableModel::takeHead(const Result<MessagePage> &page)
         setQuery(m_query);
         return;
     }
+
     if (m_purpose == Head::Count) {
         const int waiting = m_takeInNext ? 0 : int(m_head.size());
         if (std::exchange(m_waiting, waiting) != waiting)
@@ -401,6 +405,7 @@ void MessageTableModel::takeHead(const Result<MessagePage> &page)
         dropOldest();
         Q_EMIT pageLoaded();
     }
+
     m_headLoading = false;
     if (m_refreshAgain)
         refresh(m_visibleRow, m_lastWantedRow);

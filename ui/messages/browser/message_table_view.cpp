@@ -119,6 +119,7 @@ public:
         const MessageSummary *message = model->summary(index);
         if (!message)
             return;
+
         const Tokens &tokens = Tokens::of(option.palette);
         const QRect rect = chipsRect(option.rect, option.font);
         const QSize chip = statusChipSize(option.font);
@@ -407,6 +408,7 @@ int MessageTableView::preferredWidth(int column) const
     const auto text = [this](const QString &sample) {
         return fontMetrics().horizontalAdvance(sample) + scaled(18, this);
     };
+
     const int title = text(m_messages->headerData(column, Qt::Horizontal).toString());
     switch (m_messages->kindOf(column)) {
     case Column::Id: return text(grouped(888888));
@@ -483,6 +485,7 @@ void MessageTableView::applyMetrics()
 {
     if (!m_messages || m_isApplyingMetrics)
         return;
+
     const QScopedValueRollback guard(m_isApplyingMetrics, true);
     std::map<int, int> widths;
     int lacking = -viewport()->width();
@@ -493,6 +496,7 @@ void MessageTableView::applyMetrics()
             + (header()->visualIndex(column) == 0 ? indentation() : 0);
         lacking += widths[column];
     }
+
     const std::pair<Column, int> narrowest[] = {
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
@@ -516,6 +520,7 @@ void MessageTableView::applyMetrics()
             lacking -= given;
         }
     }
+
     for (const auto &[column, width] : widths)
         header()->resizeSection(column, width);
 }
@@ -703,6 +708,7 @@ std::vector<MessageTableView::CellFilter> MessageTableView::filtersFor(
     const MessageSummary *message = m_messages->summary(index);
     if (!message)
         return {};
+
     const Column kind = m_messages->kindOf(index.column());
     if (kind == Column::Note) {
         const ConnectorSummary *failed = connector ? connector : m_messages->notedConnector(index);
@@ -711,6 +717,7 @@ std::vector<MessageTableView::CellFilter> MessageTableView::filtersFor(
             return {{tr("Only with this error"), causeTerm(cause, Present)},
                     {tr("Exclude this error"), causeTerm(cause, Absent), Absent}};
     }
+
     if (connector) {
         const QString status = QLatin1String("status:") + QLatin1Char(char(connector->status));
         const QString word = messageStatusLabel(connector->status);
@@ -720,6 +727,7 @@ std::vector<MessageTableView::CellFilter> MessageTableView::filtersFor(
                 {tr("Only %1 anywhere").arg(word), status + u" connector:"_s},
                 {tr("Exclude %1").arg(word), u'-' + status, Absent}};
     }
+
     const QString text = index.data(Qt::DisplayRole).toString();
     switch (kind) {
     case Column::Id:
@@ -779,6 +787,7 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
     const QModelIndex index = isByKey ? currentIndex() : indexAt(position);
     if (!index.isValid())
         return;
+
     // The commands act on the selection and the current cell, so these must be what was clicked.
     using Flag = QItemSelectionModel;
     selectionModel()->setCurrentIndex(index,
@@ -798,11 +807,13 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
                        [this, terms = filter.terms] { Q_EMIT filterRequested(terms); })
             ->setData(filter.terms);
     }
+
     addRuleActions(&menu, index);
     if (!m_actions.isEmpty()) {
         menu.addSeparator();
         menu.addActions(m_actions);
     }
+
     menu.exec(isByKey ? viewport()->mapToGlobal(visualRect(index).bottomLeft())
                       : event->globalPos());
 }

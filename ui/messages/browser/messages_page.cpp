@@ -78,17 +78,21 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
         m_wanted = 0;
         Q_EMIT moved();
     });
+
     connect(m_browser, &MessageBrowser::storageRequested, this, [this](const QString &id) {
         Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace()});
     });
+
     connect(m_browser, &MessageBrowser::indexRequested, this, [this] {
         Q_EMIT navigationRequested({PageId::Settings, {}, ItemPlace{u"section.searchIndex"_s}});
     });
+
     connectEditors(channelService, configurationService);
     connect(m_browser->messageActions(), &MessageActions::traceRequested, this, [this] {
         Q_EMIT navigationRequested({PageId::Trace, m_browser->channelId(),
                                     MessagesPlace{.message = m_browser->shownMessage()}});
     });
+
     connect(m_browser, &MessageBrowser::comparisonRequested, this,
             [this](const QString &firstChannel, MessageId first, const QString &secondChannel,
                    MessageId second) {
@@ -103,6 +107,7 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
         connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
         return;
     }
+
     m_scope = new SearchScopeButton(channels);
     m_browser->addScopeWidget(m_scope);
     m_browser->setChannels(m_scope->channelIds());
@@ -121,11 +126,13 @@ void MessagesPage::connectEditors(ChannelService &channelService,
                                       connector, location)
                        : NavigationTarget();
     };
+
     const auto open = [this](const NavigationTarget &target) {
         if (const MessageId message = m_browser->shownMessage(); message > 0 && !target.isNull())
             Q_EMIT sampleChosen(m_browser->channelId(), message);
         Q_EMIT navigationRequested(target);
     };
+
     connect(m_browser, &MessageBrowser::scriptRequested, this,
             [=](const QString &id, MetaDataId connector, const SourceLocation &location) {
                 open(targetOf(id, connector, location));

@@ -102,10 +102,12 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
             sends += ReprocessPlanTr::tr("%1 to “%2”").arg(grouped(count), name);
         }
     }
+
     if (const qsizetype more = sends.size() - maxDestinations; more > 1) {
         sends.resize(maxDestinations);
         sends += ReprocessPlanTr::tr("and to %1 more destinations").arg(more);
     }
+
     QStringList leftOut;
     const std::pair<qint64 ReprocessPlan::*, QString> reasons[] = {
         {&ReprocessPlan::delivered, ReprocessPlanTr::tr("%1 without a failure")},
@@ -122,6 +124,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
         if (const qint64 count = sumOverPlans(plans, figure); count > 0)
             leftOut += pattern.arg(grouped(count));
     }
+
     QString text = sends.isEmpty()
         ? ReprocessPlanTr::tr("Sends nothing.")
         : ReprocessPlanTr::tr("Sends %1, in the original order.").arg(sends.join(u", "_s));
@@ -130,6 +133,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
             + plan.uncompared.count
             > 0;
     });
+
     if (sends.isEmpty() && sumOverPlans(plans, &ReprocessPlan::messages) > 0)
         text += u' '
             + ReprocessPlanTr::tr("Only the source runs, as no destination is to get them.");

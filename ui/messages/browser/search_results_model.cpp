@@ -159,11 +159,13 @@ void SearchResultsModel::showMatches()
         m_rows.erase(m_rows.begin() + row);
         endRemoveRows();
     }
+
     // The remaining rows are in the order of the matches.
     const auto isAt = [&](size_t match, size_t row) {
         return row < m_rows.size() && m_rows[row].id == matches[match].message.messageId
             && m_rows[row].channelId == matches[match].channelId;
     };
+
     for (size_t at = 0; at < matches.size();) {
         if (isAt(at, at)) {
             const MessageSummary &message = matches[at].message;
@@ -184,6 +186,7 @@ void SearchResultsModel::showMatches()
         endInsertRows();
         at += added.size();
     }
+
     Q_EMIT searchProgressed();
     Q_EMIT pageLoaded();
 }

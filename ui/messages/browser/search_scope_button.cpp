@@ -44,6 +44,7 @@ void SearchScopeButton::resolveScope()
             }
         }
     };
+
     if (kind == "group"_L1)
         takeFrom(m_channels.groups());
     else if (kind == "tag"_L1)
@@ -55,6 +56,7 @@ void SearchScopeButton::resolveScope()
         if (m_scope.isEmpty() || members.contains(channel.id))
             ids.push_back(channel.id);
     }
+
     if (std::exchange(m_ids, ids) != ids)
         Q_EMIT channelsChanged();
 }

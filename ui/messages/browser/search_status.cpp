@@ -160,6 +160,7 @@ void SearchStatus::update()
 {
     if (m_mode == Mode::Reporting)
         return m_bar.showProgress(tr("Reading…"), -1);
+
     const QString found = grouped(m_model.rowCount());
     if (m_model.isLoading()) {
         if (!m_isSlow) {
@@ -174,6 +175,7 @@ void SearchStatus::update()
                            isSearch ? percent : -1);
         return;
     }
+
     m_patience.stop();
     m_isSlow = false;
     QString result = m_model.hasOlder() ? tr("More than %1 found").arg(found)

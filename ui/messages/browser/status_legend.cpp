@@ -30,6 +30,7 @@ StatusLegend::StatusLegend(QWidget *parent) : QWidget(parent), m_chains(new Elid
         layout->addWidget(word);
         layout->addSpacing(scaled(8, this));
     }
+
     m_chains->setFont(secondaryFont(font()));
     m_chains->setForegroundRole(QPalette::PlaceholderText);
     m_chains->setAlignment(Qt::AlignRight | Qt::AlignVCenter);

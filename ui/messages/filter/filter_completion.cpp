@@ -119,6 +119,7 @@ FilterChoices filterChoices(const QString &before, const ChannelConfig &channel,
         && terms.back().start + terms.back().length == before.size();
     if (!isInTerm)
         return {int(before.size()), words(channel, false)};
+
     const FilterTerm &term = terms.back();
     FilterChoices result;
     if (term.key.isEmpty()) {
@@ -146,6 +147,7 @@ FilterChoices filterChoices(const QString &before, const ChannelConfig &channel,
             }
         }
     }
+
     keepMatching(result.choices, before.sliced(result.start));
     return result;
 }

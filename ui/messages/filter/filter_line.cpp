@@ -71,6 +71,7 @@ FilterLine::FilterLine(QWidget *parent)
         if (text.isEmpty())
             Q_EMIT run();
     });
+
     connect(this, &QLineEdit::textEdited, this, [this] {
         listPastedValues();
         complete(Ask::Typed);
@@ -149,6 +150,7 @@ void FilterLine::highlight()
         attributes.append(
             {QInputMethodEvent::TextFormat, word.start - cursorPosition(), word.length, format});
     }
+
     QInputMethodEvent event(QString(), attributes);
     QCoreApplication::sendEvent(this, &event);
 }
@@ -165,6 +167,7 @@ void FilterLine::complete(Ask ask)
         m_completer->popup()->hide();
         return;
     }
+
     m_completionStart = choices.start;
     m_choices->clear();
     int width = 0;
@@ -175,6 +178,7 @@ void FilterLine::complete(Ask ask)
         m_choices->appendRow(item);
         width = std::max(width, fontMetrics().horizontalAdvance(choice.text + choice.help));
     }
+
     QRect at = cursorRect();
     at.setLeft(std::max(0, at.left() - fontMetrics().horizontalAdvance(typed)));
     at.setBottom(height());

@@ -99,6 +99,7 @@ void askForDates(FilterLine *line)
         form->addRow(label, field);
         return field;
     };
+
     const MessageQuery now = line->filter().conditions;
     const QDate today = QDate::currentDate();
     QDateTimeEdit *from = addField(FilterPickerTr::tr("&From"), now.receivedFrom, today);
@@ -147,6 +148,7 @@ QPushButton *createOutcomePicker(FilterLine *line)
                       : outcome == MessageOutcome::Waiting ? waitingTerm
                                                            : outcomeTerm(outcome, Wanted::Present));
     }
+
     menu->addSeparator();
     addChoice(menu, line, outcomeKeys, FilterPickerTr::tr("Failed here or in a later channel"),
               outcomeTerm(MessageOutcome::Failed, Wanted::Present));
@@ -158,6 +160,7 @@ QPushButton *createOutcomePicker(FilterLine *line)
         addChoice(statuses, line, outcomeKeys, messageStatusLabel(status),
                   messageFilterLine({status}, std::nullopt, QString()));
     }
+
     nameTheChoice(button, line, outcomeKeys);
     return button;
 }

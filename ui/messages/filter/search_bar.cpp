@@ -165,6 +165,7 @@ QWidget *SearchBar::buildSaveRow()
         m_saveRow->hide();
         m_line->setFocus(Qt::OtherFocusReason);
     };
+
     connect(cancel, &QAbstractButton::clicked, this, close);
     auto *escape = new QShortcut(Qt::Key_Escape, m_name);
     escape->setContext(Qt::WidgetShortcut);
@@ -209,6 +210,7 @@ void SearchBar::fillSaved()
                                                     : std::vector<SavedSearch>();
     if (searches.empty())
         return;
+
     m_savedMenu->addSeparator();
     for (const SavedSearch &search : searches) {
         QAction *use = m_savedMenu->addAction(
@@ -221,6 +223,7 @@ void SearchBar::fillSaved()
         use->setCheckable(true);
         use->setChecked(search.line == m_line->text().trimmed());
     }
+
     m_savedMenu->addSeparator();
     QMenu *remove = m_savedMenu->addMenu(icon(u"trash"_s), tr("Delete"));
     for (const SavedSearch &search : searches)

@@ -233,6 +233,7 @@ void SendDialog::fillSamples(QMenu *menu)
             samples.begin(),
             {tr("The sample of the preview: %1").arg(input.name), input.message.content});
     }
+
     for (const SampleMessage &sample : samples) {
         menu->addAction(syntheticSampleLabel(sample.name), this,
                         [this, sample] { setContent(sample.content, sample.name); });
@@ -333,6 +334,7 @@ void SendDialog::setContent(const QByteArray &content, const QString &name,
                            QStringDecoder::Flag::Stateless
                                | QStringDecoder::Flag::ConvertInitialBom);
     const QString text = decoder.decode(content);
+
     // Binary content is read-only because the editor could not reproduce its bytes.
     const bool isText = !decoder.hasError() && !content.contains('\0');
     m_editor->setPlainText(
@@ -346,6 +348,7 @@ void SendDialog::setContent(const QByteArray &content, const QString &name,
         m_options->setChannel(nullptr);
         m_options->setChannel(m_channels.find(m_channelId));
     }
+
     if (!sourceMap.isEmpty() || m_hasLoadedMap)
         m_options->setSourceMap(sourceMap);
     m_hasLoadedMap = !sourceMap.isEmpty();
@@ -430,6 +433,7 @@ void SendDialog::send()
         message.reprocessing = Reprocessing{m_original};
         message.destinationIds = m_options->selectedDestinations();
     }
+
     m_editor->setFocus();
     m_send->setEnabled(false);
     clearOutcome();
@@ -491,10 +495,12 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
         if (!outcome.response->statusMessage.isEmpty() && !isMaskOn())
             text += QLatin1Char(' ') + outcome.response->statusMessage;
     }
+
     const auto showMessage = [this, id, messageId] {
         hide(); // The dialog would cover the message. It keeps its content.
         Q_EMIT messageRequested(id, messageId);
     };
+
     m_outcome->show(kind, lead, error.isEmpty() || isMaskOn() ? text : error + u'\n' + text,
                     {{tr("Show message"), showMessage}});
     const QByteArray response = outcome.response ? outcome.response->message : QByteArray();
