@@ -27,7 +27,7 @@ set(MILLRACE_QUICK_TESTS
 set(MILLRACE_LONG_TESTS
     accounting as4_command attach bad_input bystander cases_prepost_metadata cases_resp_d2
     cases_resp_dest_completed
-    destination_faults doubtful_deliveries durability durability_on_postgres failover
+    destination_faults send_results durability durability_on_postgres failover
     interop_broker_proton interop_document interop_ftp interop_postgresql interop_sftp
     interop_tcp_tls interop_webdav key_rotation key_rotation_on_postgres large_backlog lifecycle
     queue_order stalled_file_servers stored_data tst_conformance tst_disk_trouble

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl python3-authlib python3-flask
-"""Tests OAuth in the HTTP Sender against Authlib. tests/e2e/privacy.py follows its secrets."""
+"""Tests OAuth in the HTTP Sender against Authlib. tests/e2e/security/privacy.py follows its secrets."""
 import pathlib
 import sys
 import threading

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// tests/e2e/bystander.py covers the listeners that use the budget.
+// tests/e2e/security/bystander.py covers the listeners that use the budget.
 #include "engine/net/in_flight_budget.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"

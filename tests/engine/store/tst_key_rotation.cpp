@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests what tests/e2e/key_rotation.py cannot reach: a keyring, and the files of the UI.
+// Tests what tests/e2e/security/key_rotation.py cannot reach: a keyring, and the files of the UI.
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"

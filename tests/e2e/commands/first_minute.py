@@ -1,0 +1,129 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks what a new user meets first: README's command, the help, the examples and templates."""
+import os
+import pathlib
+import re
+import shlex
+import sqlite3
+import subprocess
+import sys
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+
+from driver import TESTS, Mllp, adt, desktop_program, reserve_port
+from harness import check, expect, main
+
+ROOT = TESTS.parent
+
+
+def as_new_user(box, *command):
+    """Runs a command in the clone, with an empty home folder and no display."""
+    home = box.folder / "home"
+    home.mkdir(exist_ok=True)
+    environment = {"HOME": str(home), "PATH": os.environ["PATH"]}
+    return subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True)
+
+
+@check
+def the_command_of_the_readme_needs_no_workspace(box):
+    # run.sh builds the program, and passes its arguments on.
+    (line,) = re.findall(r"(?m)^packaging/run\.sh (\w.*)", (ROOT / "README.md").read_text())
+    done = as_new_user(box, box.binary, *shlex.split(line))
+    expect((done.returncode, done.stderr), (0, ""))
+    assert "Patient" in done.stdout, done.stdout
+    expect(list((box.folder / "home").rglob("millrace.db")), [])
+
+
+@check
+def help_begins_with_five_commands_and_an_example(box):
+    beginning = as_new_user(box, box.binary, "--help").stdout.split("Options:")[0]
+    expect(
+        re.findall(r"(?m)^  (\w+)", beginning), ["preview", "validate", "test", "import", "serve"]
+    )
+    assert "millrace preview --channel-file" in beginning, beginning
+
+
+@check
+def a_missing_argument_lists_its_choices(box):
+    for command, choice in (
+        ("example", "admissions"),
+        ("create-channel", "blank"),
+        ("broker", "online"),
+    ):
+        assert choice in box.run(command, code=2, text=True).stderr, command
+
+
+@check
+def the_ui_says_that_there_is_no_display(box):
+    done = as_new_user(box, desktop_program(box.binary))
+    expect(done.returncode, 2)
+    assert "no display" in done.stderr and "serve" in done.stderr, done.stderr
+
+
+@check
+def examples_and_templates_have_no_problems(box):
+    box.serve()
+    box.run("broker", "settings", f"port={reserve_port()}")
+    for name in "admissions", "broker", "as4":
+        box.run("example", name)
+    box.wait_for("ADT example", received=5, error=0)
+    for name in "hl7_to_fhir", "hl7_to_database":
+        text = (ROOT / f"resources/examples/{name}.xml").read_text()
+        box.run("import", *box.files([re.sub(r"<port>\d+", f"<port>{reserve_port()}", text)]))
+    for name, help in re.findall(
+        r"(?m)^  ([a-z][\w-]+) {2,}(.*)", box.output("help", "create-channel")
+    ):
+        values = {"--port": reserve_port(), "--folder": box.folder / name}
+        options = [f"{key}={value}" for key, value in values.items() if key in help]
+        box.run("create-channel", name, "--name", name, *options)
+    expect(box.json("validate"), [])
+    assert b"OIE has no AS4" in box.run("export", "--channel", "file-to-as4").stderr
+
+
+@check
+def the_mllp_templates_do_not_answer_a_filtered_message_with_an_error(box):
+    rule = """<com.mirth.connect.plugins.javascriptrule.JavaScriptRule><sequenceNumber>0</sequenceNumber>
+    <enabled>true</enabled><script>return false;</script></com.mirth.connect.plugins.javascriptrule.JavaScriptRule>"""
+    for name in "mllp_to_file", "mllp_to_nowhere":
+        values = {"id": name, "name": name, "port": reserve_port(), "folder": box.folder}
+        text = (ROOT / f"resources/templates/{name}.xml").read_text()
+        channel = ET.fromstring(re.sub(r"{{(\w+)}}", lambda found: str(values[found[1]]), text))
+        channel.find("sourceConnector/filter/elements").append(ET.fromstring(rule))
+        box.serve(*box.files([ET.tostring(channel, "unicode")]))
+        reply = Mllp(values["port"]).send(adt(b"1"))
+        assert b"MSA|AR|" in reply, reply
+
+
+@check
+def the_broker_example_comes_to_an_end(box):
+    box.serve()
+    box.run("broker", "settings", f"port={reserve_port()}")
+    box.run("example", "broker")
+    box.run("undeploy", "--channel", "Publish admissions")
+    # Publishes the rows as the channel would, but without waiting for its polls.
+    database = sqlite3.connect(box.data / "out/millrace-broker-example.db")
+    for _ in range(300):
+        database.execute("UPDATE admission SET published = 1 WHERE published = 0")
+    expect(database.execute("SELECT count(*), min(published) FROM admission").fetchone(), (300, 1))
+
+
+@check
+def a_mistyped_folder_does_not_become_a_workspace(box):
+    folder = box.folder / "mistyped"
+    message = box.folder / "message.xml"
+    message.write_text("<patient/>")
+    for command, reason in (
+        (("pruner-settings", "--enable"), "no workspace"),
+        (("settings", "--set", "messageSeconds=5"), "no workspace"),
+        (("broker", "send", "queue://orders", message), "no workspace"),
+        (("import", message), "message.xml"),
+    ):
+        done = as_new_user(box, box.binary, *command, "--data-dir", folder)
+        expect((command, done.returncode, folder.exists()), (command, 1, False))
+        assert reason in done.stderr, done.stderr
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))

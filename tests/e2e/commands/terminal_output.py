@@ -1,0 +1,146 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs each command that `millrace help` lists on a pseudo-terminal. None may print JSON."""
+import contextlib
+import json
+import os
+import pathlib
+import pty
+import re
+import socket
+import subprocess
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+
+from driver import reserve_port, until
+from harness import check, expect, main
+
+# A command that is not named here or in the check runs without arguments, and must succeed.
+WITH_ENGINE = """
+    send --channel lab message; messages --channel lab; messages --channel lab --id 1
+    trace --channel lab --id 1; errors --all-channels; fields --channel lab
+    reprocess --channel lab --all --dry-run; reprocess --channel lab --id 1 --resend
+    resolve --channel lab --all --note done; readdress --channel lab; volume --channel lab
+    retry --channel lab --destination 1; connector-action --channel lab --connector 1
+    export --channel lab; export-messages --channel lab --all messages.xml
+    check-history --channel next; import-messages --channel next messages.xml
+    delete-messages --channel next --all --dry-run; delete-messages --channel next --id 1
+    clear-statistics --channel lab; preview --channel lab message; java --channel lab
+    test --channel next --record one --input message; test; validate-fhir patient.json
+    pause --channel lab; stop --channel lab; start --channel lab; halt --channel lab
+    undeploy --channel lab; deploy --channel lab; import --copy next.xml
+    create-channel blank --name new; example broker
+    complete deploy channel; oie servers; index list; events; events --export events.csv
+    lookup create sex; lookup set sex F female; lookup show sex; lookup list
+    add-resource --name jars --directory jars; resources; remove-resource --name jars
+    create-certificate --alias own --host localhost; certificates; backup backup; export-key key
+    broker status; broker settings; broker save queue://q; broker send queue://q message
+    broker browse queue://q; broker trace; as4 transfers; as4 resubmit-failed
+    document-types --save note --format text; document-types; publish --type note message
+    publish-audit; publish-audit --resubmit-all
+"""
+WITHOUT_ENGINE = "compact; set-aside-damaged; rotate-key; folder --link files"
+
+
+class Terminal:
+    """Runs commands, and remembers what they have printed."""
+
+    def __init__(self, w):
+        self.w, self.printed = w, {}
+
+    @contextlib.contextmanager
+    def running(self, line):
+        master, slave = pty.openpty()
+        process = subprocess.Popen(
+            self.w.command(*line.split()),
+            cwd=self.w.folder,
+            stdin=subprocess.DEVNULL,
+            stdout=slave,
+            stderr=subprocess.PIPE,
+        )
+        self.w.callback(process.kill)
+        os.close(slave)
+        yield process
+
+        output = b""
+        with contextlib.suppress(OSError):  # EIO once the command has ended
+            while chunk := os.read(master, 65536):
+                output += chunk
+        os.close(master)
+        errors = process.communicate()[1]
+        assert process.returncode == 0, (line, output, errors)
+        self.printed[line] = output.decode().replace("\r\n", "\n")
+
+    def run(self, lines):
+        for line in re.split(r"\s*[;\n]\s*", lines.strip()):
+            with self.running(line):
+                pass
+        return self.printed[line]
+
+    def commands(self):
+        return {line.split()[0] for line in self.printed}
+
+
+def is_listening(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+@check
+def every_command_prints_for_a_reader(w):
+    (w.folder / "message").write_text("first\rsecond\x1b[2J")
+    (w.folder / "patient.json").write_text('{"resourceType": "Patient"}')
+    (w.folder / "jars").mkdir()
+    step = "$c('fileId', addAttachment('text', 'text/plain').getId()); $c('mrn', '');"
+    writer = (
+        "Channel Writer",
+        "VmDispatcher",
+        {"channelId": "next", "queueEnabled": True, "sendFirst": True},
+    )
+    w.run("import", w.channel("next"), w.channel("lab", destination=writer, step=step))
+    listed = set(re.findall(r"^  ([a-z][\w-]*)  ", w.output("help"), re.M))
+    assert len(listed) > 70, listed
+
+    terminal = Terminal(w)
+    with terminal.running(f"serve --broker-port {reserve_port()}") as engine:
+        until(
+            lambda: w.run("deploy", "--channel", "next", "--channel", "lab", code=None).returncode
+            == 0,
+            "the engine",
+        )
+        terminal.run(WITH_ENGINE)
+        attachment = w.json("messages", "--channel", "lab", "--id", 1)[0]["attachments"][0]["id"]
+        terminal.run(f"attachment --channel lab --id 1 --attachment {attachment}")
+        (w.folder / "own.pem").write_text(terminal.run("export-certificate --alias own"))
+        terminal.run("remove-certificate --alias own; import-certificate --alias copy own.pem")
+
+        port = reserve_port()
+        with terminal.running(f"test-listen --http --port {port} --count 1"):
+            until(lambda: is_listening(port), "the listener")
+            terminal.run(f"test-send --to http://127.0.0.1:{port}/ message")
+
+        later = {"serve", "restore", *re.findall(r"(?:^|; )([\w-]+)", WITHOUT_ENGINE)}
+        terminal.run(";".join(sorted(listed - terminal.commands() - later)))
+        engine.terminate()
+    terminal.run(WITHOUT_ENGINE)
+    w.data.rename(w.folder / "former")
+    terminal.run("restore backup")
+
+    if os.environ.get("MILLRACE_SHOW_OUTPUT"):
+        print(*(f"$ {line}\n{text}" for line, text in terminal.printed.items()), sep="")
+    expect(terminal.commands(), listed)
+    has_json = re.compile(r'^\s*(\[?\{"|\[\]$|\{\}?$)', re.M)
+    expect([line for line, text in terminal.printed.items() if has_json.search(text)], [])
+    expect([line for line, text in terminal.printed.items() if "\x1b" in text], [])
+
+    message = terminal.printed["messages --channel lab --id 1"]
+    assert re.search(r"Raw:\n +first\n +second\\u001b", message) and "fileId: " in message, message
+    assert "mrn: (empty)" in message and "Address: next" in message, message
+    assert "\n    next, message 1: " in terminal.printed["trace --channel lab --id 1"]
+    for line in "trace --channel lab --id 1", "messages --channel lab --id 1", "pruner-settings":
+        expect([json.loads(terminal.run(line + " --json"))], w.json(*line.split()))
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))

@@ -1,0 +1,421 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests that a guess never closes a failure, and the stage at which a repair restarts."""
+
+import http.client
+import json
+import pathlib
+import sys
+import threading
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from driver import reserve_port
+from harness import DESTINATION, SOURCE, check, expect, main, until
+from scripted_peers import Http, Peer, http_sender, reply
+from session import Session
+
+ROUTE = "router.routeMessage('audit', msg);"
+SPLIT = "String(msg).split(',').forEach(function (part) { router.routeMessage('out', part); });"
+
+
+def element(kind, tag, text):
+    made = ET.XML(
+        f"<com.mirth.connect.plugins.{kind}><sequenceNumber>0</sequenceNumber>"
+        f"<enabled>true</enabled><{tag}/></com.mirth.connect.plugins.{kind}>"
+    )
+    made.find(tag).text = str(text)
+    return made
+
+
+def destination(box, connector, step=None, response=None, file=None, rule=None):
+    """Returns a destination with these scripts. `file` is that of an External Script."""
+    made = ET.parse(box.channel("scratch", destination=connector)).find(DESTINATION.rstrip("/"))
+    for place, kind, tag, text in (
+        ("transformer", "javascriptstep.JavaScriptStep", "script", step),
+        ("responseTransformer", "javascriptstep.JavaScriptStep", "script", response),
+        ("transformer", "scriptfilestep.ExternalScriptStep", "scriptPath", file),
+        ("filter", "javascriptrule.JavaScriptRule", "script", rule),
+    ):
+        if text:
+            made.find(place + "/elements").append(element(kind, tag, text))
+    return made
+
+
+def chain(box, *destinations, **members):
+    """Returns the file of the channel "out", whose destinations are named D1, D2 and so on."""
+    file = box.channel("out", **members)
+    channel = ET.parse(file)
+    for number, each in enumerate(destinations, 1):
+        each.find("metaDataId").text, each.find("name").text = str(number), f"D{number}"
+    channel.find("destinationConnectors")[:] = destinations
+    channel.find("nextMetaDataId").text = str(len(destinations) + 1)
+    channel.write(file)
+    return file
+
+
+def script_writer(script):
+    return "JavaScript Writer", "JavaScriptDispatcher", {"script": script}
+
+
+def reprocess(box, *options, name="out"):
+    return json.loads(box.output("reprocess", "--channel", name, "--all", *options))
+
+
+def warnings(box, *options):
+    return box.run("reprocess", "--channel", "out", "--all", *options).stderr.decode()
+
+
+def reasons(box):
+    return [each["reason"] for each in reprocess(box, "--dry-run")["restarts"]]
+
+
+def held_back(box):
+    return reprocess(box, "--dry-run")["possiblyReplaced"]["messageIds"]
+
+
+def outcomes(box, name="out"):
+    return [each["outcome"] for each in box.engine.messages(name)]
+
+
+def accept(*peers, body=b""):
+    for peer in peers:
+        peer.answer, peer.received = reply(200, body), []
+
+
+@check
+def equal_bodies_for_other_resources_are_other_messages(box):
+    peer, port = Peer(box, Http, reply(500)), reserve_port()
+    listener = "HTTP Listener", "HttpReceiver", {"port": port, "responseVariable": "d1"}
+    box.serve(box.channel("out", listener, http_sender(peer, content="${method} ${uri}")))
+    requests = ["POST /Order/1", "POST /Order/2", "PUT /Order/2", "PUT /Order/2?a", "POST /Order/1"]
+    for request in requests:
+        client = http.client.HTTPConnection("127.0.0.1", port)
+        client.request(*request.split(), b'{"status":"canceled"}')
+        expect(client.getresponse().status, 500)
+
+    accept(peer)
+    said = warnings(box)
+    expect(peer.received, [each.encode() for each in requests[1:]])
+    expect(outcomes(box), ["failed"] + ["delivered"] * 4)
+    assert "1 messages are held back" in said, said
+    reprocess(box, "--include", "possibly-replaced")
+    expect(outcomes(box), ["delivered"] * 5)
+
+
+@check
+def earlier_tries_are_known_without_a_stored_response(box):
+    sender = http_sender(Peer(box, Http, reply(500)))
+    box.serve(
+        box.channel(
+            "out", None, sender, settings={"messageStorageMode": "RAW", "responseVariable": "d1"}
+        )
+    )
+    box.send_all("out", "aa")
+    until(lambda: held_back(box) == [1], "the record of the answer")
+
+
+@check
+def one_part_closes_one_equal_part(box):
+    peer = Peer(box, Http, reply(500))
+    box.serve(box.channel("in", step=SPLIT), box.channel("out", destination=http_sender(peer)))
+    box.send_all("in", ["p1,p2,p2,p3"])
+
+    accept(peer)
+    box.send_all("in", ["p2"], reprocessing={"messageId": 1})
+    expect(outcomes(box), ["failed", "failed", "resolved", "failed", "delivered"])
+    expect((held_back(box), reprocess(box)["done"]), ([1, 2, 4], 0))
+
+
+@check
+def a_part_with_other_variables_closes_nothing(box):
+    def sender(ward):
+        variables = f"Maps.map('ward', '{ward}')"
+        return box.channel(
+            "in", step=f"router.routeMessage('out', new RawMessage(msg, null, {variables}));"
+        )
+
+    peer = Peer(box, Http, reply(500))
+    box.serve(sender("3A"), box.channel("out", destination=http_sender(peer)))
+    box.send_all("in", "a")
+    accept(peer)
+    for ward, outcome in ("4B", "failed"), ("3A", "resolved"):
+        box.serve(sender(ward))
+        reprocess(box, "--resend", name="in")
+        expect(outcomes(box)[0], outcome)
+
+
+@check
+def a_failure_in_the_target_does_not_put_a_later_attempt_in_doubt(box):
+    writer = "Channel Writer", "VmDispatcher", {"channelId": "target"}
+    sender = destination(box, writer, "if (msg == 'edited') throw 'no';", "responseStatus = ERROR;")
+    box.serve(box.channel("target", step="throw 'no';"), chain(box, sender))
+    box.send_all("out", "a")
+    box.send_all("out", ["edited"], reprocessing={"messageId": 1})
+    expect(reprocess(box, "--dry-run")["groups"]["not-sent"], 1)
+
+
+@check
+def a_later_destination_gets_the_new_response_of_an_earlier_one(box):
+    lookup, middle, last = (Peer(box, Http, reply(status, b"DOWN")) for status in (503, 200, 400))
+    step = "$c('id', $('D1').getMessage()); $c('runs', $c('runs') + 'x');"
+    file = chain(
+        box,
+        destination(
+            box, http_sender(lookup), response="if (responseStatus != SENT) $c('ok', 'no');"
+        ),
+        destination(box, http_sender(middle), "$c('m', 'kept'); channelMap.remove('gone');"),
+        destination(box, http_sender(last, content="${id} ${runs} ${m} ${ok}$!{gone}"), step),
+        step=ROUTE + "$c('runs', ''); $c('ok', 'yes'); $c('gone', '!');",
+    )
+    box.serve(box.channel("audit"), file)
+    box.send_all("out", "ab")
+
+    accept(lookup, middle, last, body=b"4711")
+    box.run("reprocess", "--channel", "out", "--id", 2, "--destination", 1)
+    reprocess(box)
+    expect((last.received, middle.received), ([b"4711 x kept yes"] * 2, []))
+    expect((outcomes(box), len(outcomes(box, "audit"))), (["delivered"] * 2, 2))
+
+
+@check
+def a_later_destination_gets_what_an_earlier_queue_has_found_out_since(box):
+    lookup, middle, last = (Peer(box, Http, reply(status, b"DOWN")) for status in (503, 200, 400))
+    queue = {"queueEnabled": True, "sendFirst": True, "retryIntervalMillis": 20}
+    first = destination(box, http_sender(lookup, **queue), response="$c('id', msg);")
+    box.serve(
+        chain(
+            box,
+            first,
+            destination(box, http_sender(middle)),
+            destination(box, http_sender(last, content="${id}")),
+        )
+    )
+    box.send_all("out", "a")
+    reprocess(box)
+
+    accept(lookup, last, body=b"42")
+    box.wait_for("out", queued=0)
+    reprocess(box)
+    expect(last.received, [b"42"])
+
+
+@check
+def a_skipped_destination_without_a_response_brings_no_old_values_back(box):
+    first, last = Peer(box, Http, reply(200, b"ok")), Peer(box, Http, reply(500))
+    broken = destination(box, http_sender(first), response="throw 'no';")
+    sender = destination(box, http_sender(last, content="${v}"))
+    box.serve(chain(box, broken, sender, step="$c('v', 'old');"))
+    box.send_all("out", "a")
+
+    box.serve(chain(box, broken, sender, step="$c('v', 'new');"))
+    for _ in range(2):
+        reprocess(box, "--overwrite")
+    expect(last.received, [b"old", b"new", b"new"])
+
+
+@check
+def a_repair_after_a_resend_in_place_brings_no_old_values_back(box):
+    first, last = Peer(box, Http, reply(200, b"ok")), Peer(box, Http, reply(500))
+    lookup = destination(box, http_sender(first), response="$c('id', '7');")
+    sender = destination(box, http_sender(last, content="${v} ${id}"))
+    box.serve(chain(box, lookup, sender, step="$c('v', 'old');"))
+    box.send_all("out", "a")
+
+    box.serve(chain(box, lookup, sender, step="$c('v', 'new');"))
+    reprocess(box, "--resend", "--overwrite", "--destination", "2")
+    reprocess(box, "--overwrite")
+    expect(last.received, [b"old 7", b"new ${id}", b"new 7"])
+
+
+@check
+def only_a_change_to_its_inputs_restarts_a_stage(box):
+    down, up = Peer(box, Http, reply(500)), Peer(box, Http, reply(200))
+
+    def serve(sender, step=ROUTE, **settings):
+        settings["postprocessingScript"] = "router.routeMessage('audit', 'post'); return;"
+        box.serve(box.channel("audit"), box.channel("out", None, sender, step, settings))
+
+    serve(http_sender(down))
+    box.send_all("out", "a")
+    serve(http_sender(down, retryIntervalMillis=7), description="New")
+    expect(reasons(box), ["send-failed"])
+    serve(http_sender(down), ROUTE + "1;")
+    expect(reasons(box), ["source-changed"])
+    expect(reprocess(box, "--dry-run")["routedAgain"], {"audit": 2})
+
+    serve(http_sender(up))
+    expect(
+        (reasons(box), reprocess(box, "--dry-run")["routedAgain"]), (["destination-changed"], {})
+    )
+    reprocess(box)
+    expect((up.received, outcomes(box), len(outcomes(box, "audit"))), ([b"a"], ["delivered"], 2))
+
+
+@check
+def an_external_script_belongs_to_its_connector(box):
+    peer, script = Peer(box, Http, reply(500)), box.folder / "step.js"
+    script.write_text("$c('v', 'wrong');")
+    box.serve(chain(box, destination(box, http_sender(peer, content="${v}"), file=script)))
+    box.send_all("out", "a")
+
+    script.write_text("$c('v', 'right');")
+    box.serve()
+    accept(peer)
+    expect((reprocess(box)["scriptsRanAgain"], peer.received), (0, [b"right"]))
+
+
+@check
+def a_stage_that_runs_again_replaces_its_attachments(box):
+    first, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(500))
+
+    def serve(of_source, of_destination):
+        add = "$c('token', addAttachment('%s', 'text/plain').getAttachmentId());"
+        listed = (
+            "var all = []; for each (var a in getAttachments().toArray()) all.push(a.getContentString());"
+            "$c('all', all.join());"
+        )
+        second = destination(
+            box, http_sender(peer, content="${all}"), add % of_destination + listed
+        )
+        box.serve(
+            chain(
+                box,
+                destination(box, http_sender(first, content="${token}")),
+                second,
+                step=add % of_source,
+            )
+        )
+
+    serve("s1", "d1")
+    box.send_all("out", "a")
+    for versions in ("s1", "d2"), ("s2", "d2"):
+        serve(*versions)
+        reprocess(box)
+    reprocess(box, "--resend")
+    expect(peer.received, [b"s1,d1", b"s1,d2", b"s2,d2", b"s2,d2"])
+
+
+@check
+def a_script_whose_shared_inputs_have_changed_is_not_called_unchanged(box):
+    box.serve(box.channel("out", destination=script_writer("$g('ward', '' + $cfg('ward'));")))
+    box.send_all("out", "a")
+    expect(reprocess(box, "--only-changed", "--dry-run")["unchanged"], 1)
+
+    with Session(box.data) as session:
+        session.call("configuration.saveConfigurationMap", [{"key": "ward", "value": "3A"}], None)
+    plan = reprocess(box, "--only-changed", "--dry-run")
+    expect((plan["unchanged"], plan["uncompared"]["messageIds"]), (0, [1]))
+
+
+@check
+def a_correction_holds_back_a_repair_and_warns_a_resend(box):
+    peer = Peer(box, Http, reply(500))
+    box.serve(chain(box, destination(box, http_sender(peer)), destination(box, http_sender(peer))))
+    box.send_all("out", ["wrong"])
+    accept(peer)
+    box.send_all("out", ["right"], reprocessing={"messageId": 1}, destinationIds=[1])
+    expect((reprocess(box)["done"], held_back(box)), (0, [1]))
+    assert "1 messages have since been edited" in warnings(box, "--resend")
+
+
+@check
+def the_hint_for_a_filtered_message_does_not_lead_to_duplicates(box):
+    box.serve(chain(box, destination(box, None, rule="return false;")))
+    box.send_all("out", "a")
+    said = warnings(box)
+    assert "--only-changed" in said and "--resend" not in said, said
+
+
+def serve_with_stuck_first(box, last):
+    """Returns a receiver for D1 that hangs while it has no answer, and an event for when it does."""
+    arrived, released = threading.Event(), threading.Event()
+    box.callback(released.set)
+
+    class Holding(Http):
+        def handle(self):
+            hangs = not self.server.answer
+            super().handle()
+            if hangs:
+                arrived.set()
+                released.wait()
+
+    first = Peer(box, Holding)
+    queued = {SOURCE + "properties/sourceConnectorProperties/respondAfterProcessing": False}
+    box.serve(
+        chain(
+            box, *(destination(box, http_sender(each)) for each in (first, last)), settings=queued
+        )
+    )
+    return first, arrived
+
+
+@check
+def a_killed_repair_does_not_repeat_stored_content_or_forget_the_rest(box):
+    last = Peer(box, Http, reply(500))
+    first, arrived = serve_with_stuck_first(box, last)
+    first.answer = reply(500)
+    box.send_all("out", "a")
+    until(lambda: box.engine.messages("out")[0]["processed"], "the failures")
+
+    first.answer = b""
+    box.spawn("reprocess", "--channel", "out", "--all")
+    assert arrived.wait(60)
+    box.kill()
+    accept(first, last)
+    box.serve()
+    expect((first.received, outcomes(box)), ([], ["failed"]))
+    box.run(
+        "resolve",
+        "--channel",
+        "out",
+        "--status",
+        "ERROR",
+        "--connector",
+        1,
+        "--note",
+        "It has arrived",
+    )
+    reprocess(box)
+    expect((first.received, last.received, outcomes(box)), ([], [b"a"], ["resolved"]))
+
+
+@check
+def deleting_a_stuck_destination_leaves_the_next_one_failed(box):
+    last = Peer(box, Http, reply(200))
+    first, arrived = serve_with_stuck_first(box, last)
+    box.send_all("out", "a")
+    assert arrived.wait(60)
+    box.run("halt", "--channel", "out")
+    box.run("delete-messages", "--channel", "out", "--id", 1, "--destination", 1)
+    box.run("start", "--channel", "out")
+    expect(outcomes(box), ["failed"])
+
+    reprocess(box)
+    until(lambda: outcomes(box) == ["resolved"], "the repair")
+    expect((first.received, last.received), ([b"a"], [b"a"]))
+
+
+@check
+def a_deleted_delivery_is_not_repeated_in_raw_mode(box):
+    first, last = Peer(box, Http, reply(500)), Peer(box, Http, reply(200))
+    destinations = (destination(box, http_sender(each)) for each in (first, last))
+    box.serve(chain(box, *destinations, settings={"messageStorageMode": "RAW"}))
+    box.send_all("out", "a")
+    box.run("delete-messages", "--channel", "out", "--id", 1, "--destination", 2)
+    accept(first, last)
+    reprocess(box)
+    expect((first.received, last.received), ([b"a"], []))
+
+
+@check
+def an_import_says_how_many_attachments_are_missing(box):
+    box.serve(box.channel("out"), box.channel("other"))
+    box.send_all("out", ["${ATTACH:one} ${ATTACH:two} ${ATTACH:one}"])
+    box.run("export-messages", "--channel", "out", "--all", box.folder / "exported")
+    said = box.run("import-messages", "--channel", "other", box.folder / "exported").stderr
+    assert b"2 attachments that the messages refer to are not" in said, said
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))

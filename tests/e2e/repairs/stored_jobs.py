@@ -1,0 +1,326 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests canceling, resuming and listing repairs and resends. Deliveries are counted at the receiver."""
+
+import copy
+import json
+import pathlib
+import signal
+import subprocess
+import sys
+import threading
+import time
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from driver import reserve_port, until
+from harness import apply_settings, check, expect, main
+from oie_sandbox import library_xml, template_xml
+from scripted_peers import Http, Peer, http_sender, reply
+
+TEXTS = [b"m%d" % number for number in range(1, 9)]
+
+
+class Receiver(Peer):
+    """Accepts everything, but can hold back its answer to one message."""
+
+    def __init__(self, box):
+        self.held, self.released, self.pause = None, threading.Event(), 0
+        self.refused = None
+        super().__init__(box, Http)
+        box.callback(self.released.set)
+
+    @property
+    def answer(self):
+        if self.received[-1] == self.held:
+            self.released.wait()
+        time.sleep(self.pause)
+        return reply(400 if self.received[-1] == self.refused else 200)
+
+    @answer.setter
+    def answer(self, _):
+        pass
+
+
+def delivered(box, **settings):
+    """Returns a receiver that has got TEXTS, and has forgotten them."""
+    peer = Receiver(box)
+    box.serve(box.channel("out", destination=http_sender(peer), settings=settings))
+    box.send_all("out", [text.decode() for text in TEXTS])
+    peer.received.clear()
+    return peer
+
+
+def reprocess(box, *options, code=0):
+    """Returns the result and the warnings."""
+    done = box.run("reprocess", "--channel", "out", "--all", *options, code=code)
+    return json.loads(done.stdout), done.stderr.decode()
+
+
+def resend_until(box, peer, text, *options):
+    """Returns the process of a resend that waits for the answer to `text`."""
+    peer.held = text
+    peer.released.clear()
+    options = options or ("--channel", "out", "--all", "--resend")
+    process = box.spawn("reprocess", *options, stderr=subprocess.PIPE)
+    until(lambda: text in peer.received, "the held message", pause=0.02)
+    return process
+
+
+def cancel(box, peer, process):
+    process.send_signal(signal.SIGINT)
+    while b"canceling" not in (line := process.stderr.readline()):
+        assert line
+    expect(jobs(box)[0]["state"], "running")
+    peer.pause = 0.3  # Nothing shows when the cancellation has reached the engine.
+    peer.released.set()
+    expect(process.wait(), 1)
+    peer.pause = 0
+
+
+def jobs(box):
+    return json.loads(box.output("jobs", "--json"))
+
+
+def progress(box):
+    return [(job["id"], job["state"], job["results"]) for job in jobs(box)]
+
+
+def job_events(box, count):
+    def found():
+        events = [each for each in box.json("events") if each["name"] == "Reprocess messages"]
+        return sorted(events, key=lambda each: each["id"])
+
+    until(lambda: len(found()) >= count, "the events", pause=0.02)
+    return [(each["outcome"], each["attributes"]) for each in found()]
+
+
+@check
+def a_canceled_resend_is_resumed(box):
+    peer = delivered(box)
+    process = resend_until(box, peer, b"m1")
+    assert b"is running" in box.run("reprocess", "--resume", 1, code=1).stderr
+    expect(reprocess(box, "--resend")[0]["done"], 0)  # The first job has them all.
+    cancel(box, peer, process)
+    sent = len(peer.received)
+    assert sent < len(TEXTS), sent
+    expect(progress(box), [(1, "canceled", {"accepted": sent})])
+    expect((jobs(box)[0]["channelId"], jobs(box)[0]["total"]), ("out", 8))
+    outcome, event = job_events(box, 3)[-1]
+    expect((outcome, event["state"], event["count"]), ("FAILURE", "canceled", str(sent)))
+    expect(event["messageIds"], "1" if sent == 1 else f"1-{sent}")
+
+    box.serve()
+    box.send("out", b"later")
+    box.run("reprocess", "--resume", 1)
+    expect(peer.received, TEXTS[:sent] + [b"later"] + TEXTS[sent:])
+    expect(progress(box), [(1, "finished", {"accepted": 8})])
+    assert b"has finished" in box.run("reprocess", "--resume", 1, code=1).stderr
+    assert b"no job 2" in box.run("reprocess", "--resume", 2, code=1).stderr
+    box.run("reprocess", "--resume", 1, "--all", code=2)
+
+
+@check
+def another_user_can_cancel_a_job(box):
+    peer = delivered(box)
+    process = resend_until(box, peer, b"m1")
+    box.run("jobs", "--cancel", 1)
+    peer.released.set()
+    expect(process.wait(), 1)
+    expect(peer.received, TEXTS[: TEXTS.index(b"m1") + 1])
+    expect(jobs(box)[0]["state"], "canceled")
+    assert b"is not running" in box.run("jobs", "--cancel", 1, code=1).stderr
+    box.run("reprocess", "--resume", 1)
+    expect(peer.received, TEXTS)
+
+
+@check
+def starting_a_canceled_resend_again_sends_only_the_rest(box):
+    peer = delivered(box)
+    cancel(box, peer, resend_until(box, peer, b"m1"))
+    sent = len(peer.received)
+    expect(reprocess(box, "--resend", "--include-resent", "--dry-run")[0]["messages"], 8)
+    cancel(box, peer, resend_until(box, peer, TEXTS[sent]))
+    assert "an unfinished job has sent them" in reprocess(box, "--resend")[1]
+    expect(peer.received, TEXTS)
+    expect({job["state"] for job in jobs(box)}, {"finished"})
+    expect(reprocess(box, "--resend")[0]["done"], 8)
+
+
+@check
+def what_a_canceled_resend_could_not_deliver_is_sent_again(box):
+    peer = delivered(box)
+    peer.refused = b"m1"
+    cancel(box, peer, resend_until(box, peer, b"m2"))
+    sent, peer.refused = len(peer.received), None
+    reprocess(box, "--resend")
+    expect(peer.received, TEXTS[:sent] + [b"m1"] + TEXTS[sent:])
+
+
+@check
+def a_job_is_not_resumed_without_its_destination(box):
+    peer = delivered(box)
+    cancel(box, peer, resend_until(box, peer, b"m1"))
+    renumbered = {"destinationConnectors/connector/metaDataId": 2, "nextMetaDataId": 3}
+    box.serve(box.channel("out", destination=http_sender(peer), settings=renumbered))
+    assert b"disabled or removed" in box.run("reprocess", "--resume", 1, code=1).stderr
+    expect(jobs(box)[0]["state"], "canceled")
+
+
+@check
+def a_job_does_not_repeat_what_a_later_one_has_sent(box):
+    peer = delivered(box)
+    cancel(box, peer, resend_until(box, peer, b"m1"))
+    box.run("reprocess", "--channel", "out", "--id", 8, "--resend", "--overwrite")
+    box.run("reprocess", "--resume", 1)
+    expect(sorted(peer.received), TEXTS)
+    expect(progress(box)[1], (1, "finished", {"accepted": 7, "left-out": 1}))
+
+
+@check
+def a_killed_resend_is_reported_and_resumed(box):
+    peer = delivered(box)
+    resend_until(box, peer, b"m3")
+    box.kill()
+    peer.released.set()
+    expect(jobs(box)[0]["state"], "interrupted")
+    box.serve()
+    until(lambda: progress(box) == [(1, "interrupted", {"accepted": 3})], "the recovery")
+    [(outcome, event)] = job_events(box, 1)
+    expect((outcome, event["state"], event["messageIds"]), ("FAILURE", "interrupted", "1-3"))
+    assert "Job 1 was interrupted after 3 of 8" in event["error"]
+    box.run("reprocess", "--resume", 1)
+    expect(peer.received, TEXTS[:3] + TEXTS[2:])  # Recovery has repeated the one in flight.
+    box.serve()
+    expect([outcome for outcome, _ in job_events(box, 2)], ["FAILURE", "SUCCESS"])
+
+
+@check
+def a_killed_overwrite_is_resumed_without_recovery(box):
+    peer = delivered(box, messageStorageMode="RAW")
+    resend_until(box, peer, b"m3", "--channel", "out", "--all", "--resend", "--overwrite")
+    box.kill()
+    peer.released.set()
+    box.serve()
+    box.run("reprocess", "--resume", 1)
+    expect(peer.received, TEXTS[:3] + TEXTS[2:])
+
+
+@check
+def a_job_pauses_if_it_cannot_connect(box):
+    peer = Receiver(box)
+    down = http_sender(peer, host=f"http://127.0.0.1:{reserve_port()}/")
+    box.serve(box.channel("out", destination=down))
+    box.send_all("out", [text.decode() for text in TEXTS])
+    assert "reprocess --resume 1" in reprocess(box, code=1)[1]
+    expect(progress(box), [(1, "paused", {"not-sent": 3})])
+    box.run("reprocess", "--resume", 1, code=1)
+    expect(progress(box), [(1, "paused", {"not-sent": 4})])
+    box.serve(box.channel("out", destination=http_sender(peer)))
+    box.run("reprocess", "--resume", 1)
+    expect(peer.received, TEXTS)
+    expect(progress(box), [(1, "finished", {"accepted": 8})])
+
+
+@check
+def results_follow_the_queue(box):
+    peer = Peer(box, Http, reply(500))
+    box.serve(box.channel("out", destination=http_sender(peer)))
+    box.send_all("out", "abcd")
+    expect(reprocess(box)[0]["endedInError"], 4)  # A receiver that answers causes no pause.
+    queue = {"queueEnabled": True, "retryIntervalMillis": 20}
+    box.serve(box.channel("out", destination=http_sender(peer, **queue)))
+    expect(reprocess(box)[0]["waiting"], 4)
+    expect(progress(box), [(2, "finished", {"waiting": 4}), (1, "finished", {"refused": 4})])
+    peer.answer = reply(200)
+    until(lambda: jobs(box)[0]["results"] == {"accepted": 4}, "the deliveries")
+    box.run("delete-messages", "--channel", "out", "--id", 4)
+    expect(jobs(box)[0]["results"], {"accepted": 3, "no-longer-stored": 1})
+    expect(jobs(box)[1]["results"], {"refused": 4})  # Although the second job has replaced them.
+
+
+@check
+def only_changed_output_is_sent_again(box):
+    billing, archive = Receiver(box), Receiver(box)
+
+    def deploy(step, **settings):
+        content = "${charge}\n${UUID}\n${SYSTIME}\n${serial}"
+        step = "$c('serial', Math.random()); $c('charge', msg);" + step
+        sender = http_sender(billing, content=content, **settings)
+        file = box.channel("out", destination=sender, step=step)
+        channel = ET.parse(file).getroot()
+        second = copy.deepcopy(channel.find("destinationConnectors")[0])
+        channel.find("destinationConnectors").append(second)
+        apply_settings(second, {"metaDataId": 2, "name": "archive", "host": archive.url})
+        apply_settings(second, {"properties/content": "${message.rawData}"})
+        apply_settings(channel, {"nextMetaDataId": 3})
+        file.write_bytes(ET.tostring(channel))
+        box.serve(file)
+
+    deploy("if (msg == 'wrong') $c('charge', 'x'); if (msg == 'missing') destinationSet.remove(1);")
+    box.send_all("out", ["right", "wrong", "missing", "unwanted", "outside"])
+    deploy(
+        "if (msg == 'unwanted') destinationSet.remove(1);"
+        f"if (msg == 'outside') FileUtil.read('{box.folder}/out.xml');",
+        socketTimeout=20000,
+    )
+    plan = reprocess(box, "--only-changed", "--dry-run")[0]
+    [serial] = [field for field in plan["differences"] if "4" in field]
+    options = "--only-changed", "--ignore", serial
+    plan = reprocess(box, *options, "--dry-run")[0]
+    expect((plan["messages"], plan["unchanged"]), (2, 1))
+    expect((plan["dropped"]["messageIds"], plan["uncompared"]["messageIds"]), ([4], [5]))
+
+    billing.received.clear()
+    archive.received.clear()
+    assert "1 messages are left out because their output cannot" in reprocess(box, *options)[1]
+    expect(reprocess(box, *options)[0]["done"], 0)
+    expect([each.split()[0] for each in billing.received], [b"wrong", b"missing"])
+    expect(archive.received, [])
+    assert not (box.folder / "file").exists()
+
+
+def changed_outputs(box):
+    plan = reprocess(box, "--only-changed", "--dry-run")[0]
+    return plan["messages"], list(plan["differences"])
+
+
+@check
+def a_changed_script_or_attachment_is_changed_output(box):
+    def deploy(script="var a = 1;", attached="x"):
+        step = f"msg = addAttachment('{attached}', 'text/plain').getAttachmentId();"
+        writer = "JavaScript Writer", "JavaScriptDispatcher", {"script": script}
+        box.serve(box.channel("out", destination=writer if script else None, step=step))
+
+    deploy()
+    box.send_all("out", ["a"])
+    deploy("var a = 1; // The same")
+    expect(changed_outputs(box), (0, []))
+    deploy("var a = 2;")
+    expect(changed_outputs(box), (1, ["d1/script"]))
+
+    box.run("delete-messages", "--channel", "out", "--id", 1)
+    deploy(None)
+    box.send_all("out", ["a"])
+    expect(changed_outputs(box), (0, []))
+    deploy(None, "y")
+    expect(changed_outputs(box), (1, ["d1/attachments"]))
+
+
+@check
+def output_is_compared_with_the_deployed_shared_code(box):
+    def save(text):
+        library = library_xml("all", template_xml("t", f"function text() {{ return '{text}'; }}"))
+        box.run(
+            "import", "--replace", "--accept", "all", "-", stdin=f"<list>{library}</list>".encode()
+        )
+
+    save("right")
+    box.serve(box.channel("out", step="msg = text();"))
+    box.send_all("out", ["a"])
+    save("not deployed")
+    expect(changed_outputs(box), (0, []))
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))

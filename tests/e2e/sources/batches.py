@@ -1,0 +1,76 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks what is reported about a batch that is incomplete, empty or wrongly encoded."""
+import pathlib
+import sys
+import urllib.request
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from driver import Mllp, reserve_port
+from harness import check, expect, main, until
+from scripted_peers import make_strict
+from warning_checks import TCP, local_source, warned, warnings_of
+
+
+@check
+def a_batch_that_breaks_off_says_where(box):
+    make_strict(box)
+    port = reserve_port()
+    script = "var line = reader.readLine(); if (line == 'bad') throw 'no'; return line;"
+    box.serve(
+        box.channel(
+            "in", local_source(TCP, port, processBatch=True), settings={"batchScript": script}
+        )
+    )
+    expect(Mllp(port).send(b"a\nb\nbad\nc"), None)
+    box.wait_for("in", sent=2)
+    expect(warned(box, "in", "broke off", 0), [2])
+
+
+@check
+def each_message_of_a_batch_has_its_own_msh_18_checked(box):
+    message = "MSH|^~\\&|||||||A|1||||||||%s\rOBX|µg\r"
+    batch = "".join(message % name for name in ("8859/1", "UNICODE UTF-8", "8859/15")).encode()
+    script = "var a = reader.readLine(); return a && a + '\\r' + reader.readLine();"
+    split = {"sourceConnector/transformer/inboundProperties//batchScript": script}
+    ports = {"Http": reserve_port(), "Tcp": reserve_port()}
+    files = []
+    for name, port in ports.items():
+        source = f"{name.upper()} Listener", f"{name}Receiver", {"port": port, "processBatch": True}
+        files.append(box.channel(name, source, settings=split))
+    box.serve(*files)
+    headers = {"Content-Type": "text/plain; charset=UTF-8"}
+    request = urllib.request.Request(f"http://127.0.0.1:{ports['Http']}/", batch, headers)
+    urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request).close()
+    connection = Mllp(ports["Tcp"])
+    box.callback(connection.close)
+    connection.socket.sendall(b"\v" + batch + b"\x1c\r")
+    warning = "MSH-18 declares the character set ISO-8859-%d, but the connector uses UTF-8."
+    for name in ports:
+        box.wait_for(name, sent=3)
+        expect(warnings_of(box, name), [[warning % 1], [], [warning % 15]])
+
+
+@check
+def a_batch_without_a_message_is_an_event(box):
+    file = box.files(["abc"])[0]
+    reader = {"host": file.parent, "processBatch": True, "afterProcessingAction": "DELETE"}
+    reader |= {"pollOnStart": True, "checkFileAge": False}
+    script = {"sourceConnector/transformer/inboundProperties//batchScript": "return null;"}
+    box.serve(box.channel("a", ("File Reader", "FileReceiver", reader), settings=script))
+    events = until(lambda: box.json("events", "--text", "contained no message"), "the event")
+    expect([(each["level"], each["attributes"]["bytes"]) for each in events], [("WARNING", "3")])
+
+
+@check
+def a_batch_script_that_ends_early_is_reported(box):
+    settings = {"processBatch": True, "batchScript": "return reader.readLine();"}
+    box.serve(box.channel("c", settings=settings))
+    rests = "b\n", "", " \r\n\x1a", "BTS|1\rFTS|1\r", "</all>", "BTS|1\rMSH|"
+    box.send_all("c", ["a\n\n" + rest for rest in rests])
+    found = ["rest was dropped" in str(each) for each in box.engine.messages("c")]
+    expect(found, [True, False, False, False, False, True])
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))

@@ -1,0 +1,434 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Damage, encryption, keys, backups and upgrades of a workspace.
+
+    stored_data.py --millrace BIN [--flips 1000] [--only NAME]
+    stored_data.py --millrace OLD_BIN --write-fixture FILE
+
+The fixture in tests/engine/store/data was written by commit 5f6e235.
+"""
+import base64
+import contextlib
+import ctypes
+import ctypes.util
+import gzip
+import json
+import os
+import pathlib
+import random
+import re
+import shutil
+import struct
+import sys
+import threading
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+
+from driver import TESTS, Mllp, accepted, until
+from harness import QUEUED, check, option_parser, run_checks
+from queue_sandbox import (
+    ATTACHED,
+    CHANNEL,
+    COLUMN,
+    ENCRYPTION,
+    PASSWORD,
+    PATIENT,
+    QueueSandbox,
+    message,
+)
+
+SENT_CONTENT = 5
+FIXTURE_MESSAGES = 5
+
+
+def searchable(content):
+    """Returns `content` and all zstd frames in it, so that compression cannot pass for encryption."""
+    decompress = ctypes.CDLL(ctypes.util.find_library("zstd")).ZSTD_decompress
+    decompress.argtypes = [ctypes.c_char_p, ctypes.c_size_t] * 2
+    parts = [content]
+    for frame in re.finditer(re.escape(b"\x28\xb5\x2f\xfd"), content):
+        source, target = content[
+            frame.start() : frame.start() + 65536
+        ], ctypes.create_string_buffer(65536)
+        decompress(target, len(target), source, len(source))  # Fails on the bytes after the frame.
+        parts.append(target.raw)
+    return b"".join(parts)
+
+
+def marks_in(*folders):
+    text = b"".join(
+        searchable(f.read_bytes()) for folder in folders for f in folder.rglob("*") if f.is_file()
+    )
+    return {mark for mark in (PATIENT, PASSWORD, ATTACHED, COLUMN) if mark in text}
+
+
+@check
+def flipped_bits(w, encrypted=(), flips=None):
+    flips, chance = flips or w.options.flips, random.Random(14)
+    every = range(1, flips + 21)
+    damaged = set(chance.sample(every, flips))
+    w.queue(len(every), encrypted)
+    with w.sql() as db:
+        for number in damaged:
+            table, rows = chance.choice(
+                [
+                    ("d_ma1", "TRUE"),
+                    ("d_mc1", f"content_type = {SENT_CONTENT}"),
+                    ("d_mc1", "metadata_id = 1"),
+                ]
+            )
+            row, content = chance.choice(
+                db.execute(
+                    f"SELECT rowid, content FROM {table} WHERE message_id = {number} AND {rows}"
+                ).fetchall()
+            )
+            content = bytearray(content)
+            content[chance.randrange(len(content))] ^= 1 << chance.randrange(8)
+            db.execute(f"UPDATE {table} SET content = ? WHERE rowid = ?", (content, row))
+    assert w.deliver() == (set(every) - damaged, flips)
+    assert len(w.json("messages", "--channel", CHANNEL, code=1)) == len(every)
+    w.run("export-messages", "--channel", CHANNEL, "--text", PATIENT, "export", code=1)
+    exported = {
+        json.loads(line)["messageId"] for line in (w.folder / "export").read_bytes().splitlines()
+    }
+    assert exported >= set(every) - damaged
+    assert w.json("check", code=1)[0]["problemCount"] == len(every) - len(exported)
+
+
+@check
+def flipped_bits_in_ciphertext(w):
+    flipped_bits(w, ENCRYPTION, 30)
+
+
+@check
+def content_in_the_wrong_row(w):
+    w.queue(3)
+    with w.sql() as db:
+        db.execute(
+            "UPDATE d_ma1 SET content = (SELECT content FROM d_ma1 WHERE message_id = 3) WHERE message_id = 2"
+        )
+    assert w.deliver() == ({1, 3}, 1)
+
+
+def zero_a_content_page(w):
+    with w.sql() as db:
+        pages = db.execute(
+            "SELECT pgoffset, pgsize FROM dbstat WHERE name = 'd_mc1' AND pagetype = 'leaf'"
+        ).fetchall()
+    offset, size = pages[len(pages) // 2]
+    with open(w.database, "r+b") as file:
+        file.seek(offset)
+        file.write(bytes(size))
+
+
+@check
+def zeroed_page(w):
+    w.queue(60)
+    zero_a_content_page(w)
+    assert len(w.json("messages", "--channel", CHANNEL, code=1)) == 60
+    w.run("check", code=1)
+    delivered, errors = w.deliver()
+    assert 1 <= errors <= 3 and len(delivered) == 60 - errors, (errors, delivered)
+
+
+@check
+def lost_attachment(w):
+    w.queue(3)
+    with w.sql() as db:
+        db.execute("DELETE FROM d_ma1 WHERE message_id = 2")
+    assert w.deliver() == ({1, 3}, 1)
+
+
+def writing_channel(w, template, step="1;", settings=None, **more):
+    writer = {"host": w.folder / "target", "outputPattern": "f", "template": template} | more
+    return w.channel("c", None, ("File Writer", "FileDispatcher", writer), step, settings)
+
+
+def send_after_losing(w, channel, content, attachment):
+    """Deletes an attachment of a queued message, and returns what becomes of the send."""
+    (w.folder / "target").touch()
+    with w.running(channel):
+        w.send("c", content)
+    with w.sql() as db:
+        assert db.execute("DELETE FROM d_ma1 WHERE id LIKE ?", [attachment]).rowcount == 1
+    (w.folder / "target").unlink()
+    with w.running() as engine:
+        w.wait_for("c", queued=0)
+        return engine.messages("c")[0]["connectorMessages"][1]
+
+
+@check
+def lost_attachment_with_a_chosen_id(w):
+    step = "updateAttachment('scan', 'x', 'text/plain');"
+    channel = writing_channel(w, "${ATTACH:scan}", step, {"storeAttachments": True}, **QUEUED)
+    assert "no such attachment" in send_after_losing(w, channel, b"a", "scan")["warnings"][0]
+
+
+@check
+def lost_last_fragment_of_an_image(w):
+    settings = {"storeAttachments": True, "attachmentProperties/type": "DICOM"}
+    channel = writing_channel(w, "${DICOMMESSAGE}", settings=settings, **QUEUED)
+    text = re.sub(r"(?s)<(in|out)boundProperties.*?</\1boundProperties>", "", channel.read_text())
+    channel.write_text(text.replace("DataType>RAW<", "DataType>DICOM<"))
+    image = bytes(128) + b"DICM" + struct.pack("<HH2sHI", 2, 0, b"UL", 4, 30)
+    image += struct.pack("<HH2sH", 2, 0x10, b"UI", 22) + b"1.2.840.10008.1.2.4.50"
+    image += struct.pack("<HH2sHi", 0x7FE0, 0x10, b"OB", 0, -1)
+    for tag, data in (0xE000, b""), (0xE000, b"ab"), (0xE000, b"cd"), (0xE0DD, b""):
+        image += struct.pack("<HHI", 0xFFFE, tag, len(data)) + data
+    row = send_after_losing(w, channel, base64.b64encode(image), "F2-%")
+    assert row["status"] == "ERROR" and "missing" in str(row), row["status"]
+
+
+@check
+def message_that_is_left_behind_has_a_warning(w):
+    w.serve(writing_channel(w, "${message.rawData}")).stop()
+    with w.sql() as db:
+        db.execute(
+            "CREATE TRIGGER broken BEFORE UPDATE ON d_mm1 WHEN new.status = 'S' AND new.message_id % 2"
+            " BEGIN SELECT raise(ABORT, 'broken'); END"
+        )
+    for sent, is_direct in (1, True), (2, False):
+        settings = {"respondAfterProcessing": is_direct}
+        with w.running(writing_channel(w, "${message.rawData}", settings=settings)):
+            for number in 2 * sent - 1, 2 * sent:
+                with contextlib.suppress(RuntimeError):
+                    w.send("c", b"%d" % number)
+            w.wait_for("c", sent=sent)
+    with w.sql() as db:
+        db.execute("DROP TRIGGER broken")
+    with w.running() as engine:
+        w.wait_for("c", sent=4)
+        warned = [each["messageId"] for each in engine.messages("c", "--warnings")]
+    assert warned == [1, 3], (warned, (w.folder / "target/f").read_text())
+
+
+@check
+def failed_extraction_is_stored_with_its_message(w):
+    w.run("settings", "--set", "messageMegabytes=1")
+    w.queue(1)
+    with w.sql() as db:  # Has the effect of a crash just before ERROR is committed.
+        db.execute(
+            "CREATE TRIGGER crash BEFORE UPDATE ON d_mm1 WHEN new.status = 'E' BEGIN SELECT raise(ABORT, 'crash'); END"
+        )
+    with w.running():
+        assert (
+            b"crash"
+            in w.run(
+                "send", "--channel", CHANNEL, "-", stdin=message(2) + b"ZAT|x|" * 50000, code=1
+            ).stderr
+        )
+    with w.sql() as db:
+        assert not db.execute("SELECT message_id FROM d_mm1 WHERE status = 'R'").fetchall()
+
+
+@check
+def queue_waits_if_no_status_can_be_stored(w):
+    w.queue(3)
+    with w.sql() as db:
+        db.execute(
+            "CREATE TRIGGER broken BEFORE UPDATE ON d_mm1 BEGIN SELECT raise(ABORT, 'broken'); END"
+        )
+    w.out.unlink()
+    with w.running() as engine:
+        until(
+            lambda: (w.out / "2").exists() or b"storageProblem" in w.run("status").stdout,
+            seconds=240,
+        )
+        assert os.listdir(w.out) == ["1"]
+        with w.sql() as db:
+            db.execute("DROP TRIGGER broken")
+        until(lambda: engine.statistics(CHANNEL)["sent"] == 3, seconds=240)
+    assert (w.out / "1").read_bytes() == message(1)
+
+
+@check
+def zeroed_page_prevents_an_upgrade(w):
+    install_fixture(w)
+    zero_a_content_page(w)
+    before = w.database.read_bytes()
+    for command in "serve", "check":
+        error = w.run(command, code=1).stderr
+        assert w.database.read_bytes() == before
+        assert not (w.data / "millrace.key").exists()
+        assert b"previous version" in error, error
+
+
+@check
+def truncated_or_missing_database(w):
+    w.queue(1)
+    for size in w.database.stat().st_size - 100, 8192, 0:
+        os.truncate(w.database, size)
+        assert b"millrace.db" in w.run("settings", "--set", "scriptSeconds=1", code=1).stderr
+        assert w.database.stat().st_size == size
+    w.database.unlink()
+    assert b"missing" in w.run("serve", code=1).stderr and not w.database.exists()
+
+
+@check
+def copy_without_its_log(w):
+    with w.running(w.queue_channel()):
+        w.send_messages(3)
+        shutil.copytree(
+            w.data, "copy", ignore=shutil.ignore_patterns("*-wal", "*-shm", "*.sock", "*.reserve")
+        )
+    assert b"write-ahead log" not in w.run("events").stderr
+    w.data = w.folder / "copy"
+    assert b"write-ahead log" in w.run("events").stderr
+
+
+@check
+def each_option_encrypts_its_part(w):
+    # The column's value comes from the content, so either can reveal it.
+    for option, readable in zip(ENCRYPTION, [{PATIENT, COLUMN}, {ATTACHED}, {COLUMN}]):
+        w.data = w.folder / option
+        w.data.mkdir()
+        w.queue(1, set(ENCRYPTION) - {option})
+        assert marks_in(w.data) == readable, (option, marks_in(w.data))
+
+
+@check
+def nothing_is_readable_with_encryption(w):
+    w.use_key_file(w.folder / "key")
+    with w.running(w.queue_channel(ENCRYPTION)):
+        w.send_messages(3)
+        assert w.json("backup", "backup") == [{"messages": 3, "includesKey": False}]
+        assert not marks_in(w.data, w.folder / "backup")
+    assert w.deliver() == ({1, 2, 3}, 0)
+    with w.running() as engine:
+        w.run("pruner-settings", "--archive", w.data / "archive")
+        w.run("prune")
+        w.run("import-messages", "--channel", CHANNEL, *(w.data / "archive").rglob("*.jsonl"))
+        assert [m["connectorMessages"][0]["metaData"] for m in engine.messages(CHANNEL)] == [
+            {"MRN": COLUMN.decode()}
+        ] * 3
+        assert not marks_in(w.data)
+    assert not marks_in(w.data) and not (w.data / "millrace.key").exists()
+    assert PASSWORD in w.run("export", "--channel", CHANNEL).stdout
+
+
+@check
+def wrong_or_missing_key(w):
+    w.queue(2, ENCRYPTION)
+    w.run("export-key", "key")
+    (w.data / "millrace.key").unlink()
+    (w.folder / "wrong").write_text("ab" * 32)
+    (w.folder / "short").write_text("ab")
+    assert b"exists" in w.run("export-key", "wrong", "--key-file", "key", code=1).stderr
+    with w.sql() as db:
+        before = list(db.iterdump())
+    for command in "serve", "check":
+        assert b"is missing" in w.run(command, code=1).stderr
+        for file, text in (
+            ("absent", b"is missing"),
+            ("wrong", b"wrong key"),
+            ("short", b"64 hexadecimal"),
+        ):
+            assert text in w.run(command, "--key-file", file, code=1).stderr
+    with w.sql() as db:
+        assert list(db.iterdump()) == before
+    assert not (w.data / "millrace.key").exists() and not (w.folder / "absent").exists()
+    w.use_key_file(w.folder / "key")
+    assert w.deliver() == ({1, 2}, 0)
+
+
+@check
+def exposed_key_is_reported(w):
+    w.queue(1, ENCRYPTION)
+    assert b"contains its key" in w.run("backup", "with").stderr
+    key = (w.data / "millrace.key").rename(w.folder / "key")
+    assert w.run("backup", "without", "--key-file", key).stderr == b""
+    key.chmod(0o644)
+    assert b"readable by all users" in w.run("check", "--key-file", key).stderr
+
+
+@check
+def backup_under_load(w):
+    acknowledged, stop = [], threading.Event()
+
+    def send():
+        with contextlib.closing(Mllp(w.port)) as connection:
+            while not stop.wait(0.002):
+                number = len(acknowledged) + 1
+                assert accepted(connection.send(message(number)), b"M%d" % number)
+                acknowledged.append(number)
+
+    with w.running(w.queue_channel(ENCRYPTION)):
+        sender = threading.Thread(target=send, daemon=True)
+        sender.start()
+        until(lambda: len(acknowledged) >= 30, seconds=240)
+        promised = set(acknowledged)
+        w.run("backup", "backup")
+        assert sender.is_alive()
+        stop.set()
+        sender.join()
+    assert b"not empty" in w.run("backup", "backup", code=1).stderr
+    assert b"not empty" in w.run("restore", "backup", code=1).stderr
+    w.data = w.folder / "restored"
+    w.run("restore", "backup")
+    assert w.json("check")[0]["messages"] >= len(promised)
+    delivered, errors = w.deliver()
+    assert delivered >= promised and errors == 0
+
+    os.truncate("backup/millrace-backup.db", 8192)
+    w.data = w.folder / "refused"
+    assert b"damaged" in w.run("restore", "backup", code=1).stderr and not w.data.exists()
+
+
+def write_fixture(w, path):
+    with w.running(w.queue_channel(listens=False)):
+        for number in range(1, FIXTURE_MESSAGES + 1):
+            w.run("send", "--channel", CHANNEL, "-", stdin=message(number))
+    with w.sql() as db:
+        db.execute("PRAGMA wal_checkpoint")
+    path.write_bytes(gzip.compress(w.database.read_bytes(), mtime=0))
+
+
+def install_fixture(w):
+    w.database.write_bytes(
+        gzip.decompress((TESTS / "engine/store" / "data" / "version1.db.gz").read_bytes())
+    )
+
+
+@check
+def upgrade(w):
+    install_fixture(w)
+    assert w.deliver() == (set(range(1, FIXTURE_MESSAGES + 1)), 0)
+    assert w.json("check")[0]["messages"] == FIXTURE_MESSAGES
+    assert PASSWORD not in marks_in(w.data)
+
+
+@check
+def interrupted_upgrade_of_a_damaged_workspace(w):
+    install_fixture(w)
+    with w.sql() as db:
+        db.execute("DROP TABLE event")  # The earliest workspaces had none.
+        huge_frame = b"\x28\xb5\x2f\xfd\xe0" + (1 << 46).to_bytes(8, "little") + bytes(8)
+        db.execute(
+            f"UPDATE d_mc1 SET content = ?, is_compressed = 1 WHERE message_id = 2 AND content_type = {SENT_CONTENT}",
+            (huge_frame,),
+        )
+        db.execute(
+            "CREATE TRIGGER last_step BEFORE UPDATE ON schema_version BEGIN SELECT raise(ABORT, 'interrupted'); END"
+        )
+        before = sorted(db.iterdump())
+    assert b"interrupted" in w.run("messages", "--channel", CHANNEL, code=1).stderr
+    with w.sql() as db:
+        assert sorted(db.iterdump()) == before
+        db.execute("DROP TRIGGER last_step")
+    assert len(w.json("messages", "--channel", CHANNEL, code=1)) == FIXTURE_MESSAGES
+    assert w.deliver() == ({1, 3, 4, 5}, 1) and w.json("events")
+
+
+def main():
+    parser = option_parser(__doc__, flips=1000)
+    parser.add_argument("--write-fixture", type=lambda text: pathlib.Path(text).resolve())
+    options = parser.parse_args()
+    if not options.write_fixture:
+        return run_checks(options, QueueSandbox)
+    with QueueSandbox(options) as w:
+        write_fixture(w, options.write_fixture)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
