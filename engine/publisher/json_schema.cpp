@@ -29,6 +29,12 @@ constexpr const char *formatKeyword = "millrace:format";
 // Names are still matched by std::regex, for patternProperties.
 constexpr qsizetype maxNameBytes = 1000;
 
+// valijson 1.1 changed the type of a value's location, and has no macro for its version. So the
+// type is taken from the function that StringRule overrides.
+template<typename Rule, typename Target, typename Location, typename Results>
+Location locationParameter(bool (Rule::*)(Target, const Location &, Results) const);
+using ValueLocation = decltype(locationParameter(&valijson::constraints::PolyConstraint::validate));
+
 class StringRule final : public valijson::constraints::PolyConstraint
 {
 public:
@@ -38,14 +44,13 @@ public:
         : m_test(std::move(test)), m_problem(std::move(problem))
     {}
 
-    bool validate(const valijson::adapters::Adapter &target,
-                  const std::vector<std::string> &context,
+    bool validate(const valijson::adapters::Adapter &target, const ValueLocation &location,
                   valijson::ValidationResults *results) const override
     {
         if (!target.isString() || m_test(QString::fromStdString(target.asString())))
             return true;
         if (results)
-            results->pushError(context, m_problem);
+            results->pushError(location, m_problem);
         return false;
     }
 
@@ -218,11 +223,16 @@ Result<void> checkMemberNames(const JsonNode &root)
     return {};
 }
 
-QString jsonPointerOf(const std::vector<std::string> &context)
+template<typename ValidationError>
+QString jsonPointerOf(const ValidationError &error)
 {
     QString pointer;
-    for (size_t i = 1; i < context.size(); ++i) // Each is "[name]", after "<root>".
-        pointer += pointerSegment(QString::fromStdString(context[i]).mid(1).chopped(1));
+    if constexpr (requires { error.jsonPointer; }) { // Since valijson 1.1.
+        pointer = QString::fromStdString(error.jsonPointer);
+    } else {
+        for (size_t i = 1; i < error.context.size(); ++i) // Each is "[name]", after "<root>".
+            pointer += pointerSegment(QString::fromStdString(error.context[i]).mid(1).chopped(1));
+    }
     return pointer.isEmpty() ? u"/"_s : pointer;
 }
 
@@ -275,11 +285,11 @@ Result<void> JsonSchema::validate(const QByteArray &document) const
         return Error{ErrorCode::Invalid, QString::fromUtf8(error.what())};
     }
 
-    valijson::ValidationResults::Error first{{}, "The schema does not allow this value."};
+    valijson::ValidationResults::Error first;
+    first.description = "The schema does not allow this value.";
     results.popError(first);
-    return Error{
-        ErrorCode::Invalid,
-        u"%1: %2"_s.arg(jsonPointerOf(first.context), QString::fromStdString(first.description))};
+    return Error{ErrorCode::Invalid,
+                 u"%1: %2"_s.arg(jsonPointerOf(first), QString::fromStdString(first.description))};
 }
 
 } // namespace millrace::publisher
