@@ -51,11 +51,14 @@ QString findPrograms()
 
 Result<std::unique_ptr<PostgresServer>> PostgresServer::start()
 {
+    if (qEnvironmentVariableIsSet("MILLRACE_TEST_WITHOUT_POSTGRES"))
+        return Error{ErrorCode::NotFound, u"the short test run leaves out PostgreSQL"_s};
+
     auto server = std::unique_ptr<PostgresServer>(new PostgresServer);
     server->m_programs = findPrograms();
     if (!QFileInfo(server->m_programs + u"/initdb"_s).isExecutable())
         return Error{ErrorCode::NotFound,
-                     u"no PostgreSQL server is installed (packaging/test.sh installs one)"_s};
+                     u"no PostgreSQL server is installed (packaging/test.sh --all installs one)"_s};
     if (!QSqlDatabase::isDriverAvailable(u"QPSQL"_s))
         return Error{ErrorCode::NotFound,
                      u"Qt's driver for PostgreSQL is not installed (libqt6sql6-psql)"_s};

@@ -224,16 +224,24 @@ class TestJournal : public QObject
 {
     Q_OBJECT
 
-    PostgresServer &postgres()
-    {
-        if (!m_postgres)
-            m_postgres = need(PostgresServer::start());
-        return *m_postgres;
-    }
+    PostgresServer &postgres() { return *m_postgres; }
 
     std::unique_ptr<PostgresServer> m_postgres;
 
 private Q_SLOTS:
+    // Starts PostgreSQL for the first test that names it in its function or its row.
+    void init()
+    {
+        const QByteArray name = QByteArray(QTest::currentTestFunction()) + QTest::currentDataTag();
+        if (m_postgres || !name.contains("Postgre"))
+            return;
+
+        auto server = PostgresServer::start();
+        if (!server && server.error().code == ErrorCode::NotFound)
+            QSKIP(qPrintable(server.error().message));
+        m_postgres = need(std::move(server));
+    }
+
     void cleanupTestCase() { m_postgres.reset(); }
 
     // The earlier version may have crashed just before the upgrade.
