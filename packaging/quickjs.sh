@@ -47,17 +47,29 @@ if [ "$(id -u)" = 0 ] && getent passwd _apt >/dev/null; then
     chown _apt "$work"/{lists/partial,cache/archives/partial,source}
 fi
 
-# The mirror that this machine's apt already uses for Debian itself.
-mirror=$(apt-get indextargets --format '$(SITE)' 2>/dev/null | grep -E '/debian/?$' | sort -u | head -1 || true)
-[ -n "$mirror" ] || mirror=http://deb.debian.org/debian
-echo "deb-src [signed-by=$keys] $mirror trixie main" > "$work/sources.list"
 private_apt() {
     apt-get -qq -o "Dir::Etc::SourceList=$work/sources.list" -o Dir::Etc::SourceParts=/dev/null \
-        -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache" "$@"
+        -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache" -o APT::Default-Release= "$@"
 }
 
-echo "quickjs: fetching Debian's source package from $mirror (trixie)"
-private_apt update
+# Prefers the mirrors that this machine uses. Only its release file shows that a repository is
+# Debian's, since other vendors' URLs end in /debian too. A mirror may lack Debian 13 or the sources.
+select_mirror() {
+    local mirrors mirror
+    # shellcheck disable=SC2016
+    mapfile -t mirrors < <(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: Debian' | sort -u)
+    for mirror in "${mirrors[@]}" http://deb.debian.org/debian; do
+        echo "quickjs: fetching Debian's source package from ${mirror/\/\/*@/\/\/} (trixie)"
+        (umask 077 && echo "deb-src [signed-by=$keys] $mirror trixie main" >"$work/sources.list")
+        if private_apt -o APT::Update::Error-Mode=any update; then
+            return
+        fi
+    done
+    echo "quickjs: no mirror with the sources of Debian 13 could be reached" >&2
+    exit 1
+}
+
+select_mirror
 version=$(private_apt --print-uris --only-source source quickjs 2>/dev/null | grep -oE 'quickjs_[0-9.]+-[^ ]*\.dsc' | head -1 || true)
 case "$version" in
     quickjs_2025.04.26-*|quickjs_202[6-9]*) ;;
