@@ -37,6 +37,20 @@ def the_command_of_the_readme_needs_no_workspace(box):
 
 
 @check
+def the_demonstration_prints_outcomes_and_a_command_that_works(box):
+    temporary = box.folder / "temporary"
+    temporary.mkdir()
+    done = as_new_user(box, "env", f"TMPDIR={temporary}", "packaging/demo.sh", box.binary)
+    expect((done.returncode, done.stderr), (0, ""))
+    expect(re.findall(r"(?m)^(\d) +ADT-A0\d +delivered +Lab: SENT", done.stdout), list("12345"))
+    expect(list(box.folder.rglob("millrace.db")), [])
+
+    script, *arguments = shlex.split(done.stdout.splitlines()[-1])
+    expect(script, "./packaging/run.sh")
+    assert "SAMPLESON" in as_new_user(box, box.binary, *arguments).stdout
+
+
+@check
 def help_begins_with_five_commands_and_an_example(box):
     beginning = as_new_user(box, box.binary, "--help").stdout.split("Options:")[0]
     expect(
