@@ -2,30 +2,57 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Installs what is missing, builds Millrace and starts it. Arguments go to the program:
 #
-#   packaging/run.sh                            the UI
+#   packaging/run.sh                            the UI; without a display, a short demonstration
 #   packaging/run.sh --data-dir ~/interfaces    the UI, on that workspace
 #   packaging/run.sh serve --deploy FILE        the engine alone, without a display
+#
+# Outside Debian it builds in a container, and starts the result on the host; see container.sh.
 set -euo pipefail
 from=$PWD
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+top=$PWD
 . packaging/setup.sh
+. packaging/container.sh
 
-program=$PWD/build/release/app/millrace
-if [ -x "$program" ]; then
-    say "Only what has changed is compiled: from seconds up to $(duration_of $program_cpu_minutes)"
+announce_duration() {
+    if [ -x "$program" ]; then
+        say "Only what has changed is compiled: from seconds up to $(duration_of $program_cpu_minutes)"
+    else
+        say "The first build takes $(duration_of $program_cpu_minutes) on this machine"
+    fi
+}
+
+build_on_host() {
+    program=$top/build/release/app/millrace
+    announce_duration
+    install_packages "${build_packages[@]}" "${ui_packages[@]}" "${pdf_packages[@]}" "${speed_packages[@]}"
+    install_quickjs
+    configure_and_build release millrace
+}
+
+build_in_container() {
+    program=$top/build/container/portable/bin/millrace
+    announce_duration
+    in_container "$engine" short packaging/archive/portable.sh
+
+    local probe='from importlib.util import find_spec; assert find_spec("weasyprint") and find_spec("pikepdf")'
+    if ! "${MILLRACE_PYTHON:-/usr/bin/python3}" -c "$probe" 2>/dev/null; then
+        say "To write PDF files, install WeasyPrint and pikepdf; see \"The archive\" in docs/reference/installing.md"
+    fi
+}
+
+# The standard output is the program's, which the user may have redirected to a file.
+engine=$(select_engine)
+if [ "$engine" = none ]; then
+    build_on_host >&2
 else
-    say "The first build takes $(duration_of $program_cpu_minutes) on this machine"
+    build_in_container >&2
 fi
 
-install_packages "${build_packages[@]}" "${ui_packages[@]}" "${pdf_packages[@]}" "${speed_packages[@]}"
-install_quickjs
-configure_and_build release millrace
-
-# Only the UI needs a display.
-if [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}${QT_QPA_PLATFORM:-}" ] && [ $# -eq 0 ]; then
-    echo "Built $program. No display found. To run without the UI: packaging/run.sh serve --deploy FILE" >&2
-    exit 1
-fi
-say "Starting millrace $*"
 cd "$from"
+if [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}${QT_QPA_PLATFORM:-}" ] && [ $# -eq 0 ]; then
+    say "There is no display, so the first example runs here instead of in a window"
+    exec "$top/packaging/demo.sh" "$program"
+fi
+say "Starting $program" >&2
 exec "$program" "$@"

@@ -68,6 +68,7 @@ add_e2e_test(channels/validation)
 add_e2e_test(commands/commands_in_a_clone)
 add_e2e_test(commands/first_minute NEEDS millrace)
 add_e2e_test(commands/guides)
+add_e2e_test(commands/setup_scripts)
 add_e2e_test(commands/terminal_output)
 add_e2e_test(commands/version)
 add_e2e_test(databases/sqlite)
@@ -141,7 +142,7 @@ add_e2e_test(testing/recordings --shim $<TARGET_FILE:later_shim>)
 add_e2e_test(testing/variations)
 # The AS4 example takes the first free port, which another test could take at the same moment.
 set_tests_properties(query_plans PROPERTIES RUN_SERIAL ON)
-set_tests_properties(failover read_only_folders PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(failover read_only_folders setup_scripts PROPERTIES SKIP_RETURN_CODE 77)
 
 add_script_test(postgres_faults e2e tools/postgres_faults.py --only admin_
     --cells pg_dump:remove_all,table_lock:new_column)

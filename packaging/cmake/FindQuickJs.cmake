@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Finds QuickJS 2025-04-26 or newer and defines the target QuickJs::QuickJs.
 # MILLRACE_QUICKJS names a folder with include/quickjs/quickjs.h and lib/libquickjs.a; the system is looked at after it.
+# An environment variable of that name comes first.
+if(NOT "$ENV{MILLRACE_QUICKJS}" STREQUAL "")
+    set(MILLRACE_QUICKJS "$ENV{MILLRACE_QUICKJS}" CACHE PATH "Where QuickJS is" FORCE)
+endif()
 find_path(QUICKJS_INCLUDE_DIR quickjs/quickjs.h HINTS "${MILLRACE_QUICKJS}/include")
 find_library(QUICKJS_LIBRARY NAMES libquickjs.a quickjs HINTS "${MILLRACE_QUICKJS}/lib"
     PATH_SUFFIXES quickjs)
