@@ -6,7 +6,7 @@
 #
 #   suite         runs all tests with their further seeds, themes, sizes and languages
 #   release       builds the programs of the packages and the benchmarks, and runs the golden cases
-#   gcc           builds everything with plain CMake and the system's compiler, and runs the quick tests
+#   gcc           builds everything with plain CMake and the system's compiler, and runs the short tests
 #   non-unity     compiles every source by itself, which finds missing includes
 #   asan, tsan    runs all tests under the sanitizer
 #   tidy          runs clang-tidy on the changes of the last week
@@ -20,7 +20,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . packaging/setup.sh
 
 prepare() {
-    install_packages "${build_packages[@]}" "${ui_packages[@]}" "${test_packages[@]}" "${speed_packages[@]}"
+    install_packages "${build_packages[@]}" "${ui_packages[@]}" "${test_packages[@]}" "${full_suite_packages[@]}" \
+        "${speed_packages[@]}"
     install_quickjs
 }
 
@@ -38,7 +39,7 @@ soak() {
 
 run_part() {
     case $1 in
-    suite) MILLRACE_NIGHTLY=1 packaging/test.sh ;;
+    suite) MILLRACE_NIGHTLY=1 packaging/test.sh --all ;;
     release)
         build_optimized
         configure_and_build package benchmarks
@@ -50,14 +51,14 @@ run_part() {
         cmake -B build/gcc -G Ninja
         configure_and_build gcc
         check_warnings gcc
-        ctest --test-dir build/gcc --parallel "$(nproc)" --output-on-failure --no-tests=error -L quick
+        ctest --test-dir build/gcc --parallel "$(nproc)" --output-on-failure --no-tests=error -L short
         ;;
     non-unity)
         prepare
         configure_and_build debug
         check_warnings debug
         ;;
-    asan | tsan) MILLRACE_PRESET=$1 packaging/test.sh ;;
+    asan | tsan) MILLRACE_PRESET=$1 packaging/test.sh --all ;;
     tidy) packaging/tidy.sh "$(git rev-list -1 --before='1 week ago' HEAD | grep . || git hash-object -t tree /dev/null)" ;;
     fuzz) packaging/fuzz.sh 300 ;;
     accounting)

@@ -1,27 +1,54 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Installs what is missing, adds the tests to the build of run.sh, and runs them. Arguments go to
-# ctest. If they select some of the tests, only what those need is built:
+# Installs what is missing, adds the tests to the build of run.sh, and runs them:
 #
-#   packaging/test.sh                 everything, including the format check
-#   packaging/test.sh -L quick        a few tests of most modules, in about two minutes
-#   packaging/test.sh -L store        the tests of one module
-#   packaging/test.sh -L e2e          the tests of the built program; also: cases, interop
+#   packaging/test.sh                   the short run: every module, without servers and slow tests
+#   packaging/test.sh --all             everything, as in CI; installs PostgreSQL and other peers
+#   packaging/test.sh -L store          all tests of one module; builds only what they need
+#   packaging/test.sh -L e2e/repairs    the tests of the built program for one feature
+#   packaging/test.sh -R '^tst_er7$'    one test
 #
-# MILLRACE_PRESET=asan (or tsan) runs them under a sanitizer, and CTEST_PARALLEL_LEVEL sets how many
-# run at once. Exits non-zero if a test fails or a compiler has warned.
+# Other arguments go to ctest too. MILLRACE_PRESET=asan (or tsan) runs the tests under a sanitizer,
+# and CTEST_PARALLEL_LEVEL sets how many run at once. Outside Debian they run in a container; see
+# container.sh. Exits non-zero if a test fails, and with --all also if a compiler has warned.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . packaging/setup.sh
+. packaging/container.sh
 
 preset=${MILLRACE_PRESET:-release}
 logs=build/$preset/Testing/Temporary
 
+# Sets `scope` to short, selection or all, and `ctest_options` to the arguments for ctest.
+read_arguments() {
+    local argument
+    scope=short
+    ctest_options=()
+    for argument in "$@"; do
+        case $argument in
+        -h | --help)
+            sed -n '3,/^set /s/^# \?//p' packaging/test.sh
+            exit 0
+            ;;
+        --all)
+            scope=all
+            continue
+            ;;
+        -L | -R | -I | --label-regex | --tests-regex | --tests-information | --rerun-failed)
+            [ $scope = all ] || scope=selection
+            ;;
+        esac
+        ctest_options+=("$argument")
+    done
+    [ $scope != short ] || ctest_options+=(-L '^short$')
+}
+
 announce_duration() {
-    local build=$test_programs_cpu_minutes
+    local build=$test_programs_cpu_minutes run=$short_run_cpu_minutes
     [ -x "build/$preset/app/millrace" ] || build=$((build + program_cpu_minutes))
-    say "On this machine, the first build of all tests takes $(duration_of $build)," \
-        "and running them $(duration_of $suite_cpu_minutes). A selection takes less."
+    [ $scope != all ] || run=$suite_cpu_minutes
+    say "On this machine, the first build of the tests takes $(duration_of $build)," \
+        "and running them $(duration_of $run)."
     if [ "$preset" != release ] || [ "${MILLRACE_NIGHTLY:-}" = 1 ]; then
         say "With another preset, or as the nightly suite, it can take several times as long."
     fi
@@ -55,11 +82,39 @@ report_failures() {
     done <"$logs/LastTestsFailed.log"
 }
 
-announce_duration
+# Of the tests outside the short run, those in C++ need no peer, and skip PostgreSQL if it is missing.
+needs_peers() {
+    [ $scope = all ] || selected_tests "$@" | grep -Fvxf <(selected_tests -L '^short$') | grep -v tst_ >/dev/null
+}
+
+report_omissions() {
+    count() { selected_tests "$@" -LE '^short$' | wc -l; }
+    say "The short run leaves out PostgreSQL, and $(count) of $(selected_tests | wc -l) tests. Among them:"
+    printf '    %4d %s\n' \
+        "$(count -L '^(engine|ui|app|rpc|rules)')" "slow tests of modules" \
+        "$(count -L '^stories')" "user stories" \
+        "$(count -L '^e2e')" "tests of the built program, with faults and restarts" \
+        "$(count -L '^interop')" "tests against third-party servers and clients"
+    say "To run everything, in $(duration_of $suite_cpu_minutes): packaging/test.sh --all"
+}
+
+read_arguments "$@"
+engine=$(select_engine)
+if [ "$engine" != none ]; then
+    # The container cannot install anything later, and a selection may need the peers.
+    in_container "$engine" "${scope/selection/all}" packaging/test.sh "$@"
+    exit
+fi
+set -- "${ctest_options[@]}"
+
+[ $scope = selection ] || announce_duration
 install_packages "${build_packages[@]}" "${ui_packages[@]}" "${test_packages[@]}" "${speed_packages[@]}"
 install_quickjs
 configure "$preset"
 cmake --build "build/$preset" --target build.ninja # Brings the list of tests up to date.
+if needs_peers "$@"; then
+    install_packages "${full_suite_packages[@]}"
+fi
 needed=$(needed_targets "$@")
 mapfile -t targets < <(printf %s "$needed")
 [ ${#targets[@]} = 0 ] || configure_and_build "$preset" "${targets[@]}"
@@ -72,6 +127,7 @@ if [[ $preset == ?san || ${MILLRACE_NIGHTLY:-} == 1 ]]; then
     jobs=$(nproc)
     timeout=3600
 fi
+[ $scope != short ] || export MILLRACE_TEST_WITHOUT_POSTGRES=1
 say "Testing"
 mkdir -p "$logs"
 touch "$logs/started"
@@ -83,5 +139,15 @@ ctest --preset "$preset" --parallel "${CTEST_PARALLEL_LEVEL:-$jobs}" --timeout $
 if [ "$logs/LastTestsFailed.log" -nt "$logs/started" ]; then
     report_failures
 fi
-[ ${#targets[@]} = 0 ] || check_warnings "$preset" "${targets[@]}" || status=1
+# A newer compiler or library may warn of code that works, so only the full suite fails for that.
+if [ ${#targets[@]} != 0 ] && ! check_warnings "$preset" "${targets[@]}" && [ $scope = all ]; then
+    say "FAILED: --all allows no warnings"
+    status=1
+fi
+
+if [ $scope = short ]; then
+    report_omissions
+elif [ ! -d /usr/lib/postgresql ] && ! command -v initdb >/dev/null; then
+    say "PostgreSQL is not installed, so any checks on it were skipped. Add --all to install it."
+fi
 exit $status

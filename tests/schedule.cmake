@@ -1,27 +1,33 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Lists of test names that millrace_add_test() reads. An unknown name fails the configuration.
 
-# The label `quick`: a few tests of most modules, for about two minutes on two cores.
-set(MILLRACE_QUICK_TESTS
+# The label `short` is what packaging/test.sh runs by default. It has the tests with these labels,
+# without the slow ones and with the extra ones, so a new test of a module is part of it.
+# None of them may need a package of full_suite_packages in packaging/packages.sh.
+set(MILLRACE_SHORT_LABELS "^(engine/|ui|app|rules|cases)")
+
+set(MILLRACE_SHORT_EXTRA_TESTS
+    tst_crash_recovery kill_under_load # Crashes of the window and of a busy engine
+    tst_build_a_channel # The editor
+    tst_find_a_failure # The Message Browser
+    tst_watch_messaging # The publisher, the broker and AS4
+    first_minute # README and the examples
+    # Modules that have no folder of tests
+    operations tst_operate tst_revert_and_search tst_test_a_channel tst_work_with_a_server)
+
+# Each takes more than about five CPU seconds, mostly waits, or needs a server.
+set(MILLRACE_SLOW_TESTS
     # Engine
-    tst_alert_queue tst_amqp_client tst_as4_configuration tst_as4_connectors tst_as4_push
-    tst_as4_transport tst_attach tst_channel_config tst_channel_connectors tst_channel_reader
-    tst_charset tst_concurrency tst_content_codec tst_data_types tst_selector tst_document_types
-    tst_e4x_reading tst_ebms_package tst_engine tst_er7 tst_event_bus tst_field_comparison
-    tst_file_writer tst_history tst_http_server tst_journal tst_line_diff tst_message_path
-    tst_message_search tst_plain_files tst_preview tst_registry tst_script_database tst_script_host
-    tst_spool tst_stored_messages tst_tcp_listener tst_test_peer tst_velocity_template
-    tst_write_batch tst_writer_pool tst_xml_syntax
+    tst_as4_faults tst_as4_push tst_channel_check tst_conformance tst_crashes tst_destination_queue
+    tst_disk_trouble tst_generated_mappings tst_hostile_scripts tst_jvm tst_mapping_table
+    tst_message_jobs tst_operations tst_postgres tst_power_loss tst_power_loss_engine
+    tst_recorded_calls tst_shared_objects
     # UI
-    tst_as4_page tst_broker_page tst_channel_document tst_channel_editor_summary tst_dashboard
-    tst_deploying tst_first_channel tst_workspace_pane tst_help tst_hl7_names tst_message_table
-    tst_preview_session tst_problems tst_property_form tst_script_editor_text tst_scripts
-    tst_settings_pages tst_step_edits tst_theme tst_translations
-    # The program and the rules
-    cases_adt_mllp_basic cases_db_writer_sql cases_document_writer cases_http_listener_request
-    cases_smtp_sender cases_ws_sender index_command operations
-    tst_citations tst_command_line tst_connector_names tst_includes tst_privacy_rules
-    tst_root_documents)
+    tst_channel_editor tst_destinations_page tst_editing_commands tst_frame_commands
+    tst_generated_filters tst_german tst_main_window tst_message_actions tst_message_workflows
+    tst_messages_page tst_pane_contents tst_pdf_view tst_steps_page tst_workbench
+    # The golden cases once more
+    case_runner cases_on_postgres)
 
 # These start first, so that the run does not end with one of them alone.
 set(MILLRACE_LONG_TESTS
