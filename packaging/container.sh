@@ -39,12 +39,22 @@ select_engine() {
     fi
 
     # The programs can be taken out of the container only on x86-64.
+    local unusable=
     for engine in podman docker; do
-        if [ "$(uname -m)" = x86_64 ] && command -v $engine >/dev/null && check_engine $engine; then
+        [ "$(uname -m)" = x86_64 ] && command -v $engine >/dev/null || continue
+        if check_engine $engine; then
             echo $engine
             return
         fi
+        unusable=$engine
     done
+
+    # Someone who has an engine does not expect hundreds of packages on the host.
+    if [ -n "$unusable" ]; then
+        [ $unusable != docker ] || echo "Docker's service must run, and you must be in the group docker." >&2
+        echo "Correct that, or build without a container: export MILLRACE_CONTAINER=none" >&2
+        return 1
+    fi
 
     echo "Except on Debian 12 or later, Millrace is built in a container. That needs x86-64, and Podman or Docker." >&2
     if has_apt || [ -f build/release/build.ninja ]; then
@@ -89,8 +99,10 @@ in_container() {
     # With SELinux, the alternative to label=disable would be to relabel the user's files.
     local options=(--rm --network none --security-opt label=disable
         --volume "$PWD:$top" --volume "$PWD/build/container:$top/build" --env "HOME=$top/build/home")
-    if [[ $("$engine" --version) == podman* ]] && [ "$(id -u)" != 0 ]; then
-        options+=(--userns keep-id)
+    if [[ $("$engine" --version) == podman* ]]; then
+        # By default, Podman allows 2,048 threads and passes on a proxy that cannot be reached.
+        options+=(--pids-limit 0 --http-proxy=false)
+        [ "$(id -u)" = 0 ] || options+=(--userns keep-id)
     fi
 
     # New files must belong to the user. Engines differ in the ID that the user has inside: with

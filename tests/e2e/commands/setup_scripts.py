@@ -145,6 +145,9 @@ def other_systems_use_an_engine_that_works(box):
     assert code == 1 and "Install the package podman" in output, output
 
     system.add_program("podman", "echo no subordinate IDs >&2; exit 1")
+    code, output = system.run("has_apt() { true; };" + select)
+    assert code == 1 and "MILLRACE_CONTAINER=none" in output, output
+
     system.add_program("docker", "true")
     code, output = system.run(select)
     expect((code, output.splitlines()[-2:]), (0, ["no subordinate IDs", "docker"]))
