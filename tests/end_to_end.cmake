@@ -61,6 +61,7 @@ add_script_test(kill_under_load e2e tools/kill_under_load.py --runs 1 --nightly-
 
 add_e2e_test(as4/as4_command)
 add_e2e_test(channels/connector_settings)
+add_e2e_test(channels/disabled_channels)
 add_e2e_test(channels/ignored_settings)
 add_e2e_test(channels/oie_files)
 add_e2e_test(channels/setting_problems)

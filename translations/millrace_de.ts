@@ -8168,6 +8168,13 @@
         <translation>Den Kanal in Betrieb nehmen; nicht gespeicherte Änderungen werden zuerst gespeichert</translation>
     </message>
     <message numerus="yes">
+        <source>%n disabled channels were skipped:</source>
+        <translation>
+            <numerusform>%n deaktivierter Kanal wurde übersprungen:</numerusform>
+            <numerusform>%n deaktivierte Kanäle wurden übersprungen:</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n channels are deployed.</source>
         <translation>
             <numerusform>%n Kanal ist bereitgestellt.</numerusform>

@@ -55,6 +55,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n disabled channels were skipped:</source>
+        <translation>
+            <numerusform>%n disabled channel was skipped:</numerusform>
+            <numerusform>%n disabled channels were skipped:</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n channels are deployed.</source>
         <translation>
             <numerusform>%n channel is deployed.</numerusform>

@@ -173,8 +173,19 @@ void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Do
     if (task == Task::Deploy || task == Task::Restore || task == Task::Start)
         starting = m_transitions.begin(ChannelTransitions::Kind::Starting, {id});
     const auto work = [this, task, scope, connector, request, starting,
-                       actor = Actor::current()](const ChannelConfig &config) {
+                       actor = Actor::current()](const ChannelConfig &config) -> Result<void> {
         const ActorScope requester(actor);
+        const bool isByScript = request.requester == DeploymentRequest::Requester::Script;
+        if (isByScript && deploysSaved(config.id, task))
+            m_checks.readFolder(config); // The files may enable or disable the channel.
+        if (wouldDeployDisabled(config.id, task)) {
+            const Error reason = skipDisabled(config.id);
+            if (!request.onSkipped)
+                return reason;
+            request.onSkipped(reason);
+            return {};
+        }
+
         m_deployments.beginTask(config.id, taskInfo(task).transition);
         recordRequest(config.id, task, scope, connector);
         Result<void> outcome = run(config, task, scope, connector, request);
@@ -240,13 +251,13 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
 {
     const std::shared_ptr<Channel> channel = m_deployments.channel(config.id);
     switch (task) {
-    case Task::Deploy: return deploySaved(config, task, scope, request);
+    case Task::Deploy: return deploySaved(config.id, task, scope, request);
     case Task::Restore: return restore(config.id, scope);
     case Task::Undeploy: undeploy(config.id, scope); return {};
     case Task::Remove: return remove(config.id);
     case Task::Start:
         if (!channel)
-            return deploySaved(config, task, scope, request);
+            return deploySaved(config.id, task, scope, request);
         if (channel->state() == ChannelState::Paused)
             RETURN_IF_ERROR(channel->resume());
         return channel->state() == ChannelState::Started ? checkSourceRuns(*channel)
@@ -338,13 +349,10 @@ void ChannelDeployer::runGlobalDeployScript(Task task, const std::vector<Channel
 }
 
 // `task` is Deploy or Start.
-Result<void> ChannelDeployer::deploySaved(const ChannelConfig &requested, Task task, Scope scope,
+Result<void> ChannelDeployer::deploySaved(const ChannelId &id, Task task, Scope scope,
                                           const DeploymentRequest &request)
 {
-    const ChannelId &id = requested.id;
     const bool isByScript = request.requester == DeploymentRequest::Requester::Script;
-    if (isByScript)
-        m_checks.readFolder(requested);
     ASSIGN_OR_RETURN(const ChannelConfig config, m_repository.config(id));
 
     // Deploying approves an import, so it takes a user who has asked for just that.
@@ -530,6 +538,29 @@ void ChannelDeployer::interruptAll()
 {
     interrupt(m_repository.ids());
     m_globalScripts.interrupt();
+}
+
+bool ChannelDeployer::deploysSaved(const ChannelId &id, Task task) const
+{
+    return task == Task::Deploy || (task == Task::Start && !isDeployed(id));
+}
+
+bool ChannelDeployer::wouldDeployDisabled(const ChannelId &id, Task task) const
+{
+    const auto config = m_repository.find(id);
+    return config && !config->enabled && deploysSaved(id, task);
+}
+
+Error ChannelDeployer::skipDisabled(const ChannelId &id) const
+{
+    const auto config = m_repository.find(id);
+    QString text =
+        u"Channel \"%1\" was skipped because it is disabled. Enable it to deploy it."_s.arg(
+            config ? config->name : id);
+    if (isDeployed(id))
+        text += u" The previous version stays deployed."_s;
+    Log::warning("engine", text);
+    return {ErrorCode::Invalid, text};
 }
 
 Error ChannelDeployer::skip(const ChannelId &id, Task task, const ChannelId &cause)

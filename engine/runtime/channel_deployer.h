@@ -37,6 +37,8 @@ struct DeploymentRequest
     enum class Requester { User, Script };
     Requester requester = Requester::User;
     QStringList acceptedQueues = {}; ///< Of DeploymentReview::endangeredQueues.
+    /// If set, it is told that a disabled channel was skipped, and the task then succeeds.
+    std::function<void(const Error &)> onSkipped = {};
 };
 
 /// Runs the lifecycle tasks of individual channels, from deployment to removal.
@@ -96,6 +98,11 @@ public:
     /// Implements DeploymentService::continueQueue(), without waiting for the channel's tasks.
     Result<void> continueQueue(const ChannelId &id, MetaDataId destination) const;
 
+    /// Returns whether `task` would deploy the saved version of a disabled channel. post() does not
+    /// run such a task.
+    bool wouldDeployDisabled(const ChannelId &id, Task task) const;
+    /// Logs and returns the reason for that. It does not become the channel's problem.
+    Error skipDisabled(const ChannelId &id) const;
     /// Records and returns the error for a task that is skipped because the channel `cause` failed.
     Error skip(const ChannelId &id, Task task, const ChannelId &cause);
     /// Records and returns an error if the channel is deployed and its saved version could not
@@ -139,7 +146,8 @@ private:
     void enqueue(const ChannelId &id, const QString &name, const Work &work, const Done &done);
     Result<void> run(const ChannelConfig &config, Task task, Scope scope, MetaDataId connector,
                      const DeploymentRequest &request);
-    Result<void> deploySaved(const ChannelConfig &requested, Task task, Scope scope,
+    bool deploysSaved(const ChannelId &id, Task task) const;
+    Result<void> deploySaved(const ChannelId &id, Task task, Scope scope,
                              const DeploymentRequest &request);
     Result<void> deploy(const DeployedVersion &version, Task task, Scope scope,
                         const std::function<Result<void>()> &onceStopped = {});

@@ -120,10 +120,12 @@ void ChannelOperations::deployAtStartup(std::vector<std::vector<ChannelId>> grou
                                         Previous previous, Done done)
 {
     const auto operation = [this, previous,
-                            groups = std::move(groups)](const std::stop_token &stop) {
+                            groups = std::move(groups)](const std::stop_token &stop) mutable {
         std::vector<ChannelId> all;
-        for (const auto &group : groups)
+        for (auto &group : groups) {
+            takeDisabled(group, Task::Deploy); // They are logged, and must not fail the start.
             all.insert(all.end(), group.begin(), group.end());
+        }
         std::vector<ChannelId> restored;
         for (const ChannelId &id : m_repository.ids()) {
             if (!m_record.state(id) || m_deployer.isDeployed(id) || std::ranges::count(all, id) > 0)
@@ -217,10 +219,17 @@ ChannelOperations::Failures ChannelOperations::runAction(ChannelAction action,
                                                          const QStringList &acceptedQueues,
                                                          const std::stop_token &stop)
 {
-    if (action == ChannelAction::Deploy)
-        return bringUp(ids, stop, [&] { return deploy(ids, acceptedQueues, stop); });
-    if (action == ChannelAction::Start)
-        return bringUp(ids, stop, [&] { return runTiers(Task::Start, ids, stop, acceptedQueues); });
+    if (const Task task = ChannelDeployer::taskFor(action); isStartup(task)) {
+        std::vector<ChannelId> rest = ids;
+        const Failures skipped = takeDisabled(rest, task);
+        Failures failures = bringUp(rest, stop, [&] {
+            return task == Task::Deploy ? deploy(rest, acceptedQueues, stop)
+                                        : runTiers(task, rest, stop, acceptedQueues);
+        });
+        failures.insert(failures.end(), skipped.begin(), skipped.end());
+        return failures;
+    }
+
     if (action == ChannelAction::Undeploy) {
         for (const ChannelId &id : ids)
             m_record.remove(id);
@@ -314,6 +323,21 @@ ChannelOperations::Failures ChannelOperations::drainAndRun(Task task,
     const auto stopping = m_transitions.begin(Kind::Stopping, group);
     runTiers(Task::Drain, draining, stop);
     return runTiers(task, ids, stop);
+}
+
+// Removes from `ids` the channels that the deployer would skip, and returns the reasons. Otherwise
+// one that still runs would be undeployed first, and its dependents would be held back.
+ChannelOperations::Failures ChannelOperations::takeDisabled(std::vector<ChannelId> &ids,
+                                                            Task task) const
+{
+    Failures skipped;
+    for (const ChannelId &id : std::exchange(ids, {})) {
+        if (m_deployer.wouldDeployDisabled(id, task))
+            skipped.push_back({id, m_deployer.skipDisabled(id)});
+        else
+            ids.push_back(id);
+    }
+    return skipped;
 }
 
 // Removes from `ids` the deployed channels whose saved version is refused, and returns their

@@ -43,6 +43,7 @@ public:
 
     /// Applies an action to exactly these channels. If a channel fails to deploy or start, its
     /// dependents are skipped. If it fails to stop or pause, its dependencies keep running.
+    /// A disabled channel is reported instead of deployed, and holds back no other.
     /// Halt does not wait for earlier operations.
     void run(ChannelAction action, std::vector<ChannelId> ids, const QStringList &acceptedQueues,
              Done done);
@@ -70,6 +71,7 @@ private:
     Failures deploy(std::vector<ChannelId> ids, const QStringList &acceptedQueues,
                     const std::stop_token &stop);
     Failures restore(const std::vector<ChannelId> &ids, const std::stop_token &stop);
+    Failures takeDisabled(std::vector<ChannelId> &ids, Task task) const;
     Failures takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along,
                          const QStringList &acceptedQueues);
     Failures undeploy(const std::vector<ChannelId> &ids, const std::stop_token &stop);

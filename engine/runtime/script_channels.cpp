@@ -63,8 +63,9 @@ std::future<Result<void>> WorkspaceScriptChannels::operate(const ChannelId &chan
         }
         promise->set_value(result);
     };
+    // As in OIE, a disabled channel must not end a script that deploys all channels in a loop.
     m_deployer.post(channel, taskOf(operation), ChannelDeployer::Scope::Alone, done, connector,
-                    {DeploymentRequest::Requester::Script});
+                    {.requester = DeploymentRequest::Requester::Script, .onSkipped = onFailure});
     return outcome;
 }
 

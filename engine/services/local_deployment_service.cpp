@@ -50,8 +50,15 @@ QFuture<Result<DeploymentReview>> LocalDeploymentService::reviewSaved(
 DeploymentReview LocalDeploymentService::reviewWith(const QStringList &fileDifferences,
                                                     const std::vector<ChannelId> &ids) const
 {
-    return {fileDifferences, m_compiler.review(ids), m_changes.find(ids), m_changes.lostRoutes(ids),
-            m_checks.endangeredQueues(ids)};
+    std::vector<ChannelId> enabled = ids;
+    std::erase_if(enabled, [this](const ChannelId &id) {
+        return m_deployer.wouldDeployDisabled(id, ChannelDeployer::Task::Deploy);
+    });
+    if (enabled.empty() && !ids.empty()) // An empty list would stand for all channels.
+        return {fileDifferences, {}, {}};
+
+    return {fileDifferences, m_compiler.review(enabled), m_changes.find(enabled),
+            m_changes.lostRoutes(enabled), m_checks.endangeredQueues(enabled)};
 }
 
 QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id,

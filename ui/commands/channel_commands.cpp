@@ -197,6 +197,12 @@ void ChannelCommands::trigger(Command command)
     case Command::ClearStatistics: Q_EMIT clearStatisticsRequested(fitting); return;
     case Command::Storage: Q_EMIT storageRequested(fitting); return;
     case Command::Messages: Q_EMIT messagesRequested(fitting); return;
+    case Command::Deploy: {
+        // The engine skips the disabled ones, and the user is then told about them.
+        std::vector<ChannelId> selected = fitting;
+        std::ranges::copy(targetsOf(Command::Enable), std::back_inserter(selected));
+        return runForAll(command, selected);
+    }
     default: runForAll(command, fitting);
     }
 }
@@ -246,20 +252,41 @@ void ChannelCommands::deployAll(Command command)
 void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done,
                                 ChannelAction action, const std::vector<ChannelId> &ids)
 {
-    whenReady(this, done, [this, action, ids](const std::vector<ChannelFailure> &failures) {
+    whenReady(this, done, [this, action, ids](const std::vector<ChannelFailure> &notDone) {
         constexpr size_t maxListed = 5;
         if (action == ChannelAction::Deploy)
             checkQueueAddresses(ids);
+
+        std::vector<ChannelFailure> failures;
+        QStringList disabled;
+        for (const ChannelFailure &each : notDone) {
+            const Result<ChannelConfig> saved = m_channelService.channelConfig(each.id);
+            if (action == ChannelAction::Deploy && saved && !saved->enabled)
+                disabled << saved->name;
+            else
+                failures.push_back(each);
+        }
+        const QString skipped = tr("%n disabled channels were skipped:", nullptr,
+                                   int(disabled.size()));
+
         QStringList reasons;
         for (size_t at = 0; at < std::min(failures.size(), maxListed); ++at)
             reasons << failures[at].error.message;
         if (failures.size() > maxListed)
             reasons << tr("Select a channel on the Dashboard to see its error.");
-        if (!failures.empty())
+        if (!failures.empty()) {
+            if (!disabled.isEmpty())
+                reasons << skipped + u' ' + disabled.join(u", "_s);
             Q_EMIT failed(tr("The action failed for %n channels.", nullptr, int(failures.size())),
                           reasons.join(u'\n'));
-        else if (action == ChannelAction::Deploy)
-            Q_EMIT deployed(tr("%n channels are deployed.", nullptr, int(ids.size())));
+            return;
+        }
+
+        const int count = int(std::ssize(ids) - disabled.size());
+        if (action == ChannelAction::Deploy && count > 0)
+            Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
+        if (!disabled.isEmpty())
+            Q_EMIT noticeRaised(skipped, disabled.join(u", "_s));
     });
 }
 

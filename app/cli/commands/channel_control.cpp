@@ -210,6 +210,11 @@ Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
                      attachToSelection(line, engine, rpc::Subscription::Everything));
     RETURN_IF_ERROR(checkLinkedFolder(line, services));
     ASSIGN_OR_RETURN(const auto ids, selectedChannels(line, services, DisabledMembers::Skipped));
+    if (line.has(u"--enable"_s)) {
+        for (const ChannelId &id : ids)
+            RETURN_IF_ERROR(awaitResult(services.channels.setChannelEnabled(id, true)));
+    }
+
     ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, ids));
     ASSIGN_OR_RETURN(const ExitCode code,
                      applyToChannels(engine, ChannelAction::Deploy, ids, accepted));
@@ -235,6 +240,8 @@ Result<ExitCode> redeploy(const CommandLine &line, EngineAccess &engine)
     for (const ChannelSnapshot &channel : services.channels.snapshots()) {
         if (channel.enabled)
             enabled.push_back(channel.id);
+        else
+            warnOfDisabledChannel(channel.name);
     }
     ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, enabled));
     ASSIGN_OR_RETURN(const auto failures,
@@ -343,6 +350,7 @@ void addChannelControlCommands(CommandList &list)
         .channels()
         .ignoreFiles()
         .flag("--accept-queues", acceptQueuesHelp)
+        .flag("--enable", "First enable the channels that --channel names")
         .example("deploy --channel ADT --channel Results")
         .example("deploy --group Laboratory");
     list.add(Topic::Channel, "undeploy", applyAction<ChannelAction::Undeploy>, "Undeploy channels")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/names.h"
 
+#include "app/cli/commands/console.h"
 #include "app/cli/commands/engine_access.h"
 #include "engine/base/literals.h"
 
@@ -38,6 +39,12 @@ bool selectsSeveralChannels(const CommandLine &line)
     return line.has(u"--group"_s) || line.has(u"--tag"_s) || line.values(u"--channel"_s).size() > 1;
 }
 
+void warnOfDisabledChannel(const QString &name)
+{
+    printError(u"warning: channel \"%1\" is skipped because it is disabled"_s.arg(name),
+               LogLevel::Warning);
+}
+
 Result<std::vector<ChannelId>> selectedChannels(const CommandLine &line,
                                                 const EngineServices &services,
                                                 DisabledMembers disabled)
@@ -65,6 +72,8 @@ Result<std::vector<ChannelId>> selectedChannels(const CommandLine &line,
             || (members.contains(channel.id)
                 && (channel.enabled || disabled == DisabledMembers::Included)))
             ids.push_back(channel.id);
+        else if (members.contains(channel.id))
+            warnOfDisabledChannel(channel.name);
     }
 
     if (ids.empty()) {

@@ -17,7 +17,9 @@ Result<ChannelTag> namedTag(const EngineServices &services, const QString &name)
 
 /// Returns whether the options can select more than one channel.
 bool selectsSeveralChannels(const CommandLine &line);
-/// Whether a group or tag also selects its disabled channels.
+/// Prints a warning that the disabled channel `name` is left out.
+void warnOfDisabledChannel(const QString &name);
+/// Whether a group or tag also selects its disabled channels. Skipping one prints a warning.
 enum class DisabledMembers { Included, Skipped };
 /// Returns each channel that a `--channel`, `--group` or `--tag` names, once. Fails with NotFound
 /// for an unknown name, or if that leaves no channel.

@@ -95,7 +95,7 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
         const auto file = std::ranges::find_if(imported.files, [&channel](const auto &ids) {
             return std::ranges::find(ids, channel.id) != ids.end();
         });
-        if (channel.enabled && (file != imported.files.end() || deploysAll))
+        if (file != imported.files.end() || deploysAll)
             groups[size_t(file - imported.files.begin())].push_back(channel.id);
     }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/documents.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/widgets/message_bar.h"
@@ -146,6 +147,32 @@ private Q_SLOTS:
         QVERIFY(window.run(u"channel.redeployAll"_s) && window.clickLink(u"Redeploy all"_s));
         QCOMPARE(window.snapshot().state, ChannelState::Started);
         QCOMPARE(window.snapshot(other).state, ChannelState::Undeployed);
+    }
+
+    void deployNowSkipsDisabledChannels()
+    {
+        ExampleWindow window;
+        QStringList files;
+        for (const QString &name : {u"Current"_s, u"Retired"_s}) {
+            const QByteArray xml = fillTemplate(channelTemplates().back(), {name, 0, {}});
+            PropertyTree document = authoring::readChannelFile(xml)->document;
+            document.set("exportData/metadata/enabled", name == u"Current" ? "true" : "false");
+            files << window.workspace().file(name + u".xml"_s, writeProperties(document));
+        }
+        window->openFiles(files);
+        QVERIFY(waitForIdle() && window.clickLink(u"Deploy now"_s));
+        QWidget *review = QApplication::activeModalWidget();
+        QVERIFY(review && window.click(review->findChild<QWidget *>(u"reviewDeploy"_s)));
+
+        const auto stateOf = [&window](const QString &name) {
+            return window.snapshot(window.engine().channels().channelIdByName(name)).state;
+        };
+        QCOMPARE(stateOf(u"Current"_s), ChannelState::Started);
+        QCOMPARE(stateOf(u"Retired"_s), ChannelState::Undeployed);
+        const auto *notice = window.find<MessageBar>("notice");
+        QVERIFY(notice->isVisible());
+        QCOMPARE(notice->kind(), MessageBar::Kind::Info);
+        QVERIFY2(notice->text().contains(u"skipped: Retired"_s), qPrintable(notice->text()));
     }
 
     void importNamesUnsupportedConnectors()
