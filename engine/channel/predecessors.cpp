@@ -70,11 +70,15 @@ Result<std::vector<EarlierPart>> readFailedParts(MessageReader &reader, const Ea
         for (const MessageSummary &each : routed) {
             if (each.receivedDate >= routes.before || each.outcome() != MessageOutcome::Failed)
                 continue;
-            ASSIGN_OR_RETURN(const Message message, reader.load(target, each.messageId));
-            ASSIGN_OR_RETURN(const QByteArray content, digestOfInput(reader, message));
-            if (const ConnectorMessage *source = connectorAt(message, sourceMetaDataId))
+            const Result<Message> message = reader.load(target, each.messageId);
+            const Result<QByteArray> content = message ? digestOfInput(reader, *message)
+                                                       : message.error();
+            if (!content && content.error().code == ErrorCode::NotFound)
+                continue; // It has been deleted since it was listed.
+            RETURN_IF_ERROR(content);
+            if (const ConnectorMessage *source = connectorAt(*message, sourceMetaDataId))
                 parts.push_back({each.messageId, isWholeMessageOfWriter(*source),
-                                 digestOfPart(content, *source)});
+                                 digestOfPart(*content, *source)});
         }
     }
     std::ranges::sort(parts, {}, &EarlierPart::id);

@@ -12,83 +12,112 @@
 
 namespace millrace {
 
+// Removing all messages replaces the channel's tables. A read that has lost its tables that way is
+// repeated on the new ones, so that it does not end a job that covers other channels too.
+template<typename Read>
+auto SqlMessageReader::readRows(const ChannelId &channelId, Recent recent, const Read &read)
+{
+    using Outcome = std::invoke_result_t<Read, ChannelRows>;
+    const Result<Rows> channel = rowsOf(channelId, recent);
+    if (!channel)
+        return Outcome(channel.error());
+    Outcome outcome = read(*channel);
+    if (outcome || outcome.error().code == ErrorCode::NotFound)
+        return outcome;
+
+    const Result<ChannelRows> current = rowsOn(channel->connection, channelId);
+    return current && current->local != channel->local ? read(*current) : outcome;
+}
+
 Result<MessagePage> SqlMessageReader::find(const MessageQuery &query)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(query.channelId, Recent::Optional));
-    return SearchQueries::find(channel, query);
+    return readRows(query.channelId, Recent::Optional, [&](const ChannelRows &channel) {
+        return SearchQueries::find(channel, query);
+    });
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::findIds(const MessageQuery &query)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(query.channelId, Recent::Optional));
-    return SearchQueries::findIds(channel, query);
+    return readRows(query.channelId, Recent::Optional, [&](const ChannelRows &channel) {
+        return SearchQueries::findIds(channel, query);
+    });
 }
 
 Result<std::vector<SearchGap>> SqlMessageReader::searchGaps(const MessageQuery &query)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(query.channelId, Recent::Optional));
-    return SearchQueries::gaps(channel, query);
+    return readRows(query.channelId, Recent::Optional, [&](const ChannelRows &channel) {
+        return SearchQueries::gaps(channel, query);
+    });
 }
 
 Result<std::vector<ImportedMessage>> SqlMessageReader::importedMessages(const ChannelId &channelId)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId, Recent::Optional));
-    ASSIGN_OR_RETURN(
-        QSqlQuery rows,
-        channel.connection.query(
-            u"SELECT id, import_id, received_date, import_channel_id, server_id FROM d_m%1"
-            " WHERE import_id IS NOT NULL"_s.arg(channel.local)));
-    std::vector<ImportedMessage> messages;
-    while (rows.next()) {
-        const QString server = rows.value(4).toString();
-        messages.push_back({rows.value(0).toLongLong(), rows.value(1).toLongLong(),
-                            rows.value(2).toLongLong(), rows.value(3).toString(),
-                            server == channel.serverId ? QString() : server});
-    }
-    std::ranges::sort(messages, {}, [](const ImportedMessage &message) {
-        return std::tuple(message.receivedDate, message.importId, message.id);
-    });
-    return messages;
+    return readRows(
+        channelId, Recent::Optional,
+        [&](const ChannelRows &channel) -> Result<std::vector<ImportedMessage>> {
+            ASSIGN_OR_RETURN(
+                QSqlQuery rows,
+                channel.connection.query(
+                    u"SELECT id, import_id, received_date, import_channel_id, server_id FROM d_m%1"
+                    " WHERE import_id IS NOT NULL"_s.arg(channel.local)));
+            std::vector<ImportedMessage> messages;
+            while (rows.next()) {
+                const QString server = rows.value(4).toString();
+                messages.push_back({rows.value(0).toLongLong(), rows.value(1).toLongLong(),
+                                    rows.value(2).toLongLong(), rows.value(3).toString(),
+                                    server == channel.serverId ? QString() : server});
+            }
+            std::ranges::sort(messages, {}, [](const ImportedMessage &message) {
+                return std::tuple(message.receivedDate, message.importId, message.id);
+            });
+            return messages;
+        });
 }
 
 Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &channelId,
                                                              std::optional<Timestamp> from,
                                                              std::optional<Timestamp> before)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId, Recent::Optional));
-    return SearchQueries::idsReceived(channel, from, before);
+    return readRows(channelId, Recent::Optional, [&](const ChannelRows &channel) {
+        return SearchQueries::idsReceived(channel, from, before);
+    });
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::removableIds(const MessageRemoval &removal,
                                                               MessageId after, MessageId upTo)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(removal.channelId, Recent::Optional));
-    return SearchQueries::removableIds(channel, removal, after, upTo);
+    return readRows(removal.channelId, Recent::Optional, [&](const ChannelRows &channel) {
+        return SearchQueries::removableIds(channel, removal, after, upTo);
+    });
 }
 
 Result<Message> SqlMessageReader::load(const ChannelId &channelId, MessageId messageId)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
-    return LoadQueries::load(channel, messageId);
+    return readRows(channelId, Recent::Required, [&](const ChannelRows &channel) {
+        return LoadQueries::load(channel, messageId);
+    });
 }
 
 Result<std::vector<Result<Message>>> SqlMessageReader::loadBatch(
     const ChannelId &channelId, std::span<const MessageId> messageIds,
     std::span<const ContentType> omitted, qint64 maxBytes)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
-    return LoadQueries::loadBatch(channel, messageIds, omitted, maxBytes);
+    return readRows(channelId, Recent::Required, [&](const ChannelRows &channel) {
+        return LoadQueries::loadBatch(channel, messageIds, omitted, maxBytes);
+    });
 }
 
 Result<MessagesByChannel> SqlMessageReader::routedFailures(
     const ChannelId &channelId, std::span<const MessageId> messageIds,
     const std::vector<MetaDataId> &connectors)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
-    SqlTransaction snapshot(channel.connection);
-    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
-    ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::load(channel, messageIds));
-    return paths.routedFailures(connectors);
+    return readRows(
+        channelId, Recent::Required, [&](const ChannelRows &channel) -> Result<MessagesByChannel> {
+            SqlTransaction snapshot(channel.connection);
+            RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+            ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::load(channel, messageIds));
+            return paths.routedFailures(connectors);
+        });
 }
 
 Result<std::vector<ChannelId>> SqlMessageReader::routingTargets(const ChannelId &sender)
@@ -113,8 +142,9 @@ Result<std::vector<AttachmentInfo>> SqlMessageReader::attachments(const ChannelI
 Result<Attachment> SqlMessageReader::attachment(const ChannelId &channelId, MessageId messageId,
                                                 const QString &id)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
-    return LoadQueries::attachment(channel, messageId, id, m_spool);
+    return readRows(channelId, Recent::Required, [&](const ChannelRows &channel) {
+        return LoadQueries::attachment(channel, messageId, id, m_spool);
+    });
 }
 
 Result<std::vector<ConnectorMessage>> SqlMessageReader::connectorMessages(
@@ -161,10 +191,11 @@ Result<std::vector<MessageId>> SqlMessageReader::pendingIds(const ChannelId &cha
 Result<std::vector<MessageId>> SqlMessageReader::ids(const ChannelId &channelId, MessageId since,
                                                      int limit)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
-    return channel.idList(
-        u"SELECT id FROM d_m%1 WHERE id >= ? ORDER BY id LIMIT ?"_s.arg(channel.local),
-        {since, std::max(0, limit)});
+    return readRows(channelId, Recent::Required, [&](const ChannelRows &channel) {
+        return channel.idList(
+            u"SELECT id FROM d_m%1 WHERE id >= ? ORDER BY id LIMIT ?"_s.arg(channel.local),
+            {since, std::max(0, limit)});
+    });
 }
 
 Result<std::set<MessageId>> SqlMessageReader::idsWithValues(const ChannelId &channelId,
@@ -172,8 +203,9 @@ Result<std::set<MessageId>> SqlMessageReader::idsWithValues(const ChannelId &cha
                                                             std::span<const Value> values,
                                                             MessageId since)
 {
-    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId, Recent::Optional));
-    return SearchQueries::idsWithValues(channel, column, values, since);
+    return readRows(channelId, Recent::Optional, [&](const ChannelRows &channel) {
+        return SearchQueries::idsWithValues(channel, column, values, since);
+    });
 }
 
 Result<std::optional<BatchPosition>> SqlMessageReader::batchPosition(const ChannelId &channelId,

@@ -80,6 +80,8 @@ private:
         std::optional<ReaderPool::Loan> loan;
     };
     Result<Rows> rowsOf(const ChannelId &channelId, Recent recent = Recent::Required);
+    template<typename Read>
+    auto readRows(const ChannelId &channelId, Recent recent, const Read &read);
     Result<ChannelRows> rowsOn(SqlConnection &connection, const ChannelId &channelId);
     Result<void> connect();
 

@@ -551,6 +551,10 @@ std::vector<MessageId> newestInRange(const std::vector<MessageId> &ids, const Me
 Result<std::vector<MessageId>> newestWithRows(const ChannelRows &channel, const QStringList &rows,
                                               const MessageQuery &query, size_t count)
 {
+    // A repair moves the text of an error from one kind of row to another.
+    SqlTransaction snapshot(channel.connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+
     std::set<MessageId> all;
     for (const QString &each : rows) {
         ASSIGN_OR_RETURN(
@@ -641,6 +645,9 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
         return matcher.error();
 
     if (!query.outcomes.empty() && query.ids.empty()) {
+        // A repair can move a message from one of the outcomes to another that was read before.
+        SqlTransaction snapshot(channel.connection);
+        RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
         ASSIGN_OR_RETURN(found.possible,
                          outcomeCandidates(channel, query.outcomes, maxOutcomeCandidates));
     }
@@ -806,16 +813,29 @@ Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
         return page;
 
     const size_t limit = size_t(std::max(1, query.limit));
-    Matches found{limit + 1};
+    Matches found;
     if (query.maxMillis > 0 && query.isSearch() && query.ids.empty()) {
         found.deadline.setRemainingTime(query.maxMillis, Qt::PreciseTimer);
         query.before = std::min(query.before.value_or(page.newestId + 1), page.newestId + 1);
     }
 
-    RETURN_IF_ERROR(search(channel, query, found));
-    page.more = found.ids.size() > limit;
-    if (page.more)
-        found.ids.pop_back();
+    // One snapshot for the whole search would keep the database from reclaiming space for minutes.
+    // Without it, a match can be gone when its summary is read.
+    do {
+        const size_t missing = limit - page.messages.size();
+        found.limit = missing + 1;
+        found.ids.clear();
+        RETURN_IF_ERROR(search(channel, query, found));
+        page.more = found.ids.size() > missing;
+        if (page.more) {
+            found.ids.pop_back();
+            query.before = found.ids.back();
+        }
+
+        ASSIGN_OR_RETURN(auto rows, LoadQueries::summaries(channel, found.ids));
+        std::ranges::move(rows, std::back_inserter(page.messages));
+    } while (page.more && page.messages.size() < limit);
+
     if (found.stoppedAt > 0) {
         page.stoppedAt = found.stoppedAt;
         ASSIGN_OR_RETURN(
@@ -824,12 +844,6 @@ Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
                            "d_m%1 WHERE id < %2)"_s.arg(channel.local)
                                .arg(found.stoppedAt)));
     }
-
-    Result<std::vector<MessageSummary>> rows = LoadQueries::summaries(channel, found.ids);
-    if (!rows)
-        return rows.error();
-
-    page.messages = std::move(rows).value();
     return page;
 }
 

@@ -13,6 +13,9 @@
 namespace millrace::SearchQueries {
 
 /// Returns one page of matches, newest first. Fails with Invalid for a bad regular expression.
+///
+/// Older matches take the place of those that are deleted during the call. So a page with `more` is
+/// always full, and the next one starts after its last message.
 Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted);
 /// Like find(), but returns only the IDs.
 Result<std::vector<MessageId>> findIds(const ChannelRows &channel, const MessageQuery &wanted);

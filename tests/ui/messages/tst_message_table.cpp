@@ -199,6 +199,7 @@ private Q_SLOTS:
     void searchFollowsItsRows();
     void staleAnswersAreDropped();
     void reportsFailure();
+    void newMatchesDisplaceNoRows();
     void evictsAndReloadsDistantSummaries();
     void selectionAndPositionSurviveNewRows();
     void tableFollowsTheTheme();
@@ -640,6 +641,25 @@ void tst_MessageTable::reportsFailure()
     QCOMPARE(failed.count(), 1);
     QCOMPARE(failed[0][0].toString(), u"disk is gone"_s);
     QVERIFY(!model.isLoading());
+}
+
+void tst_MessageTable::newMatchesDisplaceNoRows()
+{
+    Rows rows;
+    for (int id = 2; id <= 2000; id += 2)
+        rows.add(id);
+    MessageTableModel model(rows.loader(), columns);
+    model.setQuery(query());
+    settle();
+    while (model.canFetchMore({})) {
+        model.fetchMore({});
+        settle();
+    }
+
+    rows.add(1001);
+    model.refresh(500, 500);
+    settle();
+    QCOMPARE(model.rowCount(), 1001);
 }
 
 void tst_MessageTable::evictsAndReloadsDistantSummaries()

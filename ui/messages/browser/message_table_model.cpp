@@ -283,8 +283,10 @@ void MessageTableModel::loadAround(int row) const
     ask(query, [this, row, low, high](const Result<MessagePage> &page) {
         auto *self = const_cast<MessageTableModel *>(this);
         m_aroundLoading = false;
+        // After reprocessing, the range can have more matches than fit on a page.
         if (page)
-            self->reconcile(page->messages, low, high);
+            self->reconcile(page->messages, page->more ? page->messages.back().messageId : low,
+                            high);
         if (m_aroundWanted != row && m_aroundWanted >= 0 && m_aroundWanted < int(m_rows.size())
             && !m_rows[size_t(m_aroundWanted)].summary)
             loadAround(m_aroundWanted);
