@@ -6,6 +6,7 @@
 #include "engine/db/sql_connection.h"
 #include "engine/db/writer_pool.h"
 #include "engine/runtime/deployment_record.h"
+#include "engine/runtime/messaging/embedded_broker.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/workspace/event_log.h"
 #include "engine/workspace_files/folder_sync.h"
@@ -102,6 +103,8 @@ Result<void> DamagedItems::setAside(const QString &folder) const
     }
     ASSIGN_OR_RETURN(const StoredSettings reset, DeploymentRecord::resetChanges(configuration));
     changes.insert(changes.end(), reset.begin(), reset.end());
+    // Without a damaged user, the broker might admit anyone.
+    std::ranges::copy(EmbeddedBroker::resetChanges(), std::back_inserter(changes));
     RETURN_IF_ERROR(configuration.saveSettings(changes));
     for (const Item &item : m_items) {
         if (item.category.isEmpty())

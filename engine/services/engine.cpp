@@ -246,6 +246,18 @@ struct Engine::Components
         return alerts.load();
     }
 
+    // A port that is in use must not keep the channels from running.
+    void restoreBroker()
+    {
+        const Result<void> restored = embeddedBroker.restore();
+        if (restored)
+            return;
+        Log::error("broker",
+                   u"The broker was online, but cannot listen again. "_s
+                       + restored.error().message);
+        events.publish(auditEvent(u"Take the broker online"_s, restored, {}));
+    }
+
     ScriptMaps sharedMapsOf(const ChannelId &id)
     {
         ScriptMaps maps;
@@ -530,6 +542,9 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
             const Error error{ErrorCode::Corrupt, damaged.join(u", "_s)};
             components->events.publish(auditEvent(u"Damaged items are not used"_s, error, {}));
         }
+        // The publisher would start the broker without the port that it had.
+        if (options.lifetime == EngineOptions::Lifetime::Session)
+            components->restoreBroker();
         using enum publisher::Publisher::PreviousRun;
         RETURN_IF_ERROR(components->documents.start(hasCrashed ? Crashed : Orderly));
         if (options.lifetime != EngineOptions::Lifetime::Maintenance)

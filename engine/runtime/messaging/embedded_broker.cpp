@@ -20,6 +20,9 @@ namespace {
 
 const QString brokerCategory = u"broker"_s;
 const QString brokerUserCategory = u"broker.user"_s;
+const QString brokerStateCategory = u"broker.state"_s;
+const QString brokerOnlineName = u"online"_s;
+const QString brokerPortName = u"port"_s; // Set if it overrides the setting.
 
 // Returns the salt and a PBKDF2 hash (RFC 8018), or an empty string on failure. The settings are
 // encrypted too, so the iterations need not be so many that they slow down reconnecting clients.
@@ -48,6 +51,44 @@ bool isBrokerPassword(ConfigurationStore &settings, const QString &user, const Q
 }
 
 } // namespace
+
+Result<void> EmbeddedBroker::restore()
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        m_recordsState = true;
+    }
+
+    ASSIGN_OR_RETURN(const auto recorded, m_store.configuration().settings(brokerStateCategory));
+    if (!recorded.contains(brokerOnlineName))
+        return {};
+    const auto port = recorded.find(brokerPortName);
+    return goOnline(port == recorded.end() ? std::nullopt : std::optional(port->second.toInt()));
+}
+
+StoredSettings EmbeddedBroker::resetChanges()
+{
+    return {{brokerStateCategory, brokerOnlineName, std::nullopt},
+            {brokerStateCategory, brokerPortName, std::nullopt}};
+}
+
+void EmbeddedBroker::setState(broker::State state)
+{
+    m_state = state;
+    if (!m_recordsState)
+        return;
+
+    StoredSettings changes = resetChanges();
+    if (state == broker::State::Online) {
+        const auto port = m_port ? std::optional(QString::number(*m_port)) : std::nullopt;
+        changes = {{brokerStateCategory, brokerOnlineName, u"true"_s},
+                   {brokerStateCategory, brokerPortName, port}};
+    }
+    // A full disk must not keep consumers from emptying the queues.
+    if (const Result<void> saved = m_store.configuration().saveSettings(changes); !saved)
+        Log::error("broker", u"The broker's state was not saved, so a restart will undo it"_s,
+                   {Log::reason(saved.error())});
+}
 
 Result<void> EmbeddedBroker::load()
 {
@@ -139,7 +180,6 @@ Result<void> EmbeddedBroker::listen(const broker::Settings &settings)
     }
     const QString host = address->host.contains(u':') ? u'[' + address->host + u']' : address->host;
     m_url = u"%1://%2:%3"_s.arg(options->tls ? u"amqps"_s : u"amqp"_s, host).arg(address->port);
-    m_state = broker::State::Online;
     return {};
 }
 
@@ -152,7 +192,7 @@ Result<Socket> EmbeddedBroker::connectLocally()
         if (!saved)
             return Error{ErrorCode::Io,
                          u"The embedded broker cannot start: "_s + saved.error().message};
-        m_state = broker::State::Online;
+        setState(broker::State::Online);
         if (const Result<void> listening = listen(*saved); !listening)
             Log::warning("broker", u"Only this workspace's channels can reach the broker"_s,
                          {{"reason", listening.error().message}});
@@ -182,7 +222,7 @@ Result<void> EmbeddedBroker::goOnline(std::optional<int> port)
         return saved.error();
     if (port)
         m_port = port;
-    m_state = broker::State::Online;
+    setState(broker::State::Online);
     return listen(*saved);
 }
 
@@ -191,7 +231,7 @@ Result<void> EmbeddedBroker::goOffline()
     const std::lock_guard lock(m_mutex);
     RETURN_IF_ERROR(load());
     m_server->goOffline();
-    m_state = broker::State::Offline;
+    setState(broker::State::Offline);
     m_url.clear();
     m_problem.clear();
     return {};
@@ -221,6 +261,8 @@ Result<void> EmbeddedBroker::setSettings(const broker::Settings &changed)
     StoredSettings stored;
     for (auto value = values.begin(); value != values.end(); ++value)
         stored.push_back({brokerCategory, value.key(), *value});
+    if (after->port != before->port)
+        stored.push_back({brokerStateCategory, brokerPortName, std::nullopt});
     RETURN_IF_ERROR(m_store.configuration().saveSettings(stored));
     if (after->port != before->port)
         m_port.reset();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/broker/server/server.h"
+#include "engine/store/configuration_store.h"
 
 #include <mutex>
 
@@ -27,6 +28,12 @@ public:
           m_requiredTopics(std::move(requiredTopics))
     {}
 
+    /// Goes online if the broker was online when the engine last ran, and records its state from
+    /// now on. Fails like goOnline(). An engine that runs only one command does not call this.
+    Result<void> restore();
+    /// Returns the changes to the stored settings after which restore() leaves the broker stopped.
+    static StoredSettings resetChanges();
+
     /// Starts a stopped broker and returns a connection to it. Fails with Io while it is offline.
     /// A port that is in use only keeps other programs out.
     Result<Socket> connectLocally();
@@ -47,6 +54,7 @@ public:
 private:
     // These require that m_mutex is locked.
     Result<void> load();
+    void setState(broker::State state);
     void postRequiredTopics();
     Result<void> listen(const broker::Settings &settings);
     Result<broker::ListenOptions> listenOptions(const broker::Settings &settings) const;
@@ -57,6 +65,7 @@ private:
     const RequiredTopics m_requiredTopics;
     mutable std::mutex m_mutex; ///< Guards the members below.
     broker::State m_state = broker::State::Stopped;
+    bool m_recordsState = false;
     std::optional<int> m_port; ///< Overrides the setting.
     QString m_url;
     QString m_problem;
