@@ -66,6 +66,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/monitor_json.cpp
         cli/program.cpp
         cli/ssh_dialer.cpp
+        cli/workspace_folder.cpp
         server/control_server.cpp
         server/engine_process.cpp
         server/service_notifier.cpp

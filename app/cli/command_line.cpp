@@ -3,11 +3,11 @@
 
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/table_layouts.h"
+#include "app/cli/workspace_folder.h"
 #include "engine/base/literals.h"
 #include "engine/script/near_miss.h"
 
 #include <QDir>
-#include <QStandardPaths>
 
 // CLI11 is slow to compile, so no other file includes it.
 #include <CLI/CLI.hpp>
@@ -389,7 +389,7 @@ Result<qint64> CommandLine::number(const QString &option, std::optional<qint64> 
     return usageError(u"%1 takes a number %2, not \"%3\""_s.arg(option, range, value(option)));
 }
 
-Result<CommandLine> parseCommandLine(const QStringList &arguments)
+Result<CommandLine> parseCommandLine(const QStringList &arguments, ProgramKind program)
 {
     CommandParser parser;
     Result<CommandLine> line = parser.parse(arguments);
@@ -401,10 +401,7 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
         line->successText = definition->details.successText;
     }
 
-    QString defaultFolder = qEnvironmentVariable("MILLRACE_DATA_DIR");
-    if (defaultFolder.isEmpty())
-        defaultFolder = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
-    const QString folder = line->value(u"--data-dir"_s, defaultFolder);
+    const QString folder = line->value(u"--data-dir"_s, defaultDataDir(program));
     if (folder.isEmpty())
         return usageError(u"--data-dir is empty"_s);
     if (line->has(u"--key-file"_s) && line->value(u"--key-file"_s).isEmpty())

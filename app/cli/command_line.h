@@ -34,7 +34,7 @@ struct CommandLine
 {
     QString command; ///< Empty to start the UI.
     CommandFunction function; ///< Runs `command`.
-    QString dataDir; ///< The absolute path of the workspace, by default $MILLRACE_DATA_DIR.
+    QString dataDir; ///< The absolute path of the workspace; see defaultDataDir().
     QStringList files; ///< The positional arguments.
     std::map<QString, QStringList> options; ///< Keyed by name, such as "--channel".
     QString successText; ///< Printed on a terminal if the command succeeds.
@@ -51,10 +51,14 @@ struct CommandLine
                           qint64 highest) const;
 };
 
+/// Tells millrace from millrace-server, which has another default workspace.
+enum class ProgramKind { Desktop, Server };
+
 /// Parses the arguments that follow the program name. `COMMAND --help` is returned as
 /// `help COMMAND`, and `--version` as `version`. Fails with Invalid, and a message for the user, if
 /// a command or option is unknown or an argument is missing or extra.
-Result<CommandLine> parseCommandLine(const QStringList &arguments);
+Result<CommandLine> parseCommandLine(const QStringList &arguments,
+                                     ProgramKind program = ProgramKind::Desktop);
 
 /// Returns the help for `command`, or the list of commands if `command` is empty or unknown.
 QString helpText(const QString &command);

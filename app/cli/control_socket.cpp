@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/control_socket.h"
 
+#include "app/cli/workspace_folder.h"
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
 
@@ -64,17 +65,18 @@ Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir)
         std::this_thread::sleep_for(std::chrono::milliseconds(50)); // The socket may come back.
     }
 
-    if (FolderLock::isServed(dataDir)) {
+    const bool isServed = FolderLock::isServed(dataDir);
+    // The user of a container usually has no name on the host.
+    if (!isServed || !QFileInfo(dataDir).owner().isEmpty())
+        RETURN_IF_ERROR(checkFolderOwner(dataDir));
+    if (isServed) {
         return Error{
             ErrorCode::Stopped,
             u"an engine is running on %1, but can't be reached from here. If it is in "
             "another container, run the command there, as with \"docker exec\""_s.arg(dataDir)};
     }
 
-    QString problem = u"no engine is running on %1"_s.arg(dataDir);
-    if (const QFileInfo folder(dataDir); folder.exists() && folder.ownerId() != ::getuid())
-        problem += u" for this user; the folder belongs to %1"_s.arg(folder.owner());
-    return Error{ErrorCode::Stopped, problem};
+    return Error{ErrorCode::Stopped, u"no engine is running on %1"_s.arg(dataDir)};
 }
 
 } // namespace millrace

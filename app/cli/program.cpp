@@ -38,8 +38,8 @@ void ensureHomeVariable()
         qputenv("HOME", QByteArray(user->pw_dir));
 }
 
-int runProgram(int argc, char **argv, const char *version, DefaultCommand defaultCommand,
-               std::shared_ptr<Keyring> keyring)
+int runProgram(int argc, char **argv, ProgramKind program, const char *version,
+               DefaultCommand defaultCommand, std::shared_ptr<Keyring> keyring)
 {
     ensureHomeVariable();
     // Set the names first, because the default data directory is derived from them.
@@ -48,7 +48,7 @@ int runProgram(int argc, char **argv, const char *version, DefaultCommand defaul
     QStringList arguments;
     for (int i = 1; i < argc; ++i)
         arguments << QString::fromLocal8Bit(argv[i]);
-    auto line = parseCommandLine(arguments);
+    auto line = parseCommandLine(arguments, program);
     if (!line) {
         commands::printError(line.error().message);
         commands::printError(u"see: millrace help"_s);

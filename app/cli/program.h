@@ -15,7 +15,7 @@ void ensureHomeVariable();
 /// Parses the arguments of main(), runs the command and returns the process exit code.
 /// `version` becomes the application's version.
 /// Commands look for the workspace key in `keyring`, if there is one.
-int runProgram(int argc, char **argv, const char *version, DefaultCommand defaultCommand,
-               std::shared_ptr<Keyring> keyring = {});
+int runProgram(int argc, char **argv, ProgramKind program, const char *version,
+               DefaultCommand defaultCommand, std::shared_ptr<Keyring> keyring = {});
 
 } // namespace millrace

@@ -6,6 +6,7 @@
 
 int main(int argc, char **argv)
 {
-    return millrace::runProgram(argc, argv, millrace::programVersion(), millrace::runUi,
+    return millrace::runProgram(argc, argv, millrace::ProgramKind::Desktop,
+                                millrace::programVersion(), millrace::runUi,
                                 std::make_shared<millrace::DesktopKeyring>());
 }

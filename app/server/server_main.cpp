@@ -10,9 +10,10 @@ using namespace millrace;
 int main(int argc, char **argv)
 {
     pinMmapThreshold();
-    return runProgram(argc, argv, programVersion(), [](int, char **, const CommandLine &) {
-        commands::printError(u"millrace-server has no UI and needs a command, such as serve"_s);
-        commands::printError(u"see: millrace-server help"_s);
-        return int(ExitCode::Usage);
-    });
+    return runProgram(
+        argc, argv, ProgramKind::Server, programVersion(), [](int, char **, const CommandLine &) {
+            commands::printError(u"millrace-server has no UI and needs a command, such as serve"_s);
+            commands::printError(u"see: millrace-server help"_s);
+            return int(ExitCode::Usage);
+        });
 }

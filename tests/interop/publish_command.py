@@ -26,7 +26,8 @@ def run(box, *arguments, stdin=b""):
         input=stdin,
         timeout=120,
     )
-    return done.returncode, (done.stdout + done.stderr).decode()
+    created = f"millrace: created a workspace in {box.data}\n".encode()
+    return done.returncode, (done.stdout + done.stderr.removeprefix(created)).decode()
 
 
 def lines(box, *arguments, stdin=b""):

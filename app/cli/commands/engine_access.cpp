@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/engine_access.h"
 
+#include "app/cli/commands/console.h"
 #include "app/cli/control_socket.h"
 #include "app/cli/ssh_dialer.h"
+#include "app/cli/workspace_folder.h"
 #include "engine/base/literals.h"
 #include "engine/base/path_map.h"
 
@@ -17,7 +19,7 @@ rpc::Dialer dialerFor(const CommandLine &line)
 {
     if (!line.has(u"--ssh"_s))
         return [dataDir = line.dataDir] { return connectToEngine(dataDir); };
-    return sshDialer(line.value(u"--ssh"_s), line.value(u"--data-dir"_s, u"/var/lib/millrace"_s),
+    return sshDialer(line.value(u"--ssh"_s), line.value(u"--data-dir"_s, serviceDataDir),
                      line.value(u"--remote-program"_s, u"millrace-server"_s));
 }
 
@@ -53,7 +55,7 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
             return attached.error();
     }
 
-    EngineOptions options = workspaceOptions(m_line);
+    ASSIGN_OR_RETURN(EngineOptions options, workspaceOptions(m_line));
     const bool isReading = need == Need::Read || need == Need::Inspect;
     const QDir folder(options.dataDir);
     const bool mayCreate = need == Need::Create
@@ -74,7 +76,7 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
         return awaitResult(remote->services().monitor.recordEvent(event.name, event.attributes));
     };
 
-    ASSIGN_OR_RETURN(m_local, Engine::open(options));
+    ASSIGN_OR_RETURN(m_local, openEngine(options));
     return m_local->services();
 }
 
@@ -100,17 +102,19 @@ void EngineAccess::flushEvents() const
         m_local->flushEvents();
 }
 
-bool hasWorkspace(const QString &dataDir)
+Result<std::unique_ptr<Engine>> openEngine(const EngineOptions &options)
 {
-    const QFileInfo folder(dataDir);
-    if (folder.exists() && !(folder.isDir() && folder.isReadable()))
-        return true; // Opening it tells what is wrong.
-    const QStringList signs{u"database"_s, u"millrace.db*"_s};
-    return !QDir(dataDir).entryList(signs, QDir::Files | QDir::System).isEmpty();
+    const bool isNew = !hasWorkspace(options.dataDir);
+    auto engine = Engine::open(options);
+    if (engine && isNew)
+        printError(u"created a workspace in %1"_s.arg(options.dataDir), LogLevel::Info);
+    return engine;
 }
 
-EngineOptions workspaceOptions(const CommandLine &line)
+Result<EngineOptions> workspaceOptions(const CommandLine &line)
 {
+    RETURN_IF_ERROR(checkDefaultFolderOwner(line));
+
     EngineOptions options;
     options.dataDir = line.dataDir;
     options.database = line.value(u"--database"_s);

@@ -64,10 +64,11 @@ private:
     bool m_isEngineMissing = false;
 };
 
-/// Returns whether the folder `dataDir` has a workspace, or may have one that cannot be read.
-bool hasWorkspace(const QString &dataDir);
+/// Like Engine::open(), but says on stderr if it has created the workspace.
+Result<std::unique_ptr<Engine>> openEngine(const EngineOptions &options);
 /// Returns the options that locate the workspace, its database and its key.
-EngineOptions workspaceOptions(const CommandLine &line);
+/// Fails like checkDefaultFolderOwner().
+Result<EngineOptions> workspaceOptions(const CommandLine &line);
 /// Returns the ID of the channel called `name`. Fails with NotFound.
 Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name);
 /// Makes a path absolute for the engine, which has another working directory. With `--ssh`, fails

@@ -3,6 +3,7 @@
 
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/names.h"
+#include "app/cli/workspace_folder.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
@@ -66,12 +67,18 @@ bool namesWorkspace(const CommandLine &line)
     return line.has(u"--data-dir"_s) || line.has(u"--ssh"_s) || line.has(u"--ignore-files"_s);
 }
 
+// A service on the same machine must not keep other users from checking their files.
+bool hasOwnWorkspace(const CommandLine &line)
+{
+    return hasWorkspace(line.dataDir) && checkDefaultFolderOwner(line).ok();
+}
+
 // A channel file should not depend on a workspace that the user did not name, unless its saved
 // tests are wanted.
 bool usesOnlyChannelFile(const CommandLine &line)
 {
     return line.has(u"--channel-file"_s) && !namesWorkspace(line)
-        && (line.command != u"test" || !hasWorkspace(line.dataDir));
+        && (line.command != u"test" || !hasOwnWorkspace(line));
 }
 
 Error nothingToOpen(const CommandLine &line)
@@ -194,7 +201,7 @@ QString projectFolderFor(const CommandLine &line)
         return found;
     // A backup must fail rather than export the older backups beside it.
     const bool usesExports = line.command != u"export" && line.command != u"complete"
-        && !line.has(u"--channel-file"_s) && !hasWorkspace(line.dataDir)
+        && !line.has(u"--channel-file"_s) && !hasOwnWorkspace(line)
         && ProjectFolder::hasExports(here);
     return usesExports ? here : QString();
 }

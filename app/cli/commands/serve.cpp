@@ -3,6 +3,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/failover.h"
 #include "app/cli/commands/folder_workspace.h"
+#include "app/cli/workspace_folder.h"
 #include "app/server/control_server.h"
 #include "app/server/engine_process.h"
 #include "app/server/service_notifier.h"
@@ -134,7 +135,10 @@ ExitCode serve(const CommandLine &line)
 {
     if (const Result<void> applied = applyLogFormat(line); !applied)
         return misused(applied.error());
-    EngineOptions options = workspaceOptions(line);
+    const Result<EngineOptions> workspace = workspaceOptions(line);
+    if (!workspace)
+        return failed(workspace.error());
+    EngineOptions options = *workspace;
     if (line.has(u"--database"_s) && options.database.isEmpty()) {
         printError(u"--database is empty"_s);
         return ExitCode::Usage;
@@ -170,7 +174,7 @@ ExitCode serve(const CommandLine &line)
     if (line.has(u"--deploy-all"_s)) // What ran before is the fallback; see deployChannels().
         options.restoring = EngineOptions::Restoring::Always;
     auto opened = line.has(u"--standby"_s) ? openAsStandby(options, process, notifier)
-                                           : Engine::open(options);
+                                           : openEngine(options);
     if (!opened) {
         printError(opened.error().message);
         return opened.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;

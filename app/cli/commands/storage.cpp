@@ -46,7 +46,8 @@ ExitCode restore(const CommandLine &line)
 {
     const Result<BackupReport> report = [&line] {
         const ProgressLine progress("Restoring");
-        return Engine::restore(pathOperand(line), workspaceOptions(line));
+        const Result<EngineOptions> options = workspaceOptions(line);
+        return options ? Engine::restore(pathOperand(line), *options) : options.error();
     }();
     if (!report)
         return failed(report.error());
@@ -54,6 +55,7 @@ ExitCode restore(const CommandLine &line)
         printError(u"the backup was restored, but the workspace can't be opened"_s);
         return failed(engine.error());
     }
+    printError(u"created a workspace in %1"_s.arg(line.dataDir), LogLevel::Info);
     printError(u"warning: starting this workspace sends the messages that were queued at the time "
                "of the backup, even if they have been delivered since"_s,
                LogLevel::Warning);
@@ -64,7 +66,8 @@ ExitCode compact(const CommandLine &line)
 {
     const Result<qint64> freed = [&line] {
         const ProgressLine progress("Compacting");
-        return Engine::compact(workspaceOptions(line));
+        const Result<EngineOptions> options = workspaceOptions(line);
+        return options ? Engine::compact(*options) : options.error();
     }();
     if (!freed) {
         printError(freed.error().message);
@@ -76,7 +79,8 @@ ExitCode compact(const CommandLine &line)
 
 ExitCode setAsideDamaged(const CommandLine &line)
 {
-    const Result<QStringList> names = setAsideDamagedItems(workspaceOptions(line));
+    const Result<EngineOptions> options = workspaceOptions(line);
+    const Result<QStringList> names = options ? setAsideDamagedItems(*options) : options.error();
     if (!names) {
         printError(names.error().message);
         return names.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
@@ -87,7 +91,8 @@ ExitCode setAsideDamaged(const CommandLine &line)
 
 bool hasDamagedItems(const CommandLine &line)
 {
-    const Result<QStringList> names = findDamagedItems(workspaceOptions(line));
+    const Result<EngineOptions> options = workspaceOptions(line);
+    const Result<QStringList> names = options ? findDamagedItems(*options) : options.error();
     return names && !names->isEmpty();
 }
 
@@ -102,7 +107,8 @@ Result<ExitCode> check(const CommandLine &line, EngineAccess &engine)
         if (services)
             return resultWithProgress("Checking", services->storage.check());
         const ProgressLine progress("Checking");
-        return checkDamagedWorkspace(workspaceOptions(line));
+        const Result<EngineOptions> options = workspaceOptions(line);
+        return options ? checkDamagedWorkspace(*options) : options.error();
     }();
     if (!report)
         return failed(report.error());
@@ -127,7 +133,8 @@ ExitCode rotateKey(const CommandLine &line)
 {
     const Result<RotatedKey> key = [&line] {
         const ProgressLine progress("Rotating the key");
-        return Engine::rotateKey(workspaceOptions(line));
+        const Result<EngineOptions> options = workspaceOptions(line);
+        return options ? Engine::rotateKey(*options) : options.error();
     }();
     if (!key)
         return failed(key.error());

@@ -524,6 +524,9 @@ def shows_progress(binary, folder):
         if arguments[0] in warnings:  # They must come after the progress has been erased.
             text, warning = text.split("millrace: warning: ")
             assert warning.startswith(warnings[arguments[0]]), warning
+        if arguments[0] == "restore":
+            text, created = text.split("millrace: created a workspace in ")
+            assert created == f"{top / 'data'}\n", created
         assert re.search(expected, text) and text.endswith(erase + "\r") and "\n" not in text, repr(
             text
         )
