@@ -24,9 +24,21 @@
 
 namespace millrace::commands {
 
+namespace {
+
+// All output passes here, because any of it may quote a message or a peer.
+bool writeToStream(std::FILE *stream, QByteArray bytes)
+{
+    if (::isatty(::fileno(stream)))
+        bytes = escapedLinesForTerminal(QString::fromUtf8(bytes)).toUtf8();
+    return std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stream) == size_t(bytes.size());
+}
+
+} // namespace
+
 void printOut(const QByteArray &text)
 {
-    std::fwrite(text.constData(), 1, size_t(text.size()), stdout);
+    writeToStream(stdout, text);
     std::fputc('\n', stdout);
     std::fflush(stdout);
 }
@@ -49,24 +61,14 @@ bool printsText(const CommandLine &line)
     return !line.has(u"--json"_s) && ::isatty(STDOUT_FILENO);
 }
 
-namespace {
-
-QByteArray jsonForStdout(const QJsonObject &object)
-{
-    const QByteArray json = QJsonDocument(object).toJson(QJsonDocument::Compact);
-    return ::isatty(STDOUT_FILENO) ? escapedForTerminal(QString::fromUtf8(json)).toUtf8() : json;
-}
-
-} // namespace
-
 void printJson(const QJsonObject &object)
 {
-    printOut(jsonForStdout(object));
+    printOut(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
 
 void printJsonLine(const QJsonObject &object)
 {
-    QByteArray line = jsonForStdout(object);
+    QByteArray line = QJsonDocument(object).toJson(QJsonDocument::Compact);
     for (const auto &[character, escape] :
          {std::pair("\xE2\x80\xA8", "\\u2028"), std::pair("\xE2\x80\xA9", "\\u2029"),
           std::pair("\xC2\x85", "\\u0085")})
@@ -92,8 +94,7 @@ void printDone(const CommandLine &line, const QString &verb, qint64 count, const
 
 Result<void> writeOut(const QByteArray &bytes)
 {
-    const bool isWritten = std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stdout)
-        == size_t(bytes.size());
+    const bool isWritten = writeToStream(stdout, bytes);
     if (std::fflush(stdout) != 0 || !isWritten)
         return Error{ErrorCode::Io,
                      u"the output could not be written: %1"_s.arg(
@@ -109,7 +110,7 @@ void printError(const QString &text, LogLevel level)
         bytes = Log::toJson({0, now, level, u"app"_s, ThreadName::current(), text, {}});
     }
     bytes += '\n';
-    std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stderr);
+    writeToStream(stderr, bytes);
     std::fflush(stderr);
 }
 

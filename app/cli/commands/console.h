@@ -3,7 +3,7 @@
 
 /// \file
 /// Input and output shared by the commands. The print functions do not report write errors; main()
-/// checks stdout before it exits.
+/// checks stdout before it exits. A terminal gets all output through escapedLinesForTerminal().
 
 #include "app/cli/command_line.h"
 #include "engine/base/log.h"
@@ -34,7 +34,7 @@ void printRecord(const CommandLine &line, const QJsonObject &record,
                  JsonPrinter jsonPrinter = printJsonLine);
 /// Prints a line such as "Deleted 3 messages" if printsText(), and otherwise {"done":3}.
 void printDone(const CommandLine &line, const QString &verb, qint64 count, const QString &noun);
-/// Writes `bytes` to stdout unchanged. Fails with Io.
+/// Writes `bytes` to stdout, unchanged unless that is a terminal. Fails with Io.
 Result<void> writeOut(const QByteArray &bytes);
 /// Writes "millrace: " and `text` to stderr, or an object with `level` if the log is in JSON.
 void printError(const QString &text, LogLevel level = LogLevel::Error);

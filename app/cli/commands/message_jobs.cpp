@@ -5,7 +5,6 @@
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
 #include "app/cli/commands/progress_line.h"
-#include "app/cli/commands/terminal.h"
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "engine/api/message_deletion.h"
@@ -17,7 +16,6 @@
 #include <QJsonDocument>
 
 #include <csignal>
-#include <unistd.h>
 
 namespace millrace::commands {
 
@@ -547,8 +545,7 @@ Result<ExitCode> listJobs(const CommandLine &line, EngineAccess &engine)
     const auto printArray = [](const QJsonObject &record) {
         const QByteArray json =
             QJsonDocument(record[u"jobs"].toArray()).toJson(QJsonDocument::Compact);
-        printOut(::isatty(STDOUT_FILENO) ? escapedForTerminal(QString::fromUtf8(json)).toUtf8()
-                                         : json);
+        printOut(json);
     };
 
     Listing(line, printArray).print({{u"jobs"_s, rows}});

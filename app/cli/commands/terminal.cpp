@@ -66,4 +66,18 @@ QString escapedForTerminal(QStringView text)
     return escaped;
 }
 
+QString escapedLinesForTerminal(QString text)
+{
+    text.replace(u"\r\n"_s, u"\n"_s);
+    QString escaped;
+    qsizetype start = 0;
+    for (qsizetype at = 0; at < text.size(); ++at) {
+        if (text.at(at) != u'\n' && text.at(at) != u'\t')
+            continue;
+        escaped += escapedForTerminal(QStringView(text).sliced(start, at - start)) + text.at(at);
+        start = at + 1;
+    }
+    return escaped + escapedForTerminal(QStringView(text).sliced(start));
+}
+
 } // namespace millrace::commands

@@ -17,5 +17,7 @@ QString elided(QString text, int width);
 /// Replaces the characters that could control a terminal, hide text or change its direction with
 /// their escape sequences in JSON. Backslashes stay as they are.
 QString escapedForTerminal(QStringView text);
+/// Like escapedForTerminal(), but keeps tabs and line feeds. CRLF becomes a line feed.
+QString escapedLinesForTerminal(QString text);
 
 } // namespace millrace::commands

@@ -43,6 +43,15 @@ WITH_ENGINE = """
 WITHOUT_ENGINE = "compact; set-aside-damaged; rotate-key; folder --link files"
 
 
+def read_until_closed(master):
+    output = b""
+    with contextlib.suppress(OSError):  # EIO once the command has ended
+        while chunk := os.read(master, 65536):
+            output += chunk
+    os.close(master)
+    return output
+
+
 class Terminal:
     """Runs commands, and remembers what they have printed."""
 
@@ -63,11 +72,7 @@ class Terminal:
         os.close(slave)
         yield process
 
-        output = b""
-        with contextlib.suppress(OSError):  # EIO once the command has ended
-            while chunk := os.read(master, 65536):
-                output += chunk
-        os.close(master)
+        output = read_until_closed(master)
         errors = process.communicate()[1]
         assert process.returncode == 0, (line, output, errors)
         self.printed[line] = output.decode().replace("\r\n", "\n")
@@ -140,6 +145,47 @@ def every_command_prints_for_a_reader(w):
     assert "\n    next, message 1: " in terminal.printed["trace --channel lab --id 1"]
     for line in "trace --channel lab --id 1", "messages --channel lab --id 1", "pruner-settings":
         expect([json.loads(terminal.run(line + " --json"))], w.json(*line.split()))
+
+
+def on_terminal(w, line):
+    """Returns the bytes that a command writes to a terminal that is its stdout and stderr."""
+    master, slave = pty.openpty()
+    # A dumb terminal gets no progress line, which has an escape sequence of its own.
+    w.spawn(
+        *line.split(), cwd=w.folder, stdout=slave, stderr=slave, env=os.environ | {"TERM": "dumb"}
+    )
+    os.close(slave)
+    return read_until_closed(master)
+
+
+@check
+def a_sender_cannot_control_the_terminal(w):
+    hostile = "start\x1b]0;title\x07\x9b2J\u202eend"
+    (w.folder / "message").write_bytes(hostile.encode())
+    w.serve(
+        w.channel("lab", step="addAttachment(msg, 'text/plain'); logger.error(msg); throw msg;")
+    )
+    w.send("lab", hostile.encode())
+    w.run("lookup", "create", "codes")
+    w.run("lookup", "set", "codes", "key", hostile.encode())
+    attachment = w.json("messages", "--channel", "lab", "--id", 1)[0]["attachments"][0]["id"]
+
+    with_data = [
+        "messages --channel lab --csv",
+        f"attachment --channel lab --id 1 --attachment {attachment}",
+    ]
+    others = [
+        "preview --channel lab message",
+        "errors --channel lab",
+        "lookup export codes",
+        "messages --channel lab --json",
+    ]
+    printed = {line: on_terminal(w, line).decode() for line in with_data + others}
+    expect([line for line, text in printed.items() if re.search("[\x1b\x07\x9b\u202e]", text)], [])
+    expect([line for line, text in printed.items() if "start\\u001b" not in text], [])
+    assert not re.search(r"\\r|\\ufeff", printed[with_data[0]]), printed
+    for line in with_data:
+        assert hostile in w.output(*line.split()), line
 
 
 if __name__ == "__main__":
