@@ -187,7 +187,7 @@ def examine(engine, xml):
     if mappings := re.search(r"'(pathMappings=.*)'", "\n".join(said)):
         engine.cli("settings", "--set", mappings[1])
     for name in names:
-        done, _, said = engine.cli("deploy", "--channel", name)
+        done, _, said = engine.cli("deploy", "--channel", name, "--enable")
         if done:
             engine.cli("undeploy", "--channel", name)  # the next one may want its port
         else:
