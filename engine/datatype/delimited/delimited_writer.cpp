@@ -29,10 +29,13 @@ public:
     Result<QByteArray> write();
 
 private:
+    enum class Before { Column, RecordEnd };
+
     void startElement(QByteArrayView name);
     void endElement();
+    bool breaksLine(Before next) const;
     bool needsQuotes() const;
-    void writeValue();
+    void writeValue(Before next);
     void writeFixedValue();
 
     XmlReader m_xml;
@@ -69,25 +72,45 @@ void DelimitedWriter::startElement(QByteArrayView name)
         m_column = 0;
     } else if (!m_inColumn) {
         m_inColumn = true;
-        m_value.resize(0);
-        if (m_format.columnWidths.empty() && m_column > 0)
+        if (m_format.columnWidths.empty() && m_column > 0) {
+            writeValue(Before::Column);
             m_out.append(m_format.columnDelimiter);
+        }
+        m_value.resize(0);
     }
 }
 
 void DelimitedWriter::endElement()
 {
     if (m_inColumn) {
-        if (m_format.columnWidths.empty())
-            writeValue();
-        else
+        if (!m_format.columnWidths.empty())
             writeFixedValue();
         m_inColumn = false;
         ++m_column;
     } else if (m_inRow) {
         m_inRow = false;
+        if (m_format.columnWidths.empty() && m_column > 0)
+            writeValue(Before::RecordEnd);
         m_out.append(m_format.recordDelimiter);
     }
+}
+
+// Where records are lines, other readers end one at any line break, whichever the delimiter is.
+bool DelimitedWriter::breaksLine(Before next) const
+{
+    const auto hasLineBreak = [](QByteArrayView text) {
+        return text.contains('\r') || text.contains('\n');
+    };
+    const QByteArray &delimiter = m_format.recordDelimiter;
+
+    // If lines with CRLF were split at only one of the two, the other is still part of the line's
+    // end.
+    QByteArrayView value = m_value;
+    if (delimiter == "\n" && next == Before::RecordEnd && value.endsWith('\r'))
+        value.chop(1);
+    if (delimiter == "\r" && m_column == 1 && value.startsWith('\n'))
+        value = value.sliced(1);
+    return hasLineBreak(value) && hasLineBreak(delimiter);
 }
 
 // Whether the value would be read back differently without quotes.
@@ -103,9 +126,9 @@ bool DelimitedWriter::needsQuotes() const
         || endsEarlyAt(m_format.recordDelimiter);
 }
 
-void DelimitedWriter::writeValue()
+void DelimitedWriter::writeValue(Before next)
 {
-    if (!needsQuotes()) {
+    if (!needsQuotes() && !breaksLine(next)) {
         m_out.append(m_value);
         return;
     }

@@ -62,6 +62,19 @@ class tst_Delimited : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void quotesLineBreaks()
+    {
+        const auto row = [](const QByteArray &a, const QByteArray &b, const char *delimiter) {
+            DelimitedFormat format;
+            format.recordDelimiter = delimiter;
+            return write("<row><a>" + a + "</a><b>" + b + "</b></row>", format);
+        };
+        QCOMPARE(row("a&#10;b", "c&#13;", "\r\n"), "\"a\nb\",\"c\r\"\r\n");
+        QCOMPARE(row("a&#13;", "b&#13;", "\n"), "\"a\r\",b\r\n");
+        QCOMPARE(row("&#10;a", "&#10;b", "\r"), "\na,\"\nb\"\r");
+        QCOMPARE(row("&#10;a", "b", "~"), "\na,b~");
+    }
+
     void reads_data()
     {
         QTest::addColumn<QByteArray>("text");
