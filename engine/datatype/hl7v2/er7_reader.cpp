@@ -85,6 +85,14 @@ bool isHeaderSegment(QByteArrayView id)
     return id == "MSH" || id == "FHS" || id == "BHS";
 }
 
+void skipExtraHeaderSeparator(QByteArrayView encodingCharacters, PieceReader &fields)
+{
+    PieceReader ahead = fields;
+    QByteArrayView next;
+    if (encodingCharacters.isEmpty() && ahead.next(next) && next.isEmpty())
+        fields = ahead;
+}
+
 Er7Delimiters Er7Delimiters::assumingHeader(QByteArrayView message)
 {
     Er7Delimiters delimiters;
@@ -224,6 +232,7 @@ void Er7View::readSegment(QByteArrayView name, QByteArrayView segment, Visitor &
             const ElementPath::Child child(path, ++number);
             visitor.element(path, {text, Text});
         }
+        skipExtraHeaderSeparator(field, fields);
     }
     while (fields.next(field)) {
         const ElementPath::Child child(path, ++number);

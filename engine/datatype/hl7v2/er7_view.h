@@ -6,6 +6,13 @@
 
 namespace millrace {
 
+class PieceReader;
+
+/// Advances `fields`, which has just returned the `encodingCharacters` of a header, to field 3.
+/// XML without MSH.1 and MSH.2 is written with one separator too many, as in "MSH|||A", where A is
+/// MSH-3. As in OIE, it is read back that way.
+void skipExtraHeaderSeparator(QByteArrayView encodingCharacters, PieceReader &fields);
+
 /// Presents an ER7 message as the XML of OIE's non-strict parser. Immutable and thread-safe.
 class Er7View final : public XmlView
 {

@@ -2,6 +2,7 @@
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
 
 #include "engine/datatype/delimiter.h"
+#include "engine/datatype/hl7v2/er7_view.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/xml/xml_tokenizer.h"
 
@@ -73,6 +74,7 @@ private:
             add(QByteArrayView(field.data() - m_delimiters.field.size(), field.data()));
             path.field = 2;
             add(field);
+            skipExtraHeaderSeparator(field, fields);
         }
 
         while (fields.next(field)) {

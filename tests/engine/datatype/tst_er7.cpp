@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/er7.h"
+#include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -41,6 +42,7 @@ class TestEr7 : public QObject
 private Q_SLOTS:
     void readsDelimiters_data();
     void readsDelimiters();
+    void readsBackAHeaderWithoutDelimiters();
     void readsOptions();
     void refusesText_data();
     void refusesText();
@@ -75,6 +77,16 @@ void TestEr7::readsDelimiters()
     const QByteArray id = message.left(3);
     QVERIFY2(toXml(message).contains('<' + id + ".2>" + encoding + "</" + id + ".2>"),
              toXml(message).constData());
+}
+
+void TestEr7::readsBackAHeaderWithoutDelimiters()
+{
+    const QByteArray field = "<MSH.10><MSH.10.1>7</MSH.10.1></MSH.10>";
+    const QByteArray written =
+        xmlToEr7("<HL7Message><MSH>" + field + "</MSH></HL7Message>", "\r").value();
+    QVERIFY(toXml(written).contains(field));
+    QCOMPARE(er7Outline(written, "\r", 100).fields.back().path.field, 10);
+    QVERIFY(toXml("MSH||A").contains("<MSH.3.1>A<"));
 }
 
 void TestEr7::readsOptions()
