@@ -1300,8 +1300,8 @@
         <translation>Monatlich</translation>
     </message>
     <message>
-        <source>An existing file with this name is replaced. Leave empty to keep the original name.</source>
-        <translation>Eine Datei dieses Namens wird ersetzt. Leer: der bisherige Name.</translation>
+        <source>Leave empty to keep the original name. A fixed or original name replaces an existing file, and any other gets a number if it is taken.</source>
+        <translation>Leer: der bisherige Name. Ein fester oder der bisherige Name ersetzt eine vorhandene Datei, jeder andere erhält eine Nummer, wenn er vergeben ist.</translation>
     </message>
     <message>
         <source>Skips recently modified files, which may still be incomplete, until a later poll.</source>

@@ -4,13 +4,13 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/script_splitter.h"
 #include "engine/channel/spi/decoded_text.h"
 #include "engine/datatype/delimited/delimited_batch.h"
-#include "engine/events/event_bus.h"
 #include "engine/model/duplicate_warning.h"
 #include "engine/text/byte_order_mark.h"
 
@@ -200,15 +200,8 @@ void refuseBatch(const CompiledChannel &compiled, const QByteArray &firstMessage
 // That is no error, as a file may have only a header. But it may also have been split wrongly.
 void reportEmptyBatch(const CompiledChannel &compiled, qint64 bytes)
 {
-    ServerEvent event;
-    event.time = QDateTime::currentMSecsSinceEpoch();
-    event.name = u"Batch contained no message"_s;
-    event.level = EventLevel::Warning;
-    event.attributes = {{u"channel"_s, compiled.config.name},
-                        {u"channelId"_s, compiled.config.id},
-                        {u"bytes"_s, QString::number(bytes)}};
-    if (compiled.events)
-        compiled.events->publish(std::move(event));
+    publishWarningEvent(compiled, u"Batch contained no message"_s, u"bytes"_s,
+                        QString::number(bytes));
 }
 
 } // namespace

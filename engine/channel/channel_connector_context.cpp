@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel.h"
+#include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/script_contexts.h"
 
@@ -231,6 +232,11 @@ void ChannelConnectorContext::reportBadFrame(const QString &text, const ByteExce
 void ChannelConnectorContext::reportSourceError(const QString &error)
 {
     channel().compiled().host->sourceFailed(channelId(), error);
+}
+
+void ChannelConnectorContext::recordWarningEvent(const QString &name, const QString &details)
+{
+    publishWarningEvent(channel().compiled(), name, u"details"_s, details);
 }
 
 } // namespace millrace

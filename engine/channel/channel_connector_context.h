@@ -49,6 +49,7 @@ public:
     void connectionChanged(ConnectionState state, const QString &text) override;
     void reportBadFrame(const QString &text, const ByteExcerpt &bytes) override;
     void reportSourceError(const QString &error) override;
+    void recordWarningEvent(const QString &name, const QString &details) override;
 
 private:
     Channel &channel() const;

@@ -101,4 +101,18 @@ void logQueued(const CompiledChannel &compiled, const ConnectorMessage &message,
             message, error);
 }
 
+void publishWarningEvent(const CompiledChannel &compiled, const QString &name,
+                         const QString &attribute, const QString &value)
+{
+    ServerEvent event;
+    event.time = QDateTime::currentMSecsSinceEpoch();
+    event.name = name;
+    event.level = EventLevel::Warning;
+    event.attributes = {{u"channel"_s, compiled.config.name},
+                        {u"channelId"_s, compiled.config.id},
+                        {attribute, value}};
+    if (compiled.events)
+        compiled.events->publish(std::move(event));
+}
+
 } // namespace millrace

@@ -30,4 +30,8 @@ void logFailure(const CompiledChannel &compiled, const ConnectorMessage &message
 void logQueued(const CompiledChannel &compiled, const ConnectorMessage &message,
                const QString &error);
 
+/// Adds a warning to the event log, with the channel and one further attribute.
+void publishWarningEvent(const CompiledChannel &compiled, const QString &name,
+                         const QString &attribute, const QString &value);
+
 } // namespace millrace

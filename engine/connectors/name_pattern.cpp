@@ -4,6 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/wall_clock.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace millrace {
@@ -86,6 +88,14 @@ bool isFixedName(const QByteArray &pattern, const ScriptMaps &maps)
     configured.configuration = maps.configuration;
     return !mayUseVariables(pattern, configured)
         && !changesWith(pattern, {.later = std::chrono::days(400), .messageId = 2}, configured);
+}
+
+bool variesOnlyWithInputName(const QByteArray &pattern, const ScriptMaps &maps)
+{
+    static const QRegularExpression inputName(
+        uR"(\$!?(\{originalFilename\}|originalFilename(?![\w.-])))"_s);
+    const QByteArray rest = QString::fromUtf8(pattern).remove(inputName).toUtf8();
+    return isFixedName(rest, maps) && !followsTimeOfDay(rest);
 }
 
 bool isFixedInGlobalFolder(const PropertyTree &settings, const ScriptMaps &maps)

@@ -15,6 +15,8 @@ bool followsTimeOfDay(const QByteArray &pattern);
 bool showsTime(const QByteArray &name, Timestamp time);
 /// Returns whether the template is the same for all messages. It may use the configuration map.
 bool isFixedName(const QByteArray &pattern, const ScriptMaps &maps);
+/// Returns whether the template is fixed apart from the whole name of the input file.
+bool variesOnlyWithInputName(const QByteArray &pattern, const ScriptMaps &maps);
 /// Returns whether a writer's `settings` have a fixed file name, and a directory that varies only
 /// with texts in the global maps.
 bool isFixedInGlobalFolder(const PropertyTree &settings, const ScriptMaps &maps);

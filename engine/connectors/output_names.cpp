@@ -83,7 +83,7 @@ Result<OutputNames::Choice> OutputNames::choose(const OutgoingMessage &message,
             return *unused;
     }
 
-    const Choice choice = reserve(folder, message.value("outputPattern"));
+    const Choice choice = reserve(m_context, folder, message.value("outputPattern"));
     if (ifExists == IfExists::Fail || !m_pattern.contains('$'))
         return choice;
 
@@ -100,11 +100,27 @@ Result<OutputNames::Choice> OutputNames::choose(const OutgoingMessage &message,
     return choice;
 }
 
-OutputNames::Choice OutputNames::reserve(const Folder &folder, const QByteArray &name) const
+Result<OutputNames::Choice> OutputNames::chooseUnused(const ConnectorContext &context,
+                                                      const Folder &folder, const QByteArray &name)
+{
+    Choice wanted = reserve(context, folder, name);
+    ASSIGN_OR_RETURN(const bool isTaken, isNameTaken(folder, wanted));
+    wanted.isExclusive = !isTaken;
+    if (!isTaken)
+        return wanted;
+
+    const SerialName serial = SerialName::secondOf(name);
+    qint64 number = serial.number();
+    ASSIGN_OR_RETURN(const auto found, findFree(context, folder, serial, number));
+    return found.value_or(wanted);
+}
+
+OutputNames::Choice OutputNames::reserve(const ConnectorContext &context, const Folder &folder,
+                                         const QByteArray &name)
 {
     const QByteArray path = folder.identity + name;
     return {.name = name,
-            .use = std::make_shared<FilesInUse::Use>(*m_context.limits().filesInUse, path)};
+            .use = std::make_shared<FilesInUse::Use>(*context.limits().filesInUse, path)};
 }
 
 Result<std::optional<OutputNames::Choice>> OutputNames::chooseFree(const OutgoingMessage &outgoing,
@@ -119,7 +135,8 @@ Result<std::optional<OutputNames::Choice>> OutputNames::chooseFree(const Outgoin
     {
         const auto earlier = m_records.findById(moveKey, message.messageId);
         const bool wasMoved = earlier && (outgoing.isStored || m_records.find(moveKey, message));
-        Choice own = reserve(folder, serial.with(wasMoved ? earlier->offset : serial.number()));
+        Choice own = reserve(m_context, folder,
+                             serial.with(wasMoved ? earlier->offset : serial.number()));
         ASSIGN_OR_RETURN(own.isExclusive, folder.isOwn(own.name));
         // A file that another writer has only just begun looks like the start of any message.
         if (own.isExclusive && own.use->isShared())
@@ -130,7 +147,7 @@ Result<std::optional<OutputNames::Choice>> OutputNames::chooseFree(const Outgoin
 
     const std::optional<WriteClaims::Claim> move = m_records.find(moveKey, message);
     qint64 number = move ? move->offset : firstCandidate(serial.number());
-    ASSIGN_OR_RETURN(const auto found, findFree(folder, serial, number));
+    ASSIGN_OR_RETURN(const auto found, findFree(m_context, folder, serial, number));
     if (found && number != serial.number()) {
         m_records.add(moveKey, message, number, Blob());
         noteMove(serial.number(), number);
@@ -141,15 +158,16 @@ Result<std::optional<OutputNames::Choice>> OutputNames::chooseFree(const Outgoin
 // Raises `number` until its name is free. Each look may be a request to a server, so the steps
 // double until one succeeds, and are then halved to leave no gap. Returns nothing for a server that
 // claims to have every file.
-Result<std::optional<OutputNames::Choice>> OutputNames::findFree(const Folder &folder,
+Result<std::optional<OutputNames::Choice>> OutputNames::findFree(const ConnectorContext &context,
+                                                                 const Folder &folder,
                                                                  const SerialName &serial,
-                                                                 qint64 &number) const
+                                                                 qint64 &number)
 {
     constexpr qint64 longestStep = 1 << 26;
     std::optional<Choice> found;
     qint64 lastTaken = number - 1;
     const auto look = [&](qint64 candidate) -> Result<void> {
-        Choice choice = reserve(folder, serial.with(candidate));
+        Choice choice = reserve(context, folder, serial.with(candidate));
         ASSIGN_OR_RETURN(const bool isTaken, isNameTaken(folder, choice));
         if (isTaken) {
             lastTaken = candidate;

@@ -56,6 +56,9 @@ public:
     /// Chooses the name for the setting `outputPattern` of `message`. Fails like the functions of
     /// `folder`, or like OutgoingMessage::warn, or with Busy if its earlier file is in use.
     Result<Choice> choose(const OutgoingMessage &message, const Folder &folder, IfExists ifExists);
+    /// Chooses `name` if it is free, and otherwise adds a number to it. Fails like Folder::has.
+    static Result<Choice> chooseUnused(const ConnectorContext &context, const Folder &folder,
+                                       const QByteArray &name);
 
 private:
     /// The files that the messages of one batch have written.
@@ -67,11 +70,13 @@ private:
         bool isSettled = false; ///< Whether it needs no further warning.
     };
 
-    Choice reserve(const Folder &folder, const QByteArray &name) const;
+    static Choice reserve(const ConnectorContext &context, const Folder &folder,
+                          const QByteArray &name);
     Result<std::optional<Choice>> chooseFree(const OutgoingMessage &outgoing, const Folder &folder,
                                              const SerialName &serial);
-    Result<std::optional<Choice>> findFree(const Folder &folder, const SerialName &serial,
-                                           qint64 &number) const;
+    static Result<std::optional<Choice>> findFree(const ConnectorContext &context,
+                                                  const Folder &folder, const SerialName &serial,
+                                                  qint64 &number);
     qint64 firstCandidate(qint64 rendered);
     void noteMove(qint64 rendered, qint64 chosen);
     Result<void> warnIfTimeRepeats(const OutgoingMessage &message, const Folder &folder,

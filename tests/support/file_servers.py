@@ -173,12 +173,22 @@ def reads_and_moves(box, server):
             moveToDirectory=server.prefix + "/done/new",
         )
     )
-    after = kept | {"done/new/a.txt": b"3", "done/new/empty.txt": b"", "done/new/" + ODD_NAME: b"2"}
+    after = kept | {"done/new/empty.txt": b"", "done/new/" + ODD_NAME: b"2"}
+    after |= {"done/new/a.txt": b"1\r\n", "done/new/a_2.txt": b"3"}
     # A scan is not atomic, so the last move must be over before the one that counts begins.
     until(lambda: "in/sub/a.txt" not in server.names(), "the last file to be moved")
     until(lambda: server.names() == set(after), "the files to be moved")
     expect(server.files(), after)
     expect(received(box), ["1\r\n", "", "2", "3"])
+
+    # Without subdirectories, the same name is a new version of the file, which replaces the old one.
+    box.run("undeploy", "--channel", "reader")
+    server.put("in/a.txt", [b"4"])
+    moving = {"afterProcessingAction": "MOVE", "moveToDirectory": server.prefix + "/done/new"}
+    box.serve(server.reader(fileFilter="*.txt", **moving))
+    until(lambda: "in/a.txt" not in server.names(), "the new version to be moved")
+    box.engine.stop()
+    expect(server.files(), after | {"done/new/a.txt": b"4"})
 
 
 def keeps_spaces_in_names(box, server):

@@ -178,6 +178,8 @@ public:
     }
     /// Raises an error event, for alerts, about a source failure that belongs to no stored message.
     virtual void reportSourceError(const QString &error) = 0;
+    /// Adds a warning about the channel to the event log. The texts must not quote a message.
+    virtual void recordWarningEvent(const QString & /*name*/, const QString & /*details*/) {}
 
 private:
     const ChannelId m_channelId;

@@ -56,6 +56,19 @@ std::optional<SerialName> SerialName::from(const PropertyTree &setting)
     return name;
 }
 
+SerialName SerialName::secondOf(const QByteArray &name)
+{
+    const qsizetype dot = name.lastIndexOf('.');
+    const bool hasExtension = dot > name.lastIndexOf('/') + 1;
+    const qsizetype stemSize = hasExtension ? dot : name.size();
+
+    SerialName second;
+    second.m_before = name.first(stemSize) + '_';
+    second.m_after = name.sliced(stemSize);
+    second.m_number = 2;
+    return second;
+}
+
 QByteArray SerialName::with(qint64 other) const
 {
     return m_before + (m_isDate ? serialDate(other) : QByteArray::number(other)) + m_after;

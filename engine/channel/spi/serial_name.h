@@ -25,6 +25,8 @@ public:
     static void mark(PropertyTree &setting, qsizetype begin, qsizetype end);
     /// Returns nothing if `setting` has no valid mark.
     static std::optional<SerialName> from(const PropertyTree &setting);
+    /// Returns `name` with the number 2 before its extension, as in "a_2.hl7".
+    static SerialName secondOf(const QByteArray &name);
 
     /// Returns the count, or the time in milliseconds.
     qint64 number() const { return m_number; }

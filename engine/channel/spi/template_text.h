@@ -39,6 +39,8 @@ public:
 
     /// Returns whether the text is a template: it contains '$' and could be parsed.
     bool hasReferences() const { return m_template.has_value(); }
+    /// Returns the text as it was written.
+    const QByteArray &source() const { return m_text; }
     /// Returns the parse error, or an empty string.
     const QString &problem() const { return m_problem; }
     /// Returns the rendered UTF-8 text. Fails like VelocityTemplate::render().

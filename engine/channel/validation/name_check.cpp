@@ -405,7 +405,28 @@ private:
                              piece.uses);
                 if (!isPassword && isInUse(spec, *type, connector->properties))
                     checkMessageMembers(*property, piece);
+                const bool isPath = targetOf(spec) == TemplateTarget::Folder
+                    || targetOf(spec) == TemplateTarget::FileName;
+                if (isPath && connector->mode == ConnectorMode::Source
+                    && isInUse(spec, *type, connector->properties))
+                    checkSourcePath(piece);
                 m_pieces.push_back(std::move(piece));
+            }
+        }
+    }
+
+    void checkSourcePath(const Piece &piece)
+    {
+        if (m_names.mayPutAnything)
+            return;
+        for (const NameUse &use : piece.uses) {
+            const bool isOnlyInMessage = m_names.put.contains(use.name)
+                && !m_names.putShared.contains(use.name) && !m_known.contains(use.name)
+                && !isDefinedExternally(use.name);
+            if (isOnlyInMessage) {
+                m_report.warning(ProblemKind::Property, piece.location, piece.where,
+                                 u"${%1} has no value here, because this setting reads only the "
+                                 "source, global and configuration maps."_s.arg(use.name));
             }
         }
     }

@@ -10,6 +10,8 @@
 #include "engine/connectors/file/local_file_system.h"
 #include "engine/connectors/folder_warning.h"
 #include "engine/connectors/local_file.h"
+#include "engine/connectors/name_pattern.h"
+#include "engine/connectors/output_names.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/net/files/remote_file_system.h"
@@ -322,8 +324,9 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         {.key = "moveToFileName",
          .defaultValue = "",
          .label = SpecText::tr("Move-to file name"),
-         .help = SpecText::tr(
-             "An existing file with this name is replaced. Leave empty to keep the original name."),
+         .help = SpecText::tr("Leave empty to keep the original name. A fixed or original name "
+                              "replaces an existing file, and any other gets a number if it "
+                              "is taken."),
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
          .shownWhenValues = {move},
@@ -353,8 +356,9 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         {.key = "errorMoveToFileName",
          .defaultValue = "",
          .label = SpecText::tr("Error move-to file name"),
-         .help = SpecText::tr(
-             "An existing file with this name is replaced. Leave empty to keep the original name."),
+         .help = SpecText::tr("Leave empty to keep the original name. A fixed or original name "
+                              "replaces an existing file, and any other gets a number if it "
+                              "is taken."),
          .use = PropertyUse::Template,
          .target = TemplateTarget::FileName},
         {.key = "checkFileAge",
@@ -906,7 +910,7 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
 }
 
 Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction &how,
-                              const ValueMap &sourceMap) const
+                              const ValueMap &sourceMap)
 {
     const Result<QByteArray> folder = context().render(how.folder, TemplateTarget::Folder,
                                                        sourceMap);
@@ -927,8 +931,10 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
     if (name && !name->trimmed().isEmpty())
         target.name = *name;
     RETURN_IF_ERROR(checkPath(target.path()));
-    if (name && target.name.size() - target.name.lastIndexOf('/') - 1 <= NAME_MAX)
-        return m_files->move(file.path(), target.path());
+    if (name && lastPathSegment(target.name).size() <= NAME_MAX) {
+        return isTargetMeantToDiffer(how, target) ? moveWithoutReplacing(file, target)
+                                                  : m_files->move(file.path(), target.path());
+    }
 
     // Retrying cannot help, and a file that stays is delivered again after a restart.
     Log::warning(fileLogger, u"The move-to name of a file is too long or not allowed"_s,
@@ -940,6 +946,70 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
     target.name = fileNameText(file.name).left(keptCharacters).toUtf8() + '.'
         + QUuid::createUuid().toByteArray(QUuid::Id128);
     return m_files->move(file.path(), target.path());
+}
+
+// A fixed name is meant to be replaced, and so is an earlier version of the same input file.
+bool FileReader::isTargetMeantToDiffer(const AfterProcessingAction &how,
+                                       const FoundFile &target) const
+{
+    const ScriptMaps maps = context().sharedMaps();
+    const QByteArray &name = how.name.source();
+    const QByteArray &folder = how.folder.source();
+    const bool folderLacksValue = target.folder.contains("${");
+    if (!variesOnlyWithInputName(name, maps) || folderLacksValue || followsTimeOfDay(folder))
+        return true;
+
+    const bool mergesFolders = m_settings.listing.recursion == Recursion::On && !folder.isEmpty();
+    return mergesFolders && (name.isEmpty() || !isFixedName(name, maps));
+}
+
+Result<void> FileReader::moveWithoutReplacing(const FoundFile &file, FoundFile target)
+{
+    const bool staysInPlace = target.name == file.name
+        && m_files->folderIdentity(target.folder) == m_files->folderIdentity(file.folder);
+    if (staysInPlace)
+        return {};
+
+    // A server may accept files in a directory that it does not let us examine.
+    const auto exists = [&](const QByteArray &name) -> Result<bool> {
+        const Result<FileEntry> entry = m_files->entryAt(joinPath(target.folder, name));
+        if (!entry && m_files->isOutage(entry.error()))
+            return entry.error();
+        return entry.ok();
+    };
+    const QByteArray place = m_remote ? m_remote->shown(target.folder) : target.folder;
+    ASSIGN_OR_RETURN(
+        const auto choice,
+        OutputNames::chooseUnused(context(), {joinPath(place, {}), exists}, target.name));
+    const QByteArray wanted = std::exchange(target.name, choice.name);
+    RETURN_IF_ERROR(checkPath(target.path()));
+
+    if (const Result<void> moved = m_files->move(file.path(), target.path()); !moved) {
+        // If the file was copied but not deleted, each retry would leave another copy.
+        const Result<FileEntry> original = m_files->entryAt(file.path());
+        const Result<FileEntry> copy = m_files->entryAt(target.path());
+        if (choice.isExclusive && original && original->state == file.state && copy
+            && copy->state.size == file.state.size)
+            (void)m_files->remove(target.path());
+        return moved;
+    }
+    if (target.name != wanted)
+        reportOtherName(file, target);
+    return {};
+}
+
+void FileReader::reportOtherName(const FoundFile &file, const FoundFile &target)
+{
+    Log::warning(fileLogger, u"The move-to name of a file was taken, so a number was added"_s,
+                 {{"channel", context().channelName()},
+                  Log::confidential("file", fileNameText(file.path())),
+                  Log::confidential("movedTo", fileNameText(target.path()))});
+    if (std::exchange(m_hasRecordedOtherName, true))
+        return;
+    context().recordWarningEvent(
+        u"Move-to name was taken"_s,
+        u"The File Reader adds a number to such names. Check the variables in the move-to "
+        "settings, which cannot come from the channel map, or add ${UUID}."_s);
 }
 
 void FileReader::forgetLeftoversBut(const std::vector<FoundFile> &files)

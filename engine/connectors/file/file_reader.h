@@ -104,7 +104,10 @@ private:
     void applyAction(const FoundFile &file, const AfterProcessingAction &how,
                      const ValueMap &sourceMap);
     Result<void> move(const FoundFile &file, const AfterProcessingAction &how,
-                      const ValueMap &sourceMap) const;
+                      const ValueMap &sourceMap);
+    bool isTargetMeantToDiffer(const AfterProcessingAction &how, const FoundFile &target) const;
+    Result<void> moveWithoutReplacing(const FoundFile &file, FoundFile target);
+    void reportOtherName(const FoundFile &file, const FoundFile &target);
     void forgetLeftoversBut(const std::vector<FoundFile> &files);
     void failed(const FoundFile &file, const QString &why);
 
@@ -120,6 +123,7 @@ private:
     std::map<QByteArray, int> m_outages;
     std::map<QByteArray, int> m_earlierOutages;
     QByteArray m_lastPath; ///< The last file of the current poll, which holds up no other.
+    bool m_hasRecordedOtherName = false; ///< Whether reportOtherName() has added its event.
 };
 
 } // namespace millrace

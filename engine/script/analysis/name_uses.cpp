@@ -103,13 +103,20 @@ private:
             call(i);
     }
 
+    void notePut(const QString &key, std::optional<In> map)
+    {
+        m_names.put.insert(key);
+        if (map != In::ChannelMap && map != In::ConnectorMap && map != In::ResponseMap)
+            m_names.putShared.insert(key);
+    }
+
     // Handles `.get('key')` and `.put('key', value)` after a map. Any other use may put unknown
     // keys.
     void mapObject(size_t next, std::optional<In> reads)
     {
         if (m_tokens.is(next, "[")) {
             if (const auto key = m_tokens.text(next + 1))
-                m_names.put.insert(*key);
+                notePut(*key, reads);
             else
                 m_names.mayPutAnything = true;
             return;
@@ -122,7 +129,7 @@ private:
 
         const QByteArrayView method = m_tokens[next + 1].text;
         if (!m_tokens.is(next + 2, "(")) { // channelMap.key = …
-            m_names.put.insert(QString::fromUtf8(method));
+            notePut(QString::fromUtf8(method), reads);
             return;
         }
 
@@ -136,7 +143,7 @@ private:
         } else if (method == "put" || method == "containsKey" || method == "putIfAbsent"
                    || method == "getOrDefault") {
             if (isWhole)
-                m_names.put.insert(*key);
+                notePut(*key, reads);
             else
                 m_names.mayPutAnything |= method.startsWith("put");
         } else if (method.startsWith("put")) {
@@ -156,7 +163,7 @@ private:
             if (reads)
                 read(*reads, *key, open - 1, open + 2);
         } else if (key && m_tokens.is(open + 2, ",")) {
-            m_names.put.insert(*key);
+            notePut(*key, reads);
         } else if (hasTwoArguments(open)) {
             m_names.mayPutAnything = true;
         }
@@ -332,6 +339,7 @@ void addDeclaredFunction(QByteArrayView script, const ScriptTokens &tokens, size
 void NameUses::add(const NameUses &other)
 {
     put.insert(other.put.begin(), other.put.end());
+    putShared.insert(other.putShared.begin(), other.putShared.end());
     optionalKeys.insert(other.optionalKeys.begin(), other.optionalKeys.end());
     mentioned.insert(other.mentioned.begin(), other.mentioned.end());
     mayPutAnything |= other.mayPutAnything;

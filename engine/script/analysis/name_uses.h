@@ -44,6 +44,7 @@ struct NameUses
 {
     std::vector<NameUse> uses;
     std::set<QString> put; ///< Map keys that it sets or tests with containsKey().
+    std::set<QString> putShared; ///< Those of `put` whose map does not belong to a message.
     std::set<QString> optionalKeys; ///< Configuration keys that it tests or has a default for.
     std::set<QString> mentioned; ///< Identifiers that occur other than in a call.
     bool mayPutAnything = false; ///< It computes a key or passes a map to other code.

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks that no File Writer or Document Writer silently replaces another message's file."""
+"""Checks that no File connector or Document Writer silently replaces another message's file."""
 import datetime
 import os
 import pathlib
@@ -11,8 +11,9 @@ import tempfile
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 
-from harness import QUEUED, check, expect, main
+from harness import QUEUED, check, expect, main, until
 from scripted_peers import make_strict, outcomes
+from warning_checks import problems
 
 LINES = {"processBatch": True, "batchScript": "return reader.readLine();"}
 # The message "a=1" has the key "a".
@@ -208,6 +209,52 @@ def a_dry_run_leaves_no_gap_in_the_counter(box):
     box.run("reprocess", "--channel", "out", "--all", "--only-changed", "--dry-run")
     box.send_all("out", "c")
     expect(sorted(path.name for path in (box.folder / "out").iterdir()), ["1", "2", "3"])
+
+
+def archiver(box, name, pattern, **settings):
+    """Returns a channel that moves five files from `name`.in to the folder `name`."""
+    inbox = box.folder / f"{name}.in"
+    for each in numbers(0, 5):
+        file = inbox / each / "a" if settings.get("directoryRecursion") else inbox / each
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(each)
+    own = {"host": inbox, "pollOnStart": True, "checkFileAge": False, "sortBy": "name"}
+    own |= {
+        "afterProcessingAction": "MOVE",
+        "moveToDirectory": box.folder / name,
+        "moveToFileName": pattern,
+    }
+    return box.channel(name, ("File Reader", "FileReceiver", own | settings), step=STEP)
+
+
+@check
+def a_reader_replaces_only_a_fixed_or_original_name(box):
+    varying = {"unseen": "${key}.hl7", "time": SECONDS, "count": "${COUNT}", "size": "${fileSize}"}
+    patterns = varying | {"fixed": "1", "original": "${originalFilename}"}
+    for name in [*patterns, "tree"]:
+        (box.folder / name).mkdir()
+        (box.folder / name / "1").write_text("old")
+    box.serve(
+        *(archiver(box, *each) for each in patterns.items()),
+        archiver(box, "tree", "", directoryRecursion=True),
+    )
+    until(lambda: not any(each.is_file() for each in box.folder.glob("*.in/**/*")), "the moves")
+
+    for name in [*varying, "tree"]:
+        expect((name, sorted(contents(box.folder / name))), (name, [*numbers(0, 5), "old"]))
+    expect((box.folder / "unseen/${key}_5.hl7").read_text(), "4")
+    expect(contents(box.folder / "fixed"), ["4"])
+    expect(contents(box.folder / "original"), numbers(0, 5))
+
+    box.engine.stop()
+    events = box.json("events", "--text", "name was taken")
+    expect([each["attributes"]["channel"] for each in events].count("unseen"), 1)
+
+
+@check
+def a_variable_that_the_reader_cannot_see_is_a_problem(box):
+    said = problems(box, archiver(box, "in", "${key}${shared}${time}${fileSize}"))
+    expect(re.findall(r"(\w+)} has no value here", said), ["key"])
 
 
 if __name__ == "__main__":
