@@ -58,6 +58,7 @@ millrace_add_module(millrace_channel
         queue/thread_assignment.cpp
         recovery.cpp
         response_selector.cpp
+        script_clock.cpp
         script_contexts.cpp
         script_data_types.cpp
         script_splitter.cpp

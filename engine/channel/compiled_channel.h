@@ -10,6 +10,7 @@
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/late_warnings.h"
 #include "engine/channel/message_warnings.h"
+#include "engine/channel/script_clock.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/timings.h"
 #include "engine/channel/unstored_failures.h"
@@ -119,6 +120,7 @@ struct CompiledChannel
     MessageStore *store = nullptr;
     StoreOutage *storeOutage = nullptr; ///< Set by the Channel, which owns it.
     std::unique_ptr<WorkList> work = std::make_unique<WorkList>();
+    std::unique_ptr<ScriptClock> scriptClock = std::make_unique<ScriptClock>();
     std::unique_ptr<Timings> timings = std::make_unique<Timings>();
     std::unique_ptr<LoggedWarnings> loggedWarnings = std::make_unique<LoggedWarnings>();
     std::unique_ptr<UnstoredFailures> unstoredFailures = std::make_unique<UnstoredFailures>();

@@ -51,13 +51,6 @@ bool isPathTarget(TemplateTarget target)
     return target == TemplateTarget::Folder || target == TemplateTarget::FileName;
 }
 
-// Finds ${date.get('HHmmssSSS')}, ${date.get('HH-mm-ss.S')} and ${date.systemTime}.
-bool hasMillisecondPattern(const QByteArray &text)
-{
-    static const QRegularExpression pattern(uR"(date\..*(ss[\W_]?S|ystemTime))"_s);
-    return QString::fromUtf8(text).contains(pattern);
-}
-
 bool isServerTarget(TemplateTarget target)
 {
     return target == TemplateTarget::Url || target == TemplateTarget::Host

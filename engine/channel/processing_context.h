@@ -5,6 +5,7 @@
 #include "engine/channel/late_warnings.h"
 #include "engine/channel/message_trail.h"
 #include "engine/channel/pending_commits.h"
+#include "engine/channel/script_clock.h"
 #include "engine/model/message.h"
 #include "engine/store/message_store.h"
 
@@ -27,6 +28,8 @@ struct ProcessingContext
     /// message.
     bool mayBeProcessed = false;
     std::shared_ptr<LateWarnings> lateWarnings; ///< Set together with `messageId`.
+    std::shared_ptr<ScriptClock::Reservation> millisecond =
+        std::make_shared<ScriptClock::Reservation>();
 };
 
 } // namespace millrace

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/wall_clock.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attachment/script_attachments.h"
 #include "engine/channel/attempt_counts.h"
@@ -89,19 +90,45 @@ std::optional<Response> route(ConnectorHost &host, const Sender &sender, const Q
     return *outcome;
 }
 
+using UniqueTime = std::function<Timestamp()>;
+
+UniqueTime uniqueTimeFor(const CompiledChannel &compiled,
+                         std::shared_ptr<ScriptClock::Reservation> own)
+{
+    if (compiled.execution == Execution::Preview) // Its clock may stand still.
+        return {};
+    return [&compiled, own = std::move(own)] { return compiled.scriptClock->read(*own); };
+}
+
+Result<RenderedText> traceWithUniqueTime(const UniqueTime &uniqueTime, const QByteArray &text,
+                                         TemplateScope scope)
+{
+    const bool showsMilliseconds = text.contains("SYSTIME") || text.contains("$DATE")
+        || text.contains("{DATE}") || hasMillisecondPattern(text);
+    if (!uniqueTime || !showsMilliseconds)
+        return traceForScript(text, scope);
+
+    scope.time = uniqueTime();
+    const ClockScope clock(std::make_shared<FixedClock>(*scope.time));
+    return traceForScript(text, scope);
+}
+
 // The text may be message data, and warnings are logged, so this one quotes only a plain name.
-Result<QByteArray> replaceValuesAndWarn(ConnectorMessage &current, const QByteArray &text,
-                                        const ConnectorMessage *message, const ScriptMaps &maps,
-                                        const ValueMap &variables)
+// `current` receives it, and may be null.
+Result<QByteArray> replaceValuesAndWarn(ConnectorMessage *current, const UniqueTime &uniqueTime,
+                                        const QByteArray &text, const ConnectorMessage *message,
+                                        const ScriptMaps &maps, const ValueMap &variables)
 {
     static const QRegularExpression plainName(uR"(^\$\{[A-Za-z_][\w-]{0,63}\}$)"_s);
-    ASSIGN_OR_RETURN(RenderedText replaced, traceForScript(text, {message, maps, &variables}));
+    ASSIGN_OR_RETURN(RenderedText replaced,
+                     traceWithUniqueTime(uniqueTime, text, {message, maps, &variables}));
     QByteArrayList missing = replaced.missingValues();
     missing.removeIf(hasAttachmentTokens);
-    if (!missing.isEmpty()) {
+    if (current && !missing.isEmpty()) {
         const QString first = QString::fromUtf8(missing.first());
-        current.addWarning(scriptWarning(u"%1 has no value and was left as text by replacer."_s.arg(
-            first.contains(plainName) ? first : u"A variable"_s)));
+        current->addWarning(
+            scriptWarning(u"%1 has no value and was left as text by replacer."_s.arg(
+                first.contains(plainName) ? first : u"A variable"_s)));
     }
     return std::move(replaced.text);
 }
@@ -131,7 +158,6 @@ ScriptContext channelScriptContext(const CompiledChannel &compiled)
     context.maps = sharedMaps(compiled);
     context.destinations = compiled.destinationNames;
     context.services = compiled.scriptServices;
-    context.replacer = replaceValues;
     context.attachments = std::make_shared<ChannelAttachments>(compiled, compiled.storage, nullptr,
                                                                nullptr);
     context.report = [&compiled](ErrorEventType type, const QString &error) {
@@ -198,7 +224,8 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     context.fileDurability = processing.outputDurability;
     context.attachments = std::make_shared<ChannelAttachments>(compiled, processing.storage,
                                                                &message, &pending, processing.stop);
-    context.replacer = std::bind_front(replaceValuesAndWarn, std::ref(message));
+    context.uniqueTime = uniqueTimeFor(compiled, processing.millisecond);
+    context.replacer = std::bind_front(replaceValuesAndWarn, &message, context.uniqueTime);
     context.warn = [&message](const QString &text) { message.addWarning(scriptWarning(text)); };
     allowLateWarnings(context, compiled, processing, message.metaDataId);
     context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(message));
@@ -248,6 +275,8 @@ ScriptContext scriptContext(const CompiledChannel &compiled,
                             std::shared_ptr<const MessageTrail> sender, ConnectorMessage *unstored)
 {
     ScriptContext context = channelScriptContext(compiled);
+    context.uniqueTime = uniqueTimeFor(compiled, std::make_shared<ScriptClock::Reservation>());
+    context.replacer = std::bind_front(replaceValuesAndWarn, nullptr, context.uniqueTime);
     context.router = scriptRouter(compiled.host, *compiled.scripts, sender, compiled.config.name,
                                   unstored);
     context.warn = [&compiled, unstored](const QString &text) {

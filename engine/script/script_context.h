@@ -188,6 +188,9 @@ struct ScriptContext
     std::function<void(const QByteArray &)> parsedJson = {};
     /// Returns a function like `warn` that any thread may call after the run. May be null.
     std::function<std::function<void(const QString &)>()> warnLater = {};
+    /// Returns the time, in a millisecond that no other message of the channel gets. It can block
+    /// briefly. If it is null, scripts read wallClockTime().
+    std::function<Timestamp()> uniqueTime = {};
 
     void reportError(ErrorEventType type, const QString &error) const
     {

@@ -348,6 +348,12 @@ QByteArrayList TemplateText::variables() const
     return names;
 }
 
+bool hasMillisecondPattern(const QByteArray &text)
+{
+    static const QRegularExpression pattern(uR"(date\..*(ss[\W_]?S|ystemTime))"_s);
+    return QString::fromUtf8(text).contains(pattern);
+}
+
 Result<RenderedText> traceForScript(const QByteArray &text, const TemplateScope &scope)
 {
     Result<RenderedText> replaced = TemplateText(text).trace(scope);

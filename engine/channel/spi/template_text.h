@@ -61,10 +61,13 @@ private:
     QString m_problem;
 };
 
+/// Finds ${date.get('HHmmssSSS')}, ${date.get('HH-mm-ss.S')} and ${date.systemTime}.
+bool hasMillisecondPattern(const QByteArray &text);
+
 /// Parses and renders `text` for a script. A failure that Java would not have had also ends the
 /// current Budget, so that the script cannot catch it.
 Result<RenderedText> traceForScript(const QByteArray &text, const TemplateScope &scope);
-/// Like traceForScript(). This is the ScriptReplacer of scripts that have no message.
+/// Like traceForScript(). This is the ScriptReplacer of scripts that have no channel.
 Result<QByteArray> replaceValues(const QByteArray &text, const ConnectorMessage *message,
                                  const ScriptMaps &maps, const ValueMap &variables);
 

@@ -655,8 +655,7 @@ class JavaDate {
         if (this.#millis < -1e13 || (field === 1 && value < 1654))
             refuse('the date is near the Julian calendar');
         if (this.#pending === null) {
-            this.#pending = kit.java().use('java.util.Calendar').getInstance();
-            this.#pending.setTimeInMillis(this.#millis);
+            this.#pending = kit.java().use('java.util.Calendar').at_(this.#millis);
         }
         this.#pending.set(field, value);
     }
@@ -672,7 +671,9 @@ class JavaDate {
     setHours(hours) { this.#set(11, hours); }
     setMinutes(minutes) { this.#set(12, minutes); }
     setSeconds(seconds) { this.#set(13, seconds); }
-    constructor(time) { this.#millis = time === undefined ? Date.now() : Math.trunc(Number(time)); }
+    constructor(time) {
+        this.#millis = time === undefined ? native.uniqueTime() : Math.trunc(Number(time));
+    }
     getTime() { return this.#time; }
     setTime(time) { this.#time = Math.trunc(Number(time)); }
     get time() { return this.#time; }

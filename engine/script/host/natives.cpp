@@ -112,6 +112,24 @@ JSValue currentTime(JSContext *context, JSValueConst, int, JSValueConst *)
     return JS_NewInt64(context, wallClockTime());
 }
 
+bool runHasUniqueTime(JSContext *context)
+{
+    const HostRun *run = Host::of(context).run();
+    return run && run->context->uniqueTime;
+}
+
+JSValue hasUniqueTime(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewBool(context, runHasUniqueTime(context));
+}
+
+// uniqueTime(): for any time whose milliseconds the script can see. See ScriptContext::uniqueTime.
+JSValue uniqueTime(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewInt64(
+        context, runHasUniqueTime(context) ? runContext(context)->uniqueTime() : wallClockTime());
+}
+
 JSValue skipsFileWrites(JSContext *context, JSValueConst, int, JSValueConst *)
 {
     return JS_NewBool(context, skipsWrites(context, SideEffect::Files));
@@ -499,6 +517,8 @@ const std::vector<NativeFunction> functions = {
     {"loggerName", loggerName, 0},
     {"uuid", uuid, 0},
     {"currentTime", currentTime, 0},
+    {"hasUniqueTime", hasUniqueTime, 0},
+    {"uniqueTime", uniqueTime, 0},
     {"skipsFileWrites", skipsFileWrites, 0},
     {"isBytes", isBytes, 1},
     {"escapeXml", escapeXml, 2},

@@ -25,7 +25,7 @@ const RhinoDate = function Date(...parts) {
     if (new.target === undefined)
         return new StandardDate(StandardDate.now()).toString();
     if (parts.length === 0) {
-        parts[0] = StandardDate.now();
+        parts[0] = native.uniqueTime();
     } else if (parts.length === 1) {
         const value = primitiveOf(parts[0]);
         parts[0] = typeof value === 'string' ? text().parseDate(value) : value;
@@ -34,7 +34,8 @@ const RhinoDate = function Date(...parts) {
 };
 RhinoDate.prototype = Date.prototype;
 Object.defineProperty(RhinoDate, 'length', {value: Date.length});
-define(RhinoDate, {now: Date.now, UTC: Date.UTC, parse: (date) => text().parseDate(String(date))});
+define(RhinoDate,
+       {now: native.uniqueTime, UTC: Date.UTC, parse: (date) => text().parseDate(String(date))});
 define(Date.prototype, {constructor: RhinoDate});
 define(base, {Date: RhinoDate, getClass: (object) => object.getClass()});
 

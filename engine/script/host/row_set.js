@@ -165,8 +165,7 @@ const temporal = (create, fields) => (value, isCached, calendar, database) => {
     if (calendar === undefined
         || (!isCached && value instanceof Literal && /:.*[Z+-]/.test(value.text)))
         return create(time, value, isCached);
-    const local = javaClass('java.util.Calendar').getInstance();
-    local.setTimeInMillis(time);
+    const local = javaClass('java.util.Calendar').at_(time);
     // OIE would keep the calendar's other fields, which usually hold the current time.
     const target = calendar.clone();
     target.clear();

@@ -371,8 +371,7 @@ return {
     javaException,
     messageContent: (...args) => new kit.MessageContent(...args),
     calendar: (time) => {
-        const calendar = java().use('java.util.Calendar').getInstance();
-        calendar.setTimeInMillis(time);
+        const calendar = java().use('java.util.Calendar').at_(time);
         return kit.isOnJvm ? jvm.realValue(calendar) : calendar;
     },
     flatRows: (result) => kit.rowSet().flatRows(result),

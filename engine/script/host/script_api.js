@@ -313,8 +313,15 @@ provide('ResponseFactory', () => ({
                                getQueuedResponse: responseOf(Status.QUEUED),
                            }));
 provide('UUIDGenerator', () => ({getUUID: () => javaString(native.uuid())}));
+// Every second part of a date pattern is quoted text.
+const showsMilliseconds = (pattern) => pattern.includes('S')
+    && pattern.split("'").some((part, i) => i % 2 === 0 && part.includes('S'));
 const DateUtil = {
-    getCurrentDate: (pattern) => javaString(native.formatDate(textArgument(pattern), Date.now())),
+    getCurrentDate(pattern) {
+        const text = textArgument(pattern);
+        const time = showsMilliseconds(String(text)) ? native.uniqueTime() : Date.now();
+        return javaString(native.formatDate(text, time));
+    },
     formatDate(pattern, date) {
         if (typeof date?.getTime?.() !== 'number')
             throw new TypeError('DateUtil.formatDate takes a pattern and a Date');

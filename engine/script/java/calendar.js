@@ -153,7 +153,7 @@ class GregorianCalendar {
         }
         const zone = first && first instanceof TimeZone ? first : undefined;
         const made = native.newCalendar(prototype, zone?.id_, (zone ? second : first)?.id_());
-        native.calendarSetTime(made, Date.now());
+        native.calendarSetTime(made, native.uniqueTime());
         return made;
     };
     // Returns the zone, the first day of the week, its minimal days, and whether it is lenient.
@@ -214,6 +214,12 @@ class Calendar {
     static construct = null;
     static isInstance = (value) => value instanceof GregorianCalendar;
     static getInstance = GregorianCalendar.getInstance;
+    // Unlike getInstance(), this does not read the clock, which may have to wait.
+    static at_(time) {
+        const made = native.newCalendar(GregorianCalendar.prototype);
+        native.calendarSetTime(made, time);
+        return made;
+    }
 }
 const numbered = (names, first) =>
     Object.fromEntries(names.split(' ').map((name, i) => [name, first + i]));
@@ -305,7 +311,7 @@ java.define({
         inDaylightTime: 'Date',
     }),
     'java.util.Locale': declared(Locale, {new: 'String | String String', forLanguageTag: 'String'}),
-    'java.util.Calendar': declared(Calendar, {getInstance: zonesAndLocales}),
+    'java.util.Calendar': declared(Calendar, {at_: 'any', getInstance: zonesAndLocales}),
     'java.util.GregorianCalendar': declared(GregorianCalendar, {
         new: zonesAndLocales + '|' + dateTimes,
         getInstance: zonesAndLocales,

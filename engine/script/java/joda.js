@@ -102,7 +102,7 @@ class DateTime {
     static construct = (...args) => {
         const zone = args.at(-1) instanceof DateTimeZone ? args.pop() : undefined;
         return new DateTime(args.length > 1 ? existing(localOf(...args), zoneOf(zone))
-                                            : timeOf(args[0] ?? Date.now(), zone));
+                                            : timeOf(args[0] ?? native.uniqueTime(), zone));
     };
     constructor(time) { define(this, {time_: time}); }
     static now(...zone) { return DateTime.construct(...zone); }

@@ -20,7 +20,6 @@ const {
     Array,
     BigInt,
     Boolean,
-    Date,
     Float32Array,
     Float64Array,
     Int8Array,
@@ -531,7 +530,7 @@ const properties = () => ({
 });
 class System {
     static construct = null;
-    static currentTimeMillis() { return Date.now(); }
+    static currentTimeMillis() { return native.uniqueTime(); }
     static nanoTime() { return native.nanoTime(); }
     static getenv(name) {
         if (name === undefined)

@@ -382,6 +382,11 @@ class LocalDate extends Temporal {
 define(LocalDate.prototype, dateMembers);
 define(LocalDate,
        factories('LocalDate', 'ISO_LOCAL_DATE', (t) => t.day_ !== null && new LocalDate(t.day_)));
+define(LocalDate, {
+    // It has no milliseconds, so it need not wait for an unused one.
+    now: (zone = ZoneId.systemDefault()) =>
+        LocalDate.ofInstant(Instant.ofEpochMilli(Date.now()), zone)
+});
 
 class LocalTime extends Temporal {
     constructor(nano) { return newTemporal(LocalTime.prototype, null, nano); }
@@ -512,7 +517,7 @@ class Instant extends Temporal {
     static ofEpochSecond(second, nano = 0) {
         return instantAt(second + floorDiv(nano, 1e9), floorMod(nano, 1e9));
     }
-    static now() { return Instant.ofEpochMilli(Date.now()); }
+    static now() { return Instant.ofEpochMilli(native.uniqueTime()); }
     static from(t) {
         return t.has_('INSTANT_SECONDS') ? instantAt(t.field_('INSTANT_SECONDS'), t.nano_ % 1e9)
                                          : unobtainable('Instant', t);

@@ -204,6 +204,49 @@ const callWithLocalPath = (member, args, call) => {
     const file = kit.java().use('java.io.File')(path);
     return member.startsWith('java.nio.') ? file.toPath() : file;
 };
+
+// The JVM reads the system's clock, which would give two messages the same millisecond. Each of
+// these functions stands in for a constructor or static method, which it can reach through `call`.
+const isInstance = (value, name) => perform('hasInstance', findClass(name), value);
+const currentCalendar = (args, call) => {
+    const calendar = call(args);
+    if (args.length < 3) // More arguments are a date.
+        calendar.setTimeInMillis(native.uniqueTime());
+    return calendar;
+};
+const currentTemporal = (args, call) => {
+    if (args.length > 1 || (args.length === 1 && !isInstance(args[0], 'java.time.ZoneId')))
+        return call(args);
+    const fraction = native.nanoTime() % 1e6; // Java's clock also has microseconds.
+    const instant =
+        jdk('time.Instant').ofEpochMilli(native.uniqueTime()).plusNanos(fraction - fraction % 1000);
+    return call([jdk('time.Clock').fixed(instant, args[0] ?? jdk('time.ZoneId').systemDefault())]);
+};
+const currentJodaTime = (name) => (args, call) => {
+    const isNow = args.length === 0
+        || (args.length === 1 && isInstance(args[0], 'org.joda.time.DateTimeZone'));
+    return isNow ? findClass(name)(jdk('util.Date')(), ...args) : call(args);
+};
+const clockMembers = new Map([
+    ['java.lang.System.currentTimeMillis', () => native.uniqueTime()],
+    ['java.util.Date', (args, call) => call(args.length === 0 ? [native.uniqueTime()] : args)],
+    ['java.util.Calendar.getInstance', currentCalendar],
+    ['java.util.GregorianCalendar', currentCalendar],
+    ['java.util.GregorianCalendar.getInstance', currentCalendar],
+]);
+for (const name of
+     'Instant LocalDateTime LocalTime OffsetDateTime OffsetTime ZonedDateTime'.split(' '))
+    clockMembers.set(`java.time.${name}.now`, currentTemporal);
+for (const name of ['DateTime', 'Instant', 'LocalDateTime', 'LocalTime']) {
+    const type = 'org.joda.time.' + name;
+    clockMembers.set(type, currentJodaTime(type)).set(type + '.now', currentJodaTime(type));
+}
+const callMember = (member, args, call) => {
+    if (clockMembers.has(member) && native.hasUniqueTime())
+        return clockMembers.get(member)(args, call);
+    return callWithLocalPath(member, args, call);
+};
+
 // As with the built-in File, false is no failure if the folder exists or the file is gone already.
 const fileFailures = new Map([
     ['mkdir', (file) => !invoke(file, 'isDirectory', [])],
@@ -217,9 +260,8 @@ const invoke = (target, name, args) => {
     const member = makesPath ? 'java.nio.file.Paths.get' : type && type + '.' + name;
     const copiedBytes = [];
     const request = ['invoke', handleOf(target) ?? encode(target, copiedBytes), name];
-    const result = member
-        ? callWithLocalPath(member, args, (local) => send(request, local, copiedBytes))
-        : send(request, args, copiedBytes);
+    const result = member ? callMember(member, args, (local) => send(request, local, copiedBytes))
+                          : send(request, args, copiedBytes);
     if (result === false && fileFailures.has(name) && hasHandle(target)
         && perform('hasInstance', jdk('io.File'), target) && fileFailures.get(name)(target))
         native.warn(`File.${name}() failed.`);
@@ -318,13 +360,13 @@ class JavaObject {
     defineProperty() { return false; }
     preventExtensions() { return false; }
     apply(target, self, args) {
-        return callWithLocalPath(
-            classNames.get(this.self), args,
-            (local) => send(['call', this.handle, handleOf(self) ?? null], local, []));
+        return callMember(classNames.get(this.self), args,
+                          (local) =>
+                              send(['call', this.handle, handleOf(self) ?? null], local, []));
     }
     construct(target, args) {
-        return callWithLocalPath(classNames.get(this.self), args,
-                                 (local) => send(['construct', this.handle], local, []));
+        return callMember(classNames.get(this.self), args,
+                          (local) => send(['construct', this.handle], local, []));
     }
 }
 // The handle refers to its proxy weakly, so that both are freed without the cycle collector.

@@ -257,6 +257,52 @@ def a_variable_that_the_reader_cannot_see_is_a_problem(box):
     expect(re.findall(r"(\w+)} has no value here", said), ["key"])
 
 
+def named_by_script(box, name, step, **settings):
+    own = {"host": box.folder / name, "outputPattern": "${t}", "template": "${message.rawData}"}
+    destination = "File Writer", "FileDispatcher", own | QUEUED | {"outputAppend": False}
+    settings |= LINES | {"respondAfterProcessing": False}
+    return box.channel(name, destination=destination, step=step, settings=settings)
+
+
+@check
+def a_script_names_each_file_by_its_own_millisecond(box):
+    box.serve(named_by_script(box, "out", "$c('t', DateUtil.getCurrentDate('yyyyMMddHHmmssSSS'));"))
+    send(box, "out", numbers(0, 3000))
+    box.wait_for("out", sent=3000)
+    expect(len(contents(box.folder / "out")), 3000)
+    expect(contents(box.folder / "out"), numbers(0, 3000))
+
+
+@check
+def each_clock_of_a_script_differs_across_threads(box):
+    clocks = [
+        "Date.now()",
+        "new Date().getTime()",
+        "replacer.replaceValues('${SYSTIME}')",
+        "replacer.replaceValues('${date.systemTime}')",
+        "java.lang.System.currentTimeMillis()",
+        "new java.util.Date().getTime()",
+        "java.util.Calendar.getInstance().getTimeInMillis()",
+        "new java.util.GregorianCalendar().getTimeInMillis()",
+        "java.time.Instant.now().toEpochMilli()",
+        "java.time.ZonedDateTime.now(java.time.ZoneId.of('UTC')).toInstant().toEpochMilli()",
+    ]
+    modes = {"built-in": [*clocks, "new org.joda.time.DateTime().getMillis()"], "jvm": clocks}
+    box.serve()
+    for mode, forms in modes.items():
+        cases = "".join(f"case {i}: t = {form}; break;" for i, form in enumerate(forms))
+        step = f"var t; switch (msg % {len(forms)}) {{ {cases} }} $c('t', String(t));"
+        box.run("import", named_by_script(box, mode, step, processingThreads=4))
+        box.run("java", "--channel", mode, "--mode", mode)
+        box.run("deploy", "--channel", mode)
+        send(box, mode, numbers(0, 400))
+        box.wait_for(mode, sent=400)
+
+        times = [int(name) for name in os.listdir(box.folder / mode)]
+        expect((mode, len(times)), (mode, 400))
+        assert max(times) <= datetime.datetime.now().timestamp() * 1000, "the clock ran ahead"
+
+
 if __name__ == "__main__":
     if os.access("/dev/shm", os.W_OK):  # Only in memory do many messages fit into a millisecond.
         tempfile.tempdir = "/dev/shm"
