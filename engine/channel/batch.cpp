@@ -11,7 +11,6 @@
 #include "engine/channel/script_splitter.h"
 #include "engine/channel/spi/decoded_text.h"
 #include "engine/datatype/delimited/delimited_batch.h"
-#include "engine/model/duplicate_warning.h"
 #include "engine/text/byte_order_mark.h"
 
 #include <QDateTime>
@@ -161,6 +160,7 @@ public:
         return m_last;
     }
     qint64 bytesRead() const { return m_bytesRead; }
+    bool hasFailed() const { return !m_last; }
 
     // Returns whether the end was reached without an error.
     bool skipRest()
@@ -195,6 +195,53 @@ void refuseBatch(const CompiledChannel &compiled, const QByteArray &firstMessage
                                 error.message};
     if (!refusal.response->message.isEmpty())
         reply(refusal);
+}
+
+// The message has no Raw content, so it can be resolved but not reprocessed. No script runs for it.
+Result<void> storeBatchFailure(const CompiledChannel &compiled, const RawMessage &envelope,
+                               const QString &reason)
+{
+    ConnectorMessage rest;
+    ASSIGN_OR_RETURN(rest.messageId, compiled.store->nextMessageId(compiled.config.id));
+    rest.channelId = compiled.config.id;
+    rest.channelName = compiled.config.name;
+    rest.connectorName = u"Source"_s;
+    rest.revision = compiled.config.revision;
+    rest.receivedDate = QDateTime::currentMSecsSinceEpoch();
+    rest.sourceMap = envelope.sourceMap;
+    rest.sourceMap.insert(MapKey::batchId, envelope.batch->firstId.value_or(rest.messageId));
+    rest.sourceMap.insert(MapKey::batchSequenceId, qint32(envelope.batch->sequenceId));
+    rest.sourceMap.insert(MapKey::batchComplete, false);
+
+    WriteBatch batch(compiled.config.id, compiled.storage, Transaction::Receive);
+    batch.insertMessage(rest.messageId, rest.receivedDate, std::nullopt, std::nullopt);
+    batch.insertConnectorMessage(rest);
+    batch.storeSourceMap(rest);
+
+    const MessageStatus previous = std::exchange(rest.status, MessageStatus::Error);
+    rest.setError(ErrorKind::Processing, reason);
+    batch.storeErrors(rest, ErrorKind::Processing);
+    batch.updateStatus(rest, previous);
+    batch.markProcessed(rest.messageId);
+    return compiled.store->commit(std::move(batch), Durability::Durable);
+}
+
+// Without a failure that stands for the rest, everything stored of the batch would look delivered.
+void reportBrokenBatch(const CompiledChannel &compiled, const RawMessage &envelope,
+                       const Error &error)
+{
+    if (!compiled.storage.enabled)
+        return;
+
+    const QString reason =
+        u"The batch broke off after its message %1. The rest is not stored, so it cannot be "
+        "reprocessed. Have it sent again, then resolve this error. Sending the whole batch "
+        "repeats the earlier messages.\n%2"_s.arg(QString::number(envelope.batch->sequenceId - 1),
+                                                  error.message);
+    if (const Result<void> stored = storeBatchFailure(compiled, envelope, reason); !stored) {
+        Log::error("channel", u"The failure of a batch could not be stored"_s,
+                   {{"channel", compiled.config.name}, Log::reason(stored.error())});
+    }
 }
 
 // That is no error, as a file may have only a header. But it may also have been split wrongly.
@@ -286,8 +333,6 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         auto following = splitter.next();
         if (!following || !*following) // That run has no message of its own.
             envelope.warnings += unstored.warnings;
-        if (!following && place.inputId.isEmpty()) // With an ID, the batch would resume here.
-            envelope.warnings += duplicateWarning(DuplicateCause::BrokenBatch);
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
         if (place.isLast && options.errorAtEnd) {
@@ -312,6 +357,12 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         content = std::move(following);
     }
     if (!content) {
+        const bool wasInterrupted = input.hasFailed() || content.error().code == ErrorCode::Stopped;
+        const bool willResume = wasInterrupted && !place.inputId.isEmpty();
+        // A broker offers a malformed batch again and again, without getting any further.
+        const bool hasNewMessages = place.sequenceId > first->sequenceId;
+        if (hasNewMessages && !willResume)
+            reportBrokenBatch(compiled, envelope, content.error());
         if (content.error().code == ErrorCode::Exhausted)
             refuseBatch(compiled, firstMessage, input, options, content.error());
         return fail(content.error());

@@ -20,7 +20,8 @@ using QueueRest = std::function<Result<void>(std::deque<RawMessage>)>;
 /// Returns the result of the message whose response answers the batch (the first or the last). The
 /// result is empty if it was passed to `options.reply` or the payload held no message. The first
 /// splitter or dispatch error ends the batch: earlier messages stay processed and later ones are
-/// not read.
+/// not read. If the splitter fails after a message, an ERROR without content is stored for the
+/// rest.
 ///
 /// Splitting off each message has its own Budget, and fails with Exhausted or Stopped.
 ///

@@ -11,7 +11,7 @@
 namespace millrace {
 
 /// Why a message may reach its receiver more than once.
-enum class DuplicateCause { SentAgain, Recovered, Redelivered, SenderGaveUp, BrokenBatch };
+enum class DuplicateCause { SentAgain, Recovered, Redelivered, SenderGaveUp };
 
 /// Begins each such warning. They never make a message fail, since it may be the only copy.
 inline constexpr QLatin1String duplicateWarningLeadIn("Possible duplicate: ");
@@ -29,10 +29,6 @@ inline QString duplicateWarning(DuplicateCause cause)
         return leadIn + u"the broker says that it may have delivered the message before."_s;
     case DuplicateCause::SenderGaveUp:
         return leadIn + u"the sender stopped waiting for the reply, and may send again."_s;
-    case DuplicateCause::BrokenBatch:
-        return leadIn
-            + u"the batch broke off after this message. Sending the whole batch again repeats "
-              "the messages up to here."_s;
     }
     Q_UNREACHABLE();
 }

@@ -23,8 +23,35 @@ def a_batch_that_breaks_off_says_where(box):
         )
     )
     expect(Mllp(port).send(b"a\nb\nbad\nc"), None)
-    box.wait_for("in", sent=2)
-    expect(warned(box, "in", "broke off", 0), [2])
+    box.wait_for("in", sent=2, error=1)
+    expect(warned(box, "in", "broke off", 0), [])
+    assert "broke off after its message 2" in str(box.engine.messages("in")[2])
+
+    box.serve()
+    failed = "--channel", "in", "--status", "ERROR"
+    for options in [], ["--overwrite"]:
+        done = box.run("reprocess", *failed, *options, code=1)
+        assert b"raw content is not stored" in done.stdout + done.stderr, done
+    expect(len(box.engine.messages("in")), 3)
+
+    open_failures = "messages", "--channel", "in", "--query", "has:failure"
+    assert "broke off" in box.output(*open_failures)
+    box.run("resolve", *failed, "--note", "sent again")
+    assert "broke off" not in box.output(*open_failures)
+
+
+@check
+def a_file_that_breaks_off_leaves_an_error(box):
+    file = box.files(["a\nbad\nc"])[0]
+    reader = {"host": file.parent, "processBatch": True, "errorReadingAction": "DELETE"}
+    reader |= {"pollOnStart": True, "checkFileAge": False}
+    script = "var line = reader.readLine(); if (line == 'bad') throw 'no'; return line;"
+    box.serve(
+        box.channel("in", ("File Reader", "FileReceiver", reader), settings={"batchScript": script})
+    )
+    until(lambda: not file.exists(), "the error action")
+    sources = [each["connectorMessages"][0] for each in box.engine.messages("in")]
+    expect([each["status"] for each in sources], ["TRANSFORMED", "ERROR"])
 
 
 @check
