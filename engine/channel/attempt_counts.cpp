@@ -29,6 +29,12 @@ QByteArray attemptKey(const ConnectorMessage &message)
         .left(attemptKeyBytes);
 }
 
+QByteArray sourceAttemptKey(const ChannelId &channelId)
+{
+    return QCryptographicHash::hash(channelId.toUtf8(), QCryptographicHash::Sha256)
+        .left(attemptKeyBytes);
+}
+
 } // namespace
 
 Result<void> AttemptCounts::open(const QString &path)
@@ -43,6 +49,30 @@ Result<void> AttemptCounts::open(const QString &path)
         m_records.push_back({stored > 0 ? bytes.mid(at, attemptKeyBytes) : QByteArray(), stored});
     }
     return {};
+}
+
+bool AttemptCounts::isExhausted(const ConnectorMessage &message)
+{
+    const std::lock_guard lock(m_mutex);
+    return count(attemptKey(message)) >= limit;
+}
+
+bool AttemptCounts::isSourceExhausted(const ChannelId &channelId)
+{
+    const std::lock_guard lock(m_mutex);
+    return count(sourceAttemptKey(channelId)) >= limit;
+}
+
+void AttemptCounts::exhaustSource(const ChannelId &channelId)
+{
+    const std::lock_guard lock(m_mutex);
+    setCount(sourceAttemptKey(channelId), limit);
+}
+
+void AttemptCounts::resetSource(const ChannelId &channelId)
+{
+    const std::lock_guard lock(m_mutex);
+    setCount(sourceAttemptKey(channelId), 0);
 }
 
 int AttemptCounts::count(const QByteArray &key) const
@@ -82,7 +112,15 @@ Attempt::Scope::~Scope()
 }
 
 Attempt::Attempt(AttemptCounts &counts, const ConnectorMessage &message, std::stop_token halted)
-    : m_counts(counts), m_key(attemptKey(message)), m_halted(std::move(halted))
+    : Attempt(attemptKey(message), counts, std::move(halted))
+{}
+
+Attempt::Attempt(AttemptCounts &counts, const ChannelId &channelId, std::stop_token halted)
+    : Attempt(sourceAttemptKey(channelId), counts, std::move(halted))
+{}
+
+Attempt::Attempt(QByteArray key, AttemptCounts &counts, std::stop_token halted)
+    : m_counts(counts), m_key(std::move(key)), m_halted(std::move(halted))
 {
     std::unique_lock lock(counts.m_mutex);
     m_earlier = counts.count(m_key);
@@ -115,6 +153,8 @@ void Attempt::detectHang()
 void Attempt::end(const Result<void> &outcome)
 {
     const std::lock_guard lock(m_counts.m_mutex);
+    if (m_ended)
+        return;
     detectHang();
     m_ended = true;
     m_counts.setCount(m_key, outcome ? 0 : m_earlier + (m_hung ? 1 : 0));

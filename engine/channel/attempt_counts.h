@@ -46,6 +46,18 @@ public:
         return message.receivedDate < m_crashTime;
     }
 
+    /// Returns whether `message` has used up its attempts.
+    bool isExhausted(const ConnectorMessage &message);
+
+    /// Input that was never confirmed comes back as a new message, so each channel's source has a
+    /// count too. Returns whether it has reached the limit, in which case the source must not
+    /// start.
+    bool isSourceExhausted(const ChannelId &channelId);
+    /// Raises the count of a source to the limit.
+    void exhaustSource(const ChannelId &channelId);
+    /// Clears the count of a source.
+    void resetSource(const ChannelId &channelId);
+
 private:
     friend class Attempt;
     struct Record
@@ -66,7 +78,7 @@ private:
     std::vector<Record> m_records; ///< In file order.
 };
 
-/// One attempt to process a stored message. Thread-safe.
+/// One attempt to process a stored message or the input of a source. Thread-safe.
 class Attempt
 {
 public:
@@ -89,13 +101,17 @@ public:
     /// Begins an attempt. A message's last attempt first waits for those of other messages, so that
     /// it is not blamed for their crashes. `counts` must outlive this object.
     Attempt(AttemptCounts &counts, const ConnectorMessage &message, std::stop_token halted);
+    /// Begins an attempt that counts for a channel's source. Only one may run at a time.
+    Attempt(AttemptCounts &counts, const ChannelId &channelId, std::stop_token halted);
 
     /// Returns whether the message has used up its attempts and must not be processed.
     bool isExhausted() const { return m_earlier >= AttemptCounts::limit; }
-    /// Call once. Success clears the count. Failure adds to it if a halt ended long-running work.
+    /// Only the first call counts. Success clears the count. Failure adds to it if a halt ended
+    /// long-running work.
     void end(const Result<void> &outcome);
 
 private:
+    Attempt(QByteArray key, AttemptCounts &counts, std::stop_token halted);
     bool isLast() const { return m_earlier == AttemptCounts::limit - 1; }
     void addWorkers(int change);
     void detectHang();

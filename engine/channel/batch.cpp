@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/attempt_counts.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/response_selector.h"
@@ -36,12 +37,14 @@ class BudgetedSplitter final : public BatchSplitter
 {
 public:
     BudgetedSplitter(std::unique_ptr<BatchSplitter> splitter, const BudgetLimits &limits,
-                     std::stop_token halted)
-        : m_splitter(std::move(splitter)), m_limits(limits), m_halted(std::move(halted))
+                     std::stop_token halted, std::shared_ptr<Attempt> attempt)
+        : m_splitter(std::move(splitter)), m_limits(limits), m_halted(std::move(halted)),
+          m_attempt(std::move(attempt))
     {}
 
     Result<std::optional<QByteArray>> next() override
     {
+        const Attempt::Scope work(m_attempt, Attempt::Scope::Work);
         Result<std::optional<QByteArray>> message = std::optional<QByteArray>();
         const auto done = withinBudget(m_limits, 0, m_halted,
                                        [&] { message = m_splitter->next(); });
@@ -73,6 +76,7 @@ private:
     const std::unique_ptr<BatchSplitter> m_splitter;
     const BudgetLimits m_limits;
     const std::stop_token m_halted;
+    const std::shared_ptr<Attempt> m_attempt;
 };
 
 // Copies a result for replying at the end of the batch, without its permit and callbacks.
@@ -151,10 +155,13 @@ bool repliesEarly(const CompiledChannel &compiled, const StreamOptions &options)
 class SkippableSource final : public ByteSource
 {
 public:
-    explicit SkippableSource(ByteSource &source) : m_source(source) {}
+    SkippableSource(ByteSource &source, std::shared_ptr<Attempt> attempt)
+        : m_source(source), m_attempt(std::move(attempt))
+    {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {
+        const Attempt::Scope waitForPeer(m_attempt, Attempt::Scope::Pause);
         m_last = m_source.read(buffer, size);
         m_bytesRead += m_last ? *m_last : 0;
         return m_last;
@@ -172,6 +179,7 @@ public:
 
 private:
     ByteSource &m_source;
+    const std::shared_ptr<Attempt> m_attempt;
     Result<qsizetype> m_last = qsizetype(1);
     qint64 m_bytesRead = 0;
 };
@@ -256,7 +264,7 @@ void reportEmptyBatch(const CompiledChannel &compiled, qint64 bytes)
 Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch,
-                                const QueueRest &queueRest)
+                                const QueueRest &queueRest, const std::shared_ptr<Attempt> &attempt)
 {
     if (envelope.form == ContentForm::Binary)
         return Error{ErrorCode::Invalid,
@@ -266,13 +274,13 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
                      u"A message with attachments cannot be split (Process Batch is on)"_s};
     // Left in the envelope, it would make all messages but the first count as repeats.
     const QString inputId = std::exchange(envelope.inputId, {});
-    SkippableSource input(payload);
+    SkippableSource input(payload, attempt);
     ByteOrderMarkFilter text(input);
     ConnectorMessage unstored; // Receives the warnings of a batch script.
     BudgetedSplitter splitter(makeSplitter(compiled, envelope,
                                            {text, options.origin, options.maxMessageBytes}, halted,
                                            unstored),
-                              compiled.budget, halted);
+                              compiled.budget, halted, attempt);
     DispatchResult answer = answerOf(compiled, {});
 
     const Result<BatchPosition> first = skipAccepted(

@@ -8,6 +8,8 @@
 
 namespace millrace {
 
+class Attempt;
+
 /// Processes one message of a batch under its own permit.
 using DispatchOne = std::function<Result<DispatchResult>(RawMessage)>;
 /// Stores the remaining messages of a batch in the source queue. Fails if not all were stored.
@@ -24,13 +26,15 @@ using QueueRest = std::function<Result<void>(std::deque<RawMessage>)>;
 /// rest.
 ///
 /// Splitting off each message has its own Budget, and fails with Exhausted or Stopped.
+/// It counts as work of `attempt`, which may be null.
 ///
 /// With `options.inputId`, continues after the stored position. Fails with Busy if the input no
 /// longer splits as it did; the next call then starts over.
 Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch,
-                                const QueueRest &queueRest);
+                                const QueueRest &queueRest,
+                                const std::shared_ptr<Attempt> &attempt);
 
 /// Returns the result for a repeat of the message `inputId`, or one whose message ID is 0 if that
 /// message is new. Fails with Io.

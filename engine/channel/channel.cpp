@@ -148,6 +148,35 @@ private:
     Channel &m_channel;
 };
 
+// Counts a crash during the first input after the source has started, which is when unconfirmed
+// input comes back. Recovery cannot count it if no message was stored, or too little to process it
+// again.
+class Channel::InputAttempt
+{
+public:
+    InputAttempt(Channel &channel, const RawMessage &input, Admission admission)
+    {
+        AttemptCounts *const counts = channel.m_compiled.attempts;
+        const bool isFromSource = !input.trail
+            && (admission == Admission::Source || admission == Admission::NextOfBatch);
+        if (counts && isFromSource && channel.m_awaitsFirstInput.exchange(false))
+            m_attempt = std::make_shared<Attempt>(*counts, channel.config().id,
+                                                  channel.haltToken());
+    }
+    ~InputAttempt() { end(); }
+    Q_DISABLE_COPY_MOVE(InputAttempt)
+
+    const std::shared_ptr<Attempt> &get() const { return m_attempt; } // Null for later input.
+    void end() const
+    {
+        if (m_attempt)
+            m_attempt->end({});
+    }
+
+private:
+    std::shared_ptr<Attempt> m_attempt;
+};
+
 Channel::Channel(CompiledChannel compiled)
     : m_compiled(std::move(compiled)),
       m_state(m_compiled.events, m_compiled.config.id, m_compiled.config.name)
@@ -280,6 +309,7 @@ Result<void> Channel::startPipeline()
     // Recover before starting the queues, so that queued messages cannot overtake older ones.
     if (auto recovered = recover(); !recovered)
         return abandonStart(recovered.error());
+    checkForCrashLoop();
 
     m_admitsAwaited = true;
     for (const auto &destination : m_compiled.destinations) {
@@ -294,6 +324,27 @@ Result<void> Channel::startPipeline()
             {ErrorCode::Stopped,
              u"Channel \"%1\" was halted while starting"_s.arg(m_compiled.config.name)});
     return {};
+}
+
+void Channel::checkForCrashLoop()
+{
+    m_isPausedByCrashes = m_compiled.attempts
+        && m_compiled.attempts->isSourceExhausted(m_compiled.config.id);
+    if (!m_isPausedByCrashes)
+        return;
+    Log::error("channel", u"The source is paused, because its input keeps crashing the engine"_s,
+               {{"channel", m_compiled.config.name}});
+    publishError(m_compiled, ErrorEventType::SourceConnector, crashProblem());
+    publishWarningEvent(m_compiled, u"Source paused after crashes"_s, u"details"_s, crashProblem());
+}
+
+QString Channel::crashProblem() const
+{
+    if (!m_isPausedByCrashes)
+        return {};
+    return u"The source is paused, because the engine ended or had to be halted %1 times while "
+           "processing input that may be offered again. Remove that input or correct the "
+           "channel, then start the channel."_s.arg(AttemptCounts::limit);
 }
 
 // Such messages stay QUEUED until the queue is enabled again or the user removes them.
@@ -362,6 +413,11 @@ Result<void> Channel::start()
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not stopped"_s.arg(m_compiled.config.name)};
     RETURN_IF_ERROR(startPipeline());
+    if (m_isPausedByCrashes) {
+        m_state = ChannelState::Paused;
+        return {};
+    }
+
     // The source may dispatch before its start() returns.
     m_state = ChannelState::Started;
     if (auto started = startSource(); !started) {
@@ -383,6 +439,7 @@ Result<void> Channel::startPaused()
 Result<void> Channel::startSource()
 {
     const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::SourceConnector});
+    m_awaitsFirstInput = true;
     return m_source.start();
 }
 
@@ -489,6 +546,8 @@ Result<void> Channel::resume()
     if (m_state != ChannelState::Paused)
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not paused"_s.arg(m_compiled.config.name)};
+    if (m_isPausedByCrashes.exchange(false))
+        m_compiled.attempts->resetSource(m_compiled.config.id);
     m_state = ChannelState::Started;
     auto started = startSource();
     if (!started)
@@ -747,8 +806,10 @@ Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admiss
     if (raw.trail && raw.trail->defersSync && !m_compiled.storage.durable)
         RETURN_IF_ERROR(m_compiled.storeOutage->outlast(
             haltToken(), [this] { return m_compiled.store->sync(); }));
-    if (!m_compiled.batching)
-        return dispatch(std::move(raw), admission);
+    if (!m_compiled.batching) {
+        const InputAttempt attempt(*this, raw, admission);
+        return dispatch(std::move(raw), admission, {}, attempt.get());
+    }
     MemorySource payload(std::exchange(raw.content, {}));
     return dispatchBatch(std::move(raw), payload, {},
                          admission == Admission::Forced || admission == Admission::Awaited
@@ -762,7 +823,7 @@ Result<DispatchResult> Channel::dispatchStream(RawMessage envelope, ByteSource &
     if (!m_compiled.batching) {
         ASSIGN_OR_RETURN(auto content, readAll(payload));
         envelope.content = std::move(content);
-        return dispatch(std::move(envelope), Admission::Source);
+        return dispatchPayload(std::move(envelope), Admission::Source);
     }
     return dispatchBatch(std::move(envelope), payload, options, Admission::Source);
 }
@@ -774,6 +835,8 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
     const auto visit = enterBatch(admission);
     if (!visit)
         return visit.error();
+
+    const InputAttempt attempt(*this, envelope, admission);
     return runBatch(
         m_compiled, std::move(envelope), payload, options, haltToken(),
         [&](RawMessage message) -> Result<DispatchResult> {
@@ -781,9 +844,15 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
             if (!message.batch->inputId.isEmpty() && !sourceHold().isEmpty())
                 return Error{ErrorCode::Stopped, sourceHold()};
             const auto maxWait = maxWaitOf(m_compiled.sourceSettings, options, *message.batch);
-            return dispatch(std::move(message), Admission::NextOfBatch, maxWait);
+            const bool resumesAfterIt = !message.batch->inputId.isEmpty()
+                && m_compiled.storage.durable;
+            auto result = dispatch(std::move(message), Admission::NextOfBatch, maxWait,
+                                   attempt.get());
+            if (resumesAfterIt) // A long file that makes progress is not in a loop.
+                attempt.end();
+            return result;
         },
-        std::bind_front(&Channel::queueRest, this));
+        std::bind_front(&Channel::queueRest, this), attempt.get());
 }
 
 // The messages share commits. After a failure, those that were stored are processed nevertheless.
@@ -867,7 +936,8 @@ Result<void> Channel::restart(const DestinationRestart &repair)
 }
 
 Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
-                                         std::optional<std::chrono::milliseconds> maxWait)
+                                         std::optional<std::chrono::milliseconds> maxWait,
+                                         const std::shared_ptr<Attempt> &attempt)
 {
     const ThreadName name(dispatchThreadName(m_compiled));
     const Budget::Suspension suspension; // The caller may be a script of another channel.
@@ -893,14 +963,17 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     if (!overwrites)
         m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     applyWarningPolicy(m_compiled, raw);
-    auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken());
+    auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken(), attempt);
     // Delivery commits overlap with the next message. Its own commits follow them, so that waiting
     // for these afterwards rarely blocks.
     std::unique_lock lock(m_mutex);
     DeliveryCommits earlierDeliveries = std::exchange(m_deliveryCommits, {});
     lock.unlock();
     const auto stored = unlessOutOfMemory([&]() -> Result<void> {
-        RETURN_IF_ERROR(path->create(std::move(raw)));
+        {
+            const Attempt::Scope attachmentHandler(attempt, Attempt::Scope::Work);
+            RETURN_IF_ERROR(path->create(std::move(raw)));
+        }
         if (path->hasFailed())
             turn.route = Route::Direct;
         return store(*path, turn.route);

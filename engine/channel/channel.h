@@ -20,6 +20,7 @@
 
 namespace millrace {
 
+class Attempt;
 class MessageProcessor;
 struct DestinationRestart;
 
@@ -42,6 +43,7 @@ public:
 
     /// Starts the destinations, recovers unfinished messages, then starts the queues and the
     /// source. On failure the channel is stopped again and the error names the part that failed.
+    /// If its input keeps crashing the engine, it becomes PAUSED instead; see crashProblem().
     Result<void> start();
     /// Like start(), but leaves the source stopped.
     Result<void> startPaused();
@@ -93,8 +95,10 @@ public:
     ///
     /// If the source queue is turned off but holds messages, this one waits until they are done.
     /// After `maxWait`, it is stored behind them instead, if the settings allow its response then.
+    /// The work counts for `attempt`, which may be null.
     Result<DispatchResult> dispatch(RawMessage raw, Admission admission,
-                                    std::optional<std::chrono::milliseconds> maxWait = {});
+                                    std::optional<std::chrono::milliseconds> maxWait = {},
+                                    const std::shared_ptr<Attempt> &attempt = {});
     /// Like dispatch(), but splits the payload if Process Batch is on; a batch is never Forced.
     /// Also fails with Invalid or Script if splitting fails.
     Result<DispatchResult> dispatchPayload(RawMessage raw, Admission admission);
@@ -113,6 +117,9 @@ public:
     void holdSource(const QString &reason) { m_source.setHold(reason); }
     /// Returns why the source does not run even if the channel is STARTED, or an empty string.
     QString sourceHold() const { return m_source.problem(); }
+    /// Returns an explanation if crashes keep the channel PAUSED until resume(), or an empty
+    /// string.
+    QString crashProblem() const;
 
     ChannelState state() const { return m_state; }
     const ChannelConfig &config() const { return m_compiled.config; }
@@ -134,6 +141,8 @@ public:
 private:
     explicit Channel(CompiledChannel compiled);
     Result<void> startPipeline();
+    void checkForCrashLoop();
+    class InputAttempt;
     Result<void> startSource();
     void stopSource();
     Result<void> recover();
@@ -173,6 +182,8 @@ private:
     PublishedState m_state;
     std::atomic<Timestamp> m_lastMessageDate = 0;
     std::atomic<bool> m_admitsAwaited = false; ///< Applies while starting or stopping.
+    std::atomic<bool> m_isPausedByCrashes = false;
+    std::atomic<bool> m_awaitsFirstInput = false;
 
     mutable std::mutex m_mutex;
     std::condition_variable m_left;

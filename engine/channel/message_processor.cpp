@@ -413,7 +413,7 @@ void MessageProcessor::createContext(MessageId id, const RawMessage &raw)
         MessageTrail{.channelId = m_compiled.config.id,
                      .permitLimit = m_compiled.sourceSettings.processingThreads,
                      .halted = m_processing.stop,
-                     .attempt = raw.trail ? raw.trail->attempt : nullptr,
+                     .attempt = raw.trail ? raw.trail->attempt : m_processing.trail->attempt,
                      .previous = raw.trail,
                      .defersSync = m_compiled.storage.durable});
     if (isSyncLeftToSender())

@@ -113,6 +113,11 @@ public:
             recover(last);
         }
 
+        // The interrupted input has proved harmless, so the crash had another cause.
+        AttemptCounts *const counts = m_compiled.attempts;
+        if (counts && m_recovered > 0 && !counts->isSourceExhausted(m_compiled.config.id))
+            counts->resetSource(m_compiled.config.id);
+
         if (m_attempted > 0) {
             Log::info("channel", u"Messages were recovered"_s,
                       {{"channel", m_compiled.config.name},
@@ -167,6 +172,7 @@ private:
             ConnectorMessage received = m_received.take();
             if (!canBeFinished(received))
                 return markInterrupted(id);
+            passCountToSource(received);
             warnings = warnOfUnconfirmedInput(received);
             done = attempt(received, [&](MessageProcessor &path) {
                 return path.process(std::move(received));
@@ -176,8 +182,10 @@ private:
         } else if (!message->connectorMessages.empty()) {
             if (!canBeFinished(message->connectorMessages.front()))
                 return markInterrupted(id);
-            if (id == m_unfinished.id())
+            if (id == m_unfinished.id()) {
+                passCountToSource(message->connectorMessages.front());
                 warnings = warnOfUnconfirmedInput(message->connectorMessages.front());
+            }
             done = attempt(message->connectorMessages.front(), [&](MessageProcessor &path) {
                 return id == m_unfinished.id() ? path.resume(*message)
                                                : path.finishPending(*message);
@@ -192,12 +200,27 @@ private:
     }
 
     // Without a source queue, the reply or the removal of the input comes last. So the sender or
-    // the reader will offer the message again. A batch can resume, or has been answered early.
+    // the reader will offer the message again.
+    bool mayBeOfferedAgain(const ConnectorMessage &source) const
+    {
+        return m_compiled.sourceSettings.respondAfterProcessing
+            && !source.sourceMap.contains(MapKey::reprocessed) && runOf(source).restarted.empty();
+    }
+
+    // Setting a message aside does not end the crashes if its input comes back as a new one. This
+    // precedes that commit, because another crash may follow at any moment.
+    void passCountToSource(const ConnectorMessage &source) const
+    {
+        AttemptCounts *const counts = m_compiled.attempts;
+        if (counts && counts->isExhausted(source) && mayBeOfferedAgain(source)
+            && m_compiled.source->hasOwnInput())
+            counts->exhaustSource(m_compiled.config.id);
+    }
+
+    // A batch can resume, or has been answered early.
     std::shared_ptr<LateWarnings> warnOfUnconfirmedInput(const ConnectorMessage &source) const
     {
-        const bool isOwnInput = !source.sourceMap.contains(MapKey::batchId)
-            && !source.sourceMap.contains(MapKey::reprocessed) && runOf(source).restarted.empty();
-        if (!m_compiled.sourceSettings.respondAfterProcessing || !isOwnInput
+        if (!mayBeOfferedAgain(source) || source.sourceMap.contains(MapKey::batchId)
             || !source.damage.isEmpty())
             return {};
 

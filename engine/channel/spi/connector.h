@@ -58,6 +58,8 @@ public:
     virtual int connectionCount() const { return -1; }
     /// Returns whether its last attempt to get input or accept a connection failed. Thread-safe.
     virtual bool isFailing() const { return false; }
+    /// Returns false if all messages come from other channels or the user. Thread-safe.
+    virtual bool hasOwnInput() const { return true; }
 };
 
 /// A connector that sends messages. The channel takes care of templates, retries, queueing and

@@ -17,6 +17,8 @@ public:
 
     using SourceConnector::SourceConnector;
 
+    bool hasOwnInput() const override { return false; }
+
 private:
     static std::vector<PropertySpec> propertySpecs();
     static Result<std::unique_ptr<SourceConnector>> create(ConnectorContext &context);

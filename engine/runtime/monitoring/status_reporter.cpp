@@ -111,6 +111,8 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.needsReview = m_repository.needsReview(saved.id);
     result.storageMode = saved.storageMode;
     result.problem = entry.problem.isEmpty() ? abandonedScriptsProblem(saved.id) : entry.problem;
+    if (channel && result.problem.isEmpty())
+        result.problem = channel->crashProblem();
     result.state = entry.transition.value_or(channel ? channel->state() : ChannelState::Undeployed);
     result.lastMessageDate = entry.lastMessageDate;
     result.deployedDate = entry.deployment.date;

@@ -415,6 +415,7 @@ def poison(w, **channel):
     w.start_send("a").wait(PATIENCE)
     until(lambda: w.status("a")["sent"] == 1, "the next message")
     assert w.status("a")["error"] == 1 and "set aside" in w.output("messages", "--channel", "a")
+    assert w.status("a")["state"] == "STARTED", "no input comes back, so a pause is needless"
 
 
 def hang_on_poison(w):
@@ -424,6 +425,52 @@ def hang_on_poison(w):
 @check
 def recovery_sets_aside_a_fatal_message(w):
     poison(w, step=hang_on_poison(w))
+
+
+def poison_file(w, crashes, step="1;", **settings):
+    """Kills the engine whenever it reaches the first of two files, until the source is paused."""
+    fatal, _ = w.files(["poison", "good"])
+    reader = {"host": fatal.parent, "sortBy": "name", "afterProcessingAction": "DELETE"}
+    reader |= {"pollOnStart": True, "checkFileAge": False}
+    source = "File Reader", "FileReceiver", reader
+    w.channel_files.append(w.channel("a", source, step=step, settings=settings))
+    for _ in range(crashes):
+        w.launch()
+        w.reached("inside")
+        w.end(signal.SIGKILL)
+
+    w.start()
+    assert w.status("a")["state"] == "PAUSED", "the source has started"
+    w.end(signal.SIGKILL)
+    w.start()
+    assert w.status("a")["state"] == "PAUSED", "a restart has started the source"
+    assert "The source is paused" in w.status("a")["problem"]
+
+    fatal.unlink()
+    w.output("start", "--channel", "a")
+    until(lambda: w.status("a")["sent"] == 1, "the next file")
+    assert not w.status("a").get("problem")
+    w.end()
+    w.start()
+    assert w.status("a")["state"] == "STARTED"
+
+
+@check
+def a_fatal_file_pauses_its_reader(w):
+    poison_file(w, 4, hang_on_poison(w))
+
+
+@check
+def a_fatal_file_pauses_its_reader_without_recovery(w):
+    poison_file(w, 3, hang_on_poison(w), messageStorageMode="METADATA")
+
+
+@check
+def a_fatal_file_pauses_its_reader_in_the_batch_script(w):
+    hang = f"if (line == 'poison') {{ {w.mark('inside')} {HANG} }}"
+    poison_file(
+        w, 3, processBatch=True, batchScript=f"var line = reader.readLine(); {hang} return line;"
+    )
 
 
 @check
