@@ -605,6 +605,7 @@ Result<void> Channel::retryQueue(MetaDataId metaDataId) const
         return Error{ErrorCode::Invalid, u"Destination \"%1\" has no queue"_s.arg(name)};
     if (!destination->isStarted())
         return Error{ErrorCode::Invalid, u"Destination \"%1\" is stopped"_s.arg(name)};
+    destination->connector().discardToken();
     destination->queue()->retryNow();
     return {};
 }

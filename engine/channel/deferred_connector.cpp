@@ -217,6 +217,12 @@ public:
         resolved.properties = &merged;
         return instance->connector->send(resolved, halted);
     }
+
+    void discardToken() override
+    {
+        if (const auto instance = current())
+            instance->connector->discardToken();
+    }
 };
 
 template<typename Proxy, typename Base>

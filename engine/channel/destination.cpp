@@ -45,6 +45,7 @@ Result<void> Destination::start(const CompiledChannel &compiled)
 {
     if (m_components.queue)
         RETURN_IF_ERROR(m_components.queue->load(*compiled.store));
+    m_components.connector->discardToken();
     RETURN_IF_ERROR(m_components.connector->start());
     const std::lock_guard lock(m_mutex);
     m_isStarted = true;

@@ -191,4 +191,10 @@ void OAuthTokens::discard(const QByteArray &token)
         m_latest = {};
 }
 
+void OAuthTokens::clear()
+{
+    const std::lock_guard lock(m_mutex);
+    m_latest = {};
+}
+
 } // namespace millrace

@@ -42,6 +42,8 @@ public:
                            std::chrono::milliseconds timeout, const Cancellation &cancellation);
     /// Forgets `token`, which a server has refused, unless it has been replaced already.
     void discard(const QByteArray &token);
+    /// Forgets any token, so that the next one has the permissions that the client has by then.
+    void clear();
 
 private:
     struct Token

@@ -215,5 +215,34 @@ def problems_are_reported(box):
     assert "signing key cannot be used" in said and "shorter than the retry" in said, said
 
 
+@check
+def a_403_or_a_stop_discards_the_token(box):
+    server = OAuthServer(box)
+    server.overrides["/in"] = lambda: ("", 403)
+    serve(box, server.sender())
+    expect(outcome(box, "1")[0], "ERROR")
+    server.overrides.clear()
+    expect(outcome(box, "2")[0], "SENT")
+
+    box.run("stop", "--channel", "out")
+    box.run("start", "--channel", "out")
+    expect(outcome(box, "3")[0], "SENT")
+    expect(server.take_paths(), ["/token", "/in"] * 3)
+
+
+@check
+def retry_now_discards_the_token(box):
+    server = OAuthServer(box)
+    server.overrides["/in"] = lambda: ("", 404)
+    serve(box, server.sender(queueEnabled=True, retryIntervalMillis=3600000))
+    box.send("out", b"1")
+    wait_for_reason(box, "404")
+
+    server.overrides.clear()
+    box.run("retry", "--channel", "out", "--destination", 1)
+    box.wait_for("out", sent=1)
+    expect(len(server.tokens), 2)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

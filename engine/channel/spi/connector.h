@@ -80,6 +80,8 @@ public:
     /// Returns whether send() only routes to other channels, with OutgoingMessage::trail. The
     /// message's earlier steps then need not be on disk first. Thread-safe.
     virtual bool onlyRoutes() const { return false; }
+    /// Makes the next send get a new access token, if it uses one. Thread-safe, and must not block.
+    virtual void discardToken() {}
 };
 
 } // namespace millrace

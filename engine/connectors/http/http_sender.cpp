@@ -532,7 +532,9 @@ Response HttpSender::sendWithToken(HttpRequest request, const OutgoingMessage &m
         constexpr qsizetype longUpload = 64 << 10;
         const bool wasCutOff = status == 0 && exchanged.resultOfFailure != SendResult::NotSent
             && request.body && request.body->size() > longUpload;
-        if (isTokenRefused || wasCutOff)
+        // A permission that is granted later comes only with a new token.
+        const bool lacksPermission = status == 403;
+        if (isTokenRefused || wasCutOff || lacksPermission)
             m_tokens.discard(*token);
         // With these, the server may have taken the message, and only refuses to show the result.
         const bool mayBeAccepted = exchanged.initial.statusCode == 303

@@ -20,6 +20,7 @@ public:
 
     Result<void> start() override;
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
+    void discardToken() override { m_tokens.clear(); }
     QString endpoint() const override;
 
 private:
