@@ -4680,6 +4680,14 @@
         <translation>Die gewünschten Berechtigungen, durch Leerzeichen getrennt, etwa system/Patient.write.</translation>
     </message>
     <message>
+        <source>Token parameters</source>
+        <translation>Token-Parameter</translation>
+    </message>
+    <message>
+        <source>Further parameters for the token request, such as audience or resource.</source>
+        <translation>Weitere Parameter für die Token-Anfrage, etwa audience oder resource.</translation>
+    </message>
+    <message>
         <source>Test Token Request</source>
         <translation>Token-Abruf testen</translation>
     </message>

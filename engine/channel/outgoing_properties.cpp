@@ -297,7 +297,9 @@ OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInf
             continue;
         }
         const bool isTemplate = spec.use == PropertyUse::Template;
-        if (!element || (!isTemplate && spec.kind != PropertyKind::Password))
+        const bool mayHoldSecrets = spec.kind == PropertyKind::Password
+            || isTableTarget(spec.target);
+        if (!element || (!isTemplate && !mayHoldSecrets))
             continue;
         Setting setting{spec, targetOf(spec)};
         std::vector<size_t> children;

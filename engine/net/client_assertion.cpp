@@ -67,6 +67,17 @@ QByteArray jwsPart(const QByteArray &bytes)
     return bytes.toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals);
 }
 
+// Some providers find the key by this instead of its ID (RFC 7515, section 4.1.7).
+Result<QString> jwsThumbprint(const QByteArray &pem)
+{
+    ASSIGN_OR_RETURN(const auto chain, openssl::readCertificates(pem));
+    unsigned char digest[EVP_MAX_MD_SIZE];
+    unsigned int size = 0;
+    if (chain.empty() || X509_digest(chain.front().get(), EVP_sha1(), digest, &size) != 1)
+        return openssl::takeError(u"the certificate has no thumbprint"_s);
+    return QString::fromLatin1(jwsPart(QByteArrayView(digest, size).toByteArray()));
+}
+
 } // namespace
 
 Result<QByteArray> clientAssertion(const OAuthClient &client, qint64 now)
@@ -76,6 +87,9 @@ Result<QByteArray> clientAssertion(const OAuthClient &client, qint64 now)
     QJsonObject header{{u"alg"_s, algorithm.name}, {u"typ"_s, u"JWT"_s}};
     if (!client.keyId.isEmpty())
         header[u"kid"_s] = client.keyId;
+    if (!client.certificate.isEmpty()) {
+        ASSIGN_OR_RETURN(header[u"x5t"_s], jwsThumbprint(client.certificate));
+    }
 
     // SMART allows five minutes. One of them is left for a server whose clock is behind.
     constexpr qint64 lifetime = 4 * 60;

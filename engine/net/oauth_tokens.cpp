@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/model/credentials.h"
 #include "engine/net/client_assertion.h"
 #include "engine/net/http_client.h"
 
@@ -30,6 +31,20 @@ Result<QByteArray> clientProof(const OAuthClient &client)
     return clientAssertion(client, QDateTime::currentSecsSinceEpoch());
 }
 
+QByteArray withFurtherParameters(const QByteArray &form, const OAuthClient &client)
+{
+    QByteArrayList standard = form.split('&');
+    QByteArrayList further;
+    for (const auto &[name, value] : client.parameters) {
+        if (name.trimmed().isEmpty())
+            continue;
+        const QByteArray start = name.trimmed().toPercentEncoding() + '=';
+        standard.removeIf([&start](const QByteArray &each) { return each.startsWith(start); });
+        further += start + value.toPercentEncoding();
+    }
+    return (standard + further).join('&');
+}
+
 Result<HttpResponse> requestToken(const OAuthClient &client, const QByteArray &proof,
                                   const SharedTls &tls, std::chrono::milliseconds timeout,
                                   const Cancellation &cancellation)
@@ -55,7 +70,7 @@ Result<HttpResponse> requestToken(const OAuthClient &client, const QByteArray &p
     }
     if (!client.scope.isEmpty())
         form += "&scope=" + QUrl::toPercentEncoding(client.scope);
-    request.body = form;
+    request.body = withFurtherParameters(form, client);
 
     request.proxy = client.proxy;
     request.connectTimeout = request.idleTimeout = timeout;
@@ -77,11 +92,18 @@ Result<HttpResponse> requestToken(const OAuthClient &client, const QByteArray &p
 QString tokenRefusal(int status, const QJsonObject &answer, const OAuthClient &client,
                      const QByteArray &proof)
 {
+    QByteArrayList secrets{proof, client.secret.toUtf8()};
+    for (const auto &[name, value] : client.parameters) {
+        if (isCredentialName(name))
+            secrets += value;
+    }
+
     QString reason = answer[u"error"].toString() + u' ' + answer[u"error_description"].toString();
-    for (const QString &secret : {QString::fromLatin1(proof), client.secret,
-                                  QString::fromLatin1(QUrl::toPercentEncoding(client.secret))}) {
-        if (!secret.isEmpty())
-            reason.replace(secret, u"********"_s);
+    for (const QByteArray &secret : std::as_const(secrets)) {
+        if (secret.isEmpty())
+            continue;
+        reason.replace(QString::fromUtf8(secret), u"********"_s);
+        reason.replace(QString::fromLatin1(secret.toPercentEncoding()), u"********"_s);
     }
     return u"the token endpoint gave no access token: status %1 %2"_s
         .arg(QString::number(status), reason.simplified().left(200))

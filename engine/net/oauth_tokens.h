@@ -8,6 +8,7 @@
 #include <chrono>
 #include <future>
 #include <mutex>
+#include <vector>
 
 namespace millrace {
 
@@ -26,6 +27,10 @@ struct OAuthClient
     QByteArray privateKey = {}; ///< As PEM. It signs the assertion.
     QString keyId = {}; ///< The name of that key at the server. Optional.
     QByteArray proxy = {}; ///< See HttpRequest::proxy.
+    QByteArray certificate = {}; ///< That of `privateKey`, as PEM. Issuers may follow it.
+    /// Further names and values for the request's body. They replace standard ones of the same
+    /// name.
+    std::vector<std::pair<QByteArray, QByteArray>> parameters = {};
 
     bool operator==(const OAuthClient &) const = default;
 };

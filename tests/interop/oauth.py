@@ -2,10 +2,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl python3-authlib python3-flask
 """Tests OAuth in the HTTP Sender against Authlib. tests/e2e/security/privacy.py follows its secrets."""
+import base64
+import hashlib
+import json
 import pathlib
+import ssl
 import sys
 import threading
 import xml.etree.ElementTree as ET
+
+import flask
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -135,6 +141,8 @@ def signed_assertions_over_tls(box):
     ca.install(box.binary, box.data)
     server = OAuthServer(box, tls=ca.issue("server").server_context())
     server.client.method, channels = ASSERTION, []
+    thumbprints, assertions = [], []
+    server.overrides["/token"] = lambda: assertions.append(flask.request.form["client_assertion"])
     curve = "ec -pkeyopt ec_paramgen_curve:"
     kinds = {"RS384": "rsa:2048", "ES384": curve + "P-384", "ES256": curve + "P-256"}
     for name, kind in kinds.items():
@@ -154,6 +162,8 @@ def signed_assertions_over_tls(box):
         )
         pathlib.Path(key.pem).write_text(pem)
         key.install(box.binary, box.data)
+        digest = hashlib.sha1(ssl.PEM_cert_to_DER_cert(openssl("x509", "-in", key.pem))).digest()
+        thumbprints.append(base64.urlsafe_b64encode(digest).decode().rstrip("="))
         server.client.keys["k1", name] = openssl("pkey", "-in", key.pem, "-pubout")
 
         sender = server.sender(
@@ -167,6 +177,8 @@ def signed_assertions_over_tls(box):
         box.send(name, name.encode())
         server.revoke()
     expect(server.received, [*kinds] * 2)
+    headers = [base64.urlsafe_b64decode(each.split(".")[0] + "==") for each in assertions]
+    expect([json.loads(each).get("x5t") for each in headers], thumbprints * 2)
 
 
 @check
@@ -242,6 +254,29 @@ def retry_now_discards_the_token(box):
     box.run("retry", "--channel", "out", "--destination", 1)
     box.wait_for("out", sent=1)
     expect(len(server.tokens), 2)
+
+
+@check
+def a_queue_uses_the_current_token_parameters(box):
+    server, forms = OAuthServer(box), []
+
+    def deploy(**values):
+        entry = "<entry><string>%s</string><list><string>%s</string></list></entry>"
+        entries = "".join(entry % each for each in values.items())
+        table = ET.fromstring(f"<parameters>{entries}</parameters>")
+        serve(box, server.sender({"parameters": table}, **QUEUED))
+
+    server.overrides["/token"] = lambda: ({"error": "bad " + flask.request.form["password"]}, 400)
+    deploy(audience="wrong", password="hidden-value")
+    box.send("out", b"1")
+    wait_for_reason(box, "bad ********")
+    assert "hidden-value" not in str(box.engine.messages("out"))
+
+    box.engine.stop()
+    server.overrides["/token"] = lambda: forms.append(flask.request.form.to_dict(flat=False))
+    deploy(audience="a+b&amp;${channelName}", scope="system/Patient.write more")
+    box.wait_for("out", sent=1)
+    expect((forms[0]["audience"], forms[0]["scope"]), (["a+b&out"], ["system/Patient.write more"]))
 
 
 if __name__ == "__main__":

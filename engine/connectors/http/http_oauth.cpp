@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/oauth_setting.h"
+#include "engine/connectors/name_values.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/model/credentials.h"
@@ -83,6 +84,13 @@ std::vector<PropertySpec> httpOAuthSpecs()
          .label = SpecText::tr("OAuth scope"),
          .help = SpecText::tr("The permissions to ask for, separated by spaces, such as "
                               "system/Patient.write.")},
+        {.key = oAuthKey("parameters"),
+         .kind = PropertyKind::NameValues,
+         .defaultValue = "",
+         .label = SpecText::tr("Token parameters"),
+         .help = SpecText::tr(
+             "Further parameters for the token request, such as audience or resource."),
+         .target = TemplateTarget::Parameters},
     };
 }
 
@@ -149,7 +157,7 @@ void addOAuthSettings(ConnectorType &type)
     type.addAction({.id = "test-token",
                     .label = SpecText::tr("Test Token Request"),
                     .help = SpecText::tr("Asks for an access token, and discards it."),
-                    .afterKey = oAuthKey("scope")},
+                    .afterKey = oAuthKey("parameters")},
                    testTokenRequest);
 
     type.overriddenSettings = [others = type.overriddenSettings](const PropertyTree &properties) {
@@ -185,7 +193,8 @@ Result<std::optional<OAuthClient>> loadOAuthClient(const ConnectorContext &conte
                        .scope = properties.trimmed(oAuthKey("scope")),
                        .proof = oAuthProofOf(properties),
                        .presentsCertificate = true,
-                       .keyId = properties.trimmed(oAuthKey("keyId"))};
+                       .keyId = properties.trimmed(oAuthKey("keyId")),
+                       .parameters = nameValues(properties.find(oAuthKey("parameters")))};
     if (client.proof != OAuthClient::Proof::Assertion)
         return std::optional(client);
 
@@ -201,6 +210,7 @@ Result<std::optional<OAuthClient>> loadOAuthClient(const ConnectorContext &conte
         return unusable(u"the certificate has no private key"_s);
 
     client.privateKey = bundle->privateKey;
+    client.certificate = bundle->certificates;
     if (const Result<QByteArray> trial = clientAssertion(client, 0); !trial)
         return unusable(trial.error().message);
     return std::optional(client);
