@@ -15,6 +15,11 @@ namespace {
 
 constexpr char dataDirVariable[] = "MILLRACE_DATA_DIR";
 
+QString personalDataDir()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
+}
+
 } // namespace
 
 QString defaultDataDir(ProgramKind program)
@@ -22,7 +27,7 @@ QString defaultDataDir(ProgramKind program)
     if (!qEnvironmentVariableIsEmpty(dataDirVariable))
         return qEnvironmentVariable(dataDirVariable);
 
-    const QString personal = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
+    const QString personal = personalDataDir();
     // The only workspace that there is may have queued messages.
     if (hasWorkspace(personal) && !hasWorkspace(serviceDataDir))
         return personal;
@@ -60,7 +65,12 @@ Result<void> checkDefaultFolderOwner(const CommandLine &line)
     const bool isNamed = line.has(u"--data-dir"_s) || !qEnvironmentVariableIsEmpty(dataDirVariable);
     if (isNamed || line.dataDir != serviceDataDir)
         return {};
-    return checkFolderOwner(line.dataDir);
+
+    const Result<void> owned = checkFolderOwner(line.dataDir);
+    if (owned || !hasWorkspace(personalDataDir()))
+        return owned;
+    return Error{owned.error().code,
+                 u"%1. Your own workspace is %2"_s.arg(owned.error().message, personalDataDir())};
 }
 
 } // namespace millrace

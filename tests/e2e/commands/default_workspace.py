@@ -77,6 +77,10 @@ def an_empty_folder_does_not_hide_a_personal_workspace(w):
     install_service(w)
     run(w, "export", "--channel", "first")
 
+    w.run("import", w.channel("second"))
+    shutil.chown(w.data, "nobody")
+    assert "Your own workspace is" in run(w, "export", "--channel", "first", code=1)
+
 
 @service_check
 def another_user_is_told_whom_to_run_as(w):
