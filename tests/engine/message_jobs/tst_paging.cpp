@@ -2,6 +2,7 @@
 // Deletes, prunes and reprocesses messages between the reads of each paged operation. An operation
 // is repeated, with the changes before its first SQL statement, then before its second, and so on.
 #include "engine/api/message_search.h"
+#include "engine/api/monitor_service.h"
 #include "engine/api/test_service.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
@@ -24,6 +25,9 @@ using namespace millrace::test;
 namespace {
 
 using Ids = std::vector<MessageId>;
+
+// Two jobs of these kinds never run at once, so one cannot be interrupted by another of its kind.
+enum class Exclusive { None, Reprocessing, Pruning };
 
 // SQLite passes no context to an extension.
 std::atomic<int> readsUntilChange = 0;
@@ -59,6 +63,10 @@ QByteArray channelXml(const QByteArray &name)
     return xml.replace(id, xml.indexOf("</id>") - id, QByteArray("<id>" + name))
         .replace("<name>raw_raw<", QByteArray("<name>" + name + '<'))
         .replace("channelMap.put('len', msg.length);",
+                 "channelMap.put('run', UUIDGenerator.getUUID());\n"
+                 "if (msg == 'sender') ['routed', 'pruned'].forEach(function (part) {\n"
+                 "    router.routeMessageByChannelId('main', part);\n"
+                 "});\n"
                  "if (msg == 'deleted') throw 'deleted';\nif (msg != 'pruned') throw 'survived';")
         .replace("</channel>",
                  "<exportData><metadata><pruningSettings><pruneMetaDataDays>0"
@@ -80,6 +88,12 @@ class TestPaging : public QObject
 
     MessageService &messages() { return m_engine->messages(); }
 
+    void deploy(const ChannelId &id)
+    {
+        need(m_engine->channels().importXml(channelXml(id.toUtf8())).result());
+        need(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
+    }
+
     Ids send(const ChannelId &channel, const QByteArray &content, int count)
     {
         RawMessage raw;
@@ -90,9 +104,16 @@ class TestPaging : public QObject
         return ids;
     }
 
+    JobOutcome overwrite(const MessageSelection &selection)
+    {
+        return need(
+            messages().reprocess({selection, {}, ReprocessRequest::Target::Overwrite}).result());
+    }
+
     // Before each run of `operation`, `pageSize` new messages hide the survivors. They vanish
     // during the run, as do all messages of the other channel.
-    void interruptEachRead(int pageSize, const std::function<void()> &operation)
+    void interruptEachRead(int pageSize, const std::function<void()> &operation,
+                           Exclusive kind = Exclusive::None)
     {
         for (int read = 1; !QTest::currentTestFailed(); ++read) {
             send(m_main.channelId, "pruned", pageSize - 1);
@@ -101,15 +122,14 @@ class TestPaging : public QObject
             Waitable<bool> isChanged;
             change = [&] {
                 need(messages().deleteMessages({{m_main, deleted}}).result());
-                need(
-                    messages()
-                        .reprocess({{m_main, m_survivors}, {}, ReprocessRequest::Target::Overwrite})
-                        .result());
+                if (kind != Exclusive::Reprocessing)
+                    overwrite({m_main, m_survivors});
                 need(messages()
                          .deleteAllMessages(
                              {m_other.channelId, DeleteAllRequest::WhenRunning::StopAndRestart})
                          .result());
-                need(messages().prune().result());
+                if (kind != Exclusive::Pruning)
+                    need(messages().prune().result());
                 isChanged = true;
             };
 
@@ -145,10 +165,8 @@ private Q_SLOTS:
         // With this lifetime, no monitor reads messages in the background.
         m_engine = need(Engine::open({.dataDir = m_folder.emplace().filePath(u"data"_s),
                                       .lifetime = EngineOptions::Lifetime::OneCommand}));
-        for (const ChannelId &id : {m_main.channelId, m_other.channelId}) {
-            need(m_engine->channels().importXml(channelXml(id.toUtf8())).result());
-            need(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
-        }
+        deploy(m_main.channelId);
+        deploy(m_other.channelId);
         // A repair would hold back the first of two equal messages.
         m_survivors = {send(m_main.channelId, "survived 1", 1).front(),
                        send(m_main.channelId, "survived 2", 1).front()};
@@ -270,6 +288,68 @@ private Q_SLOTS:
             const auto plans = need(messages().planReprocess({request}).result());
             for (const MessageId id : m_survivors)
                 QCOMPARE(std::ranges::count(plans.front().scriptsRunAgain.ids, id), 1);
+        });
+    }
+
+    // interruptEachRead() checks that only the survivors are left.
+    void deleting()
+    {
+        MessageQuery query = m_main;
+        query.contents = {{.text = u"unwanted|pruned|deleted"_s,
+                           .kind = ContentCondition::Kind::Pattern,
+                           .types = {ContentType::Raw}}};
+        interruptEachRead(2, [&] {
+            send(m_main.channelId, "unwanted", 2);
+            need(messages().deleteMessages({{query}}).result());
+        });
+    }
+
+    void pruning()
+    {
+        interruptEachRead(3, [this] { need(messages().prune().result()); }, Exclusive::Pruning);
+    }
+
+    void reprocessing()
+    {
+        const auto lastRun = [this](MessageId id) {
+            const Message message = need(messages().loadMessage(m_main.channelId, id).result());
+            return message.connectorMessages.front().channelMap.value(u"run"_s).toText();
+        };
+        const auto reprocessAll = [&] {
+            const std::array before{lastRun(m_survivors[0]), lastRun(m_survivors[1])};
+            QCOMPARE(overwrite({m_main}).abortReason, QString());
+            QVERIFY(lastRun(m_survivors[0]) != before[0]);
+            QVERIFY(lastRun(m_survivors[1]) != before[1]);
+        };
+        interruptEachRead(2, reprocessAll, Exclusive::Reprocessing);
+    }
+
+    void resolving()
+    {
+        MessageQuery resolved = m_main;
+        resolved.outcomes = {MessageOutcome::Resolved};
+        interruptEachRead(2, [&] {
+            // The survivors would not do, since they fail anew when they are reprocessed.
+            resolved.ids = send(m_main.channelId, "failed", 2);
+            need(messages().resolve({.messages = {m_main}, .note = u"Seen"_s}).result());
+            QCOMPARE(need(messages().findMessages(resolved).result()).messages.size(), 2u);
+            need(messages().deleteMessages({{m_main, resolved.ids}}).result());
+        });
+    }
+
+    void tracing()
+    {
+        const ChannelId sender = u"sender"_s;
+        deploy(sender);
+        interruptEachRead(2, [&] {
+            const MessageId routed = send(m_main.channelId, "pruned", 1).front() + 1;
+            const MessageId id = send(sender, "sender", 1).front();
+            const MessageTrace trace = need(
+                m_engine->services().monitor.trace(sender, id).result());
+            QVERIFY(std::ranges::any_of(trace.messages, [&](const TracedMessage &each) {
+                return each.channelId == m_main.channelId && each.summary.messageId == routed;
+            }));
+            need(messages().deleteMessages({{m_main, Ids{routed}}}).result());
         });
     }
 
