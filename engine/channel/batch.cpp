@@ -243,9 +243,9 @@ void reportBrokenBatch(const CompiledChannel &compiled, const RawMessage &envelo
 
     const QString reason =
         u"The batch broke off after its message %1. The rest is not stored, so it cannot be "
-        "reprocessed. Have it sent again, then resolve this error. Sending the whole batch "
-        "repeats the earlier messages.\n%2"_s.arg(QString::number(envelope.batch->sequenceId - 1),
-                                                  error.message);
+        "reprocessed. Unless it has arrived since, have it sent again. Then resolve this error. "
+        "Sending the whole batch repeats the earlier messages.\n%2"_s.arg(
+            QString::number(envelope.batch->sequenceId - 1), error.message);
     if (const Result<void> stored = storeBatchFailure(compiled, envelope, reason); !stored) {
         Log::error("channel", u"The failure of a batch could not be stored"_s,
                    {{"channel", compiled.config.name}, Log::reason(stored.error())});
@@ -365,8 +365,10 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         content = std::move(following);
     }
     if (!content) {
-        const bool wasInterrupted = input.hasFailed() || content.error().code == ErrorCode::Stopped;
-        const bool willResume = wasInterrupted && !place.inputId.isEmpty();
+        const bool wasStopped = content.error().code == ErrorCode::Stopped;
+        const bool isReadAgain = input.hasFailed() && options.willReadAgain
+            && options.willReadAgain();
+        const bool willResume = (wasStopped || isReadAgain) && !place.inputId.isEmpty();
         // A broker offers a malformed batch again and again, without getting any further.
         const bool hasNewMessages = place.sequenceId > first->sequenceId;
         if (hasNewMessages && !willResume)

@@ -74,6 +74,9 @@ struct StreamOptions
     std::optional<qint64> fileBytes = {}; ///< The size of the payload's file, if it is one.
     /// Called when the payload has ended. Returns the RawMessage::error of its last message.
     std::function<QString()> errorAtEnd = {};
+    /// Called if the payload cannot be read to its end. Returns whether the connector will try it
+    /// again. Otherwise, or if this is null, an ERROR is stored for the rest of the batch.
+    std::function<bool()> willReadAgain = {};
 };
 
 } // namespace millrace

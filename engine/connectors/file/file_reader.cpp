@@ -790,6 +790,11 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     options.inputId = inputId;
     options.charset = m_charset;
     options.fileBytes = file.state.size;
+    // These are the errors for which unreadable() leaves a file that still exists.
+    options.willReadAgain = [&] {
+        const auto &error = bytes.error();
+        return error && (m_files->isOutage(*error) || error->code == ErrorCode::Busy);
+    };
 
     // One bad message is no reason to delete a file that would otherwise be kept.
     if (m_settings.errorResponse && m_settings.errorResponse->action == FileAction::Move)

@@ -437,6 +437,20 @@ private Q_SLOTS:
         QCOMPARE(place(b.h.load(1)), u"1 1 false"_s);
     }
 
+    void anUnreadableRestIsAnErrorUnlessItIsReadAgain()
+    {
+        BatchChannel b;
+        QVERIFY(b.h.deploy());
+        for (const bool isReadAgain : {true, false}) {
+            FailingSource broken("MSH|^~\\&|1\rMSH|^~\\&|2\rPID|cut", u"gone"_s);
+            const StreamOptions options{.inputId = QString::number(isReadAgain),
+                                        .willReadAgain = [=] { return isReadAgain; }};
+            QVERIFY(!b.h.channel().dispatchStream({}, broken, options));
+        }
+        QCOMPARE(b.h.load(2).connectorMessages.front().status, MessageStatus::Transformed);
+        QCOMPARE(b.h.load(3).connectorMessages.front().status, MessageStatus::Error);
+    }
+
     void runningBatchContinuesDuringStop()
     {
         BatchChannel b;
