@@ -19,6 +19,7 @@
 #include "engine/store/spool/spool.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 #include <QScopeGuard>
 #include <QUuid>
 
@@ -960,8 +961,12 @@ bool FileReader::isTargetMeantToDiffer(const AfterProcessingAction &how,
     const ScriptMaps maps = context().sharedMaps();
     const QByteArray &name = how.name.source();
     const QByteArray &folder = how.folder.source();
-    const bool folderLacksValue = target.folder.contains("${");
-    if (!variesOnlyWithInputName(name, maps) || folderLacksValue || followsTimeOfDay(folder))
+
+    // An unset variable stays in the text as $id or ${id}, but $!{id} leaves no trace.
+    static const QRegularExpression variable(uR"(\$[{A-Za-z])"_s);
+    const bool folderMayLackValue = QString::fromUtf8(target.folder).contains(variable)
+        || folder.contains("$!");
+    if (!variesOnlyWithInputName(name, maps) || folderMayLackValue || followsTimeOfDay(folder))
         return true;
 
     const bool mergesFolders = m_settings.listing.recursion == Recursion::On && !folder.isEmpty();

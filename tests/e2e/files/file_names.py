@@ -252,6 +252,20 @@ def a_reader_replaces_only_a_fixed_or_original_name(box):
 
 
 @check
+def a_directory_with_an_unset_variable_replaces_nothing(box):
+    forms = {"plain": "$key", "braces": "${key}", "quiet": "to$!{key}"}
+    box.serve(
+        *(
+            archiver(box, name, "a", moveToDirectory=box.folder / name / form)
+            for name, form in forms.items()
+        )
+    )
+    until(lambda: not any(box.folder.glob("*.in/*")), "the moves")
+    for name in forms:
+        expect((name, len(list(box.folder.glob(f"{name}/*/a*")))), (name, 5))
+
+
+@check
 def a_variable_that_the_reader_cannot_see_is_a_problem(box):
     said = problems(box, archiver(box, "in", "${key}${shared}${time}${fileSize}"))
     expect(re.findall(r"(\w+)} has no value here", said), ["key"])
