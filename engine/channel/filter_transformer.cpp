@@ -103,6 +103,17 @@ void warnOfUnclosedQuote(ConnectorMessage &message, const DataType &type, const 
     message.addWarning(message.isSource() ? text : scriptWarning(text));
 }
 
+// In "MSH|||A", A is MSH-3 if the text was written from XML without MSH.1 and MSH.2, which is how
+// scripts read it. But to a sender that has left two fields empty, it is MSH-4.
+void warnOfAmbiguousHeader(ConnectorMessage &message, const DataType &type,
+                           const QByteArray &content)
+{
+    if (!content.startsWith("MSH|||") || type.name() != u"HL7V2")
+        return;
+    message.addWarning(scriptWarning(
+        u"MSH-2 and the field after it are empty, so the later fields of MSH were read one position earlier than other systems read them."_s));
+}
+
 // OIE drops the earlier values too.
 void warnOfRepeatedKey(ConnectorMessage &message, const FilterTransformerInput &input)
 {
@@ -308,6 +319,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
         return Verdict::Accepted;
     }
 
+    warnOfAmbiguousHeader(message, *m_inbound, content);
     const Verdict verdict = transform(content, message, context, timings);
     if (storage.storeTransformed)
         setTransformed(message, message.transformedContent());
