@@ -250,6 +250,15 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
                                   MetaDataId connector, const DeploymentRequest &request)
 {
     const std::shared_ptr<Channel> channel = m_deployments.channel(config.id);
+
+    // A script that restarts every paused channel would otherwise keep a crash loop going.
+    const bool startsSource = task == Task::Start
+        || (task == Task::StartConnector && connector == sourceMetaDataId);
+    if (channel && startsSource && request.requester == DeploymentRequest::Requester::Script) {
+        if (const QString problem = channel->crashProblem(); !problem.isEmpty())
+            return Error{ErrorCode::Busy, problem};
+    }
+
     switch (task) {
     case Task::Deploy: return deploySaved(config.id, task, scope, request);
     case Task::Restore: return restore(config.id, scope);

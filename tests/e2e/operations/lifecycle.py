@@ -447,6 +447,13 @@ def poison_file(w, crashes, step="1;", **settings):
     assert "The source is paused" in w.status("a")["problem"]
 
     fatal.unlink()
+    watchdog = f"try {{ ChannelUtil.startChannel('a').get(); }} finally {{ {w.mark('tried')} }}"
+    w.output("import", w.channel("watchdog", step=watchdog))
+    w.output("deploy", "--channel", "watchdog")
+    w.start_send("watchdog").wait(PATIENCE)
+    w.reached("tried")
+    assert w.status("a")["state"] == "PAUSED", "a script has started the source"
+
     w.output("start", "--channel", "a")
     until(lambda: w.status("a")["sent"] == 1, "the next file")
     assert not w.status("a").get("problem")
