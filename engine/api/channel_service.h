@@ -55,7 +55,7 @@ public:
     /// the name is taken or the dependencies would form a cycle.
     virtual QFuture<Result<void>> saveChannel(const ChannelConfig &channel,
                                               const Original<ChannelConfig> &original) = 0;
-    /// Sets whether Deploy All includes the channel.
+    /// Sets whether the channel can be deployed.
     virtual QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) = 0;
     /// Undeploys a channel and deletes it with all of its messages.
     virtual QFuture<Result<void>> removeChannel(const ChannelId &id) = 0;

@@ -182,7 +182,7 @@ struct ChannelConfig
     QString name;
     QString description;
     int revision = 0;
-    bool enabled = true; ///< Whether Deploy All includes the channel.
+    bool enabled = true; ///< Whether the channel can be deployed.
     MetaDataId nextMetaDataId = 1;
     ConnectorConfig source;
     std::vector<ConnectorConfig> destinations; ///< In table order.
