@@ -22,6 +22,7 @@ set(MILLRACE_SLOW_TESTS
     tst_disk_trouble tst_generated_mappings tst_hostile_scripts tst_jvm tst_mapping_table
     tst_message_jobs tst_operations tst_postgres tst_power_loss tst_power_loss_engine
     tst_recorded_calls tst_shared_objects
+    tst_paging
     # UI
     tst_channel_editor tst_destinations_page tst_editing_commands tst_frame_commands
     tst_generated_filters tst_german tst_main_window tst_message_actions tst_message_workflows
