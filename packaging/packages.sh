@@ -57,7 +57,7 @@ missing_of() {
 
 # refuse_installation LINE…: prints the reason and an alternative, and exits.
 refuse_installation() {
-    printf '%s\n' "$@" "No package was installed or removed." \
+    printf '%s\n' "$@" "None of these packages was installed, and none of yours was removed." \
         "To build in a container instead, install Podman and run: export MILLRACE_CONTAINER=podman" >&2
     exit 1
 }
