@@ -127,7 +127,10 @@ if [[ $preset == ?san || ${MILLRACE_NIGHTLY:-} == 1 ]]; then
     jobs=$(nproc)
     timeout=3600
 fi
-[ $scope != short ] || export MILLRACE_TEST_WITHOUT_POSTGRES=1
+if [ $scope = short ]; then
+    export MILLRACE_TEST_WITHOUT_POSTGRES=1
+    omissions=$(report_omissions) # Listing tests after the run would overwrite its log.
+fi
 say "Testing"
 mkdir -p "$logs"
 touch "$logs/started"
@@ -146,7 +149,7 @@ if [ ${#targets[@]} != 0 ] && ! check_warnings "$preset" "${targets[@]}" && [ $s
 fi
 
 if [ $scope = short ]; then
-    report_omissions
+    echo "$omissions"
 elif [ ! -d /usr/lib/postgresql ] && ! command -v initdb >/dev/null; then
     say "PostgreSQL is not installed, so any checks on it were skipped. Add --all to install it."
 fi
