@@ -695,6 +695,11 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
         if (!*how)
             return {};
         applyAction(file, **how, sourceMap);
+
+        // A broken batch that stays keeps its position, or each poll would repeat its first part.
+        const bool isMeantToBeReadOnce = m_settings.afterProcessing.action != FileAction::None;
+        if (isBatch && isMeantToBeReadOnce && (*how)->action == FileAction::None)
+            return {};
     }
 
     // This comes last, so that a crash before the move does not repeat the messages.

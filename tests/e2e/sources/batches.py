@@ -7,7 +7,7 @@ import urllib.request
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import Mllp, reserve_port
-from harness import check, expect, main, until
+from harness import FAST_POLLING, check, expect, main, until
 from scripted_peers import make_strict
 from warning_checks import TCP, local_source, warned, warnings_of
 
@@ -40,15 +40,34 @@ def a_batch_that_breaks_off_says_where(box):
     assert "broke off" not in box.output(*open_failures)
 
 
-@check
-def a_file_that_breaks_off_leaves_an_error(box):
-    file = box.files(["a\nbad\nc"])[0]
-    reader = {"host": file.parent, "processBatch": True, "errorReadingAction": "DELETE"}
-    reader |= {"pollOnStart": True, "checkFileAge": False}
+def line_reader(box, **settings):
+    """Starts a reader whose batches break at the line "bad". Returns a function that adds a file."""
+    inbox = box.folder / "inbox"
+    inbox.mkdir()
+    reader = {"host": inbox, "processBatch": True, "afterProcessingAction": "DELETE"}
+    reader |= FAST_POLLING | {"checkFileAge": False, "sortBy": "name"} | settings
     script = "var line = reader.readLine(); if (line == 'bad') throw 'no'; return line;"
     box.serve(
         box.channel("in", ("File Reader", "FileReceiver", reader), settings={"batchScript": script})
     )
+    return lambda name, text: box.files([text])[0].rename(inbox / name)
+
+
+@check
+def a_broken_file_that_stays_is_not_repeated(box):
+    add = line_reader(box)
+    add("1", "a\nbad")
+    for _ in range(2):
+        later = add("2", "b")
+        until(lambda: not later.exists(), "another poll")
+        box.serve()
+    statuses = [each["connectorMessages"][0]["status"] for each in box.engine.messages("in")]
+    expect(statuses, ["TRANSFORMED", "ERROR", "TRANSFORMED", "TRANSFORMED"])
+
+
+@check
+def a_file_that_breaks_off_leaves_an_error(box):
+    file = line_reader(box, errorReadingAction="DELETE")("1", "a\nbad\nc")
     until(lambda: not file.exists(), "the error action")
     sources = [each["connectorMessages"][0] for each in box.engine.messages("in")]
     expect([each["status"] for each in sources], ["TRANSFORMED", "ERROR"])
