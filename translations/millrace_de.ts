@@ -1304,6 +1304,10 @@
         <translation>Leer: der bisherige Name. Ein fester oder der bisherige Name ersetzt eine vorhandene Datei, jeder andere erhält eine Nummer, wenn er vergeben ist.</translation>
     </message>
     <message>
+        <source>Leave empty to keep the original name. A name that is taken gets a number.</source>
+        <translation>Leer: der bisherige Name. Ein Name, der vergeben ist, erhält eine Nummer.</translation>
+    </message>
+    <message>
         <source>Skips recently modified files, which may still be incomplete, until a later poll.</source>
         <translation>In eine eben geänderte Datei wird vielleicht noch geschrieben. Sie wird später gelesen.</translation>
     </message>

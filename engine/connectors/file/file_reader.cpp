@@ -357,9 +357,8 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         {.key = "errorMoveToFileName",
          .defaultValue = "",
          .label = SpecText::tr("Error move-to file name"),
-         .help = SpecText::tr("Leave empty to keep the original name. A fixed or original name "
-                              "replaces an existing file, and any other gets a number if it "
-                              "is taken."),
+         .help = SpecText::tr(
+             "Leave empty to keep the original name. A name that is taken gets a number."),
          .use = PropertyUse::Template,
          .target = TemplateTarget::FileName},
         {.key = "checkFileAge",
@@ -943,8 +942,11 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         target.name = *name;
     RETURN_IF_ERROR(checkPath(target.path()));
     if (name && lastPathSegment(target.name).size() <= NAME_MAX) {
-        return isTargetMeantToDiffer(how, target) ? moveWithoutReplacing(file, target)
-                                                  : m_files->move(file.path(), target.path());
+        // A file that has failed may be the only copy of its messages.
+        const bool hasFailed = &how != &m_settings.afterProcessing;
+        return hasFailed || isTargetMeantToDiffer(how, target)
+            ? moveWithoutReplacing(file, target)
+            : m_files->move(file.path(), target.path());
     }
 
     // Retrying cannot help, and a file that stays is delivered again after a restart.

@@ -66,6 +66,17 @@ def a_broken_file_that_stays_is_not_repeated(box):
 
 
 @check
+def a_failed_file_does_not_replace_an_earlier_one(box):
+    failed = box.folder / "failed"
+    add = line_reader(box, errorReadingAction="MOVE", errorMoveToDirectory=failed)
+    texts = ["bad\n1", "bad\n2"]
+    for text in texts:
+        file = add("results.txt", text)
+        until(lambda: not file.exists(), "the error action")
+    expect(sorted(each.read_text() for each in failed.iterdir()), texts)
+
+
+@check
 def a_file_that_breaks_off_leaves_an_error(box):
     file = line_reader(box, errorReadingAction="DELETE")("1", "a\nbad\nc")
     until(lambda: not file.exists(), "the error action")
