@@ -342,8 +342,9 @@ QString Channel::crashProblem() const
 {
     if (!m_isPausedByCrashes)
         return {};
-    return u"The source is paused, because the engine ended or had to be halted %1 times while "
-           "processing input that may be offered again. Remove that input or correct the "
+    return u"The source is paused, because the engine ended or had to be halted at least %1 "
+           "times while processing input that may be offered again. Remove that input or correct "
+           "the "
            "channel, then start the channel."_s.arg(AttemptCounts::limit);
 }
 
