@@ -16,6 +16,7 @@
 #include <latch>
 #include <set>
 #include <thread>
+#include <unistd.h>
 
 namespace tst_concurrency {
 
