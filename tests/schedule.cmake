@@ -15,18 +15,19 @@ set(MILLRACE_SHORT_EXTRA_TESTS
     # Modules that have no folder of tests
     operations tst_operate tst_revert_and_search tst_test_a_channel tst_work_with_a_server)
 
-# Each takes more than about five CPU seconds, mostly waits, or needs a server.
+# Each takes about four CPU seconds or more, mostly waits, or needs a server.
 set(MILLRACE_SLOW_TESTS
     # Engine
-    tst_as4_faults tst_as4_push tst_channel_check tst_conformance tst_crashes tst_destination_queue
-    tst_disk_trouble tst_generated_mappings tst_hostile_scripts tst_jvm tst_mapping_table
-    tst_message_jobs tst_operations tst_postgres tst_power_loss tst_power_loss_engine
-    tst_recorded_calls tst_shared_objects
-    tst_paging
+    tst_abandoned_scripts tst_as4_faults tst_as4_push tst_channel_check tst_concurrent_saves
+    tst_conformance tst_crashes tst_data_type_properties tst_destination_queue tst_disk_trouble
+    tst_everyday_scripts tst_generated_mappings tst_hostile_scripts tst_java_needs tst_java_regex
+    tst_jvm tst_mapping_table tst_message_jobs tst_mirth_sync tst_operations tst_paging tst_postgres
+    tst_power_loss tst_power_loss_engine tst_recorded_calls tst_shared_objects tst_workspace_parts
     # UI
-    tst_channel_editor tst_destinations_page tst_editing_commands tst_frame_commands
-    tst_generated_filters tst_german tst_main_window tst_message_actions tst_message_workflows
-    tst_messages_page tst_pane_contents tst_pdf_view tst_steps_page tst_workbench
+    tst_channel_editor tst_destinations_page tst_editing_commands tst_frame_commands tst_frame_focus
+    tst_frame_look tst_generated_filters tst_german tst_main_window tst_message_actions
+    tst_message_workflows tst_messages_page tst_pane_contents tst_pdf_view tst_steps_page
+    tst_workbench
     # The golden cases once more
     case_runner cases_on_postgres)
 
